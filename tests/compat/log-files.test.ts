@@ -29,10 +29,10 @@ const rejects = (seconds: number, node: string) =>
 const slowElection = (values: string) =>
   file(
     candidate(1, 'a', 7),
-    consul(2.4, `election won: ${values}`),
-    leader(2.4, 'a'),
-    candidate(3, 'b', 7),
-    leader(3, 'b'),
+    consul(3.4, `election won: ${values}`),
+    leader(3.4, 'a'),
+    candidate(4, 'b', 7),
+    leader(4, 'b'),
   );
 
 const [A, B, C] = ['3c9e07d1b5aa4f82', '8d41f6e02c7b9c14', 'c05a72be91d3e607'] as const;

@@ -14,9 +14,9 @@ import { withInferredCrashes } from './infer-crashes.js';
 import { hasMisindexedLogs, withoutLogs } from './drop-misindexed-logs.js';
 import { mergeTraceFiles } from './merge-files.js';
 import { TraceBuilder } from './trace-builder.js';
-import { renameServersInStep, resolveRenameChains } from './rename-servers.js';
+import { renameServersInStep, resolveRenameChains, type ServerRenames } from './rename-servers.js';
 import { splitOutputByProgram, type ProgramOutput } from './split-output-by-program.js';
-import type { TraceParseOptions } from './trace-format.js';
+import type { TraceFormat, TraceParseOptions } from './trace-format.js';
 import {
   prevLogIndexIfPastLogEnd,
   isZeroValueReply,
@@ -61,9 +61,11 @@ export function* parseTraceWithProgress(
   const builders: TraceBuilder[] = [];
   const sources = new Set<TraceFormatName>();
   const unused: UnusedLine[][] = [];
+  const outputsByFile = files.map(({ text }) => splitOutputByProgram(text));
+  const statedNames = new Map<TraceFormat, ServerRenames>();
   for (const [i, { name, text }] of files.entries()) {
     const fileBuilders: TraceBuilder[] = [];
-    const outputs = splitOutputByProgram(text);
+    const outputs = outputsByFile[i]!;
     const readOutputs: ProgramOutput[] = [];
     for (const [j, output] of outputs.entries()) {
       const { lines, places, originals = lines } = output;
@@ -77,6 +79,9 @@ export function* parseTraceWithProgress(
       const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
       const id = builders.length + fileBuilders.length + 1;
       const builder = new TraceBuilder(id, place, recordedFields);
+      const names = statedNames.get(format) ?? findStatedNames(format, outputsByFile.flat());
+      statedNames.set(format, names);
+      for (const [from, to] of names) builder.names.set(from, to);
       let done = 0;
       for (const _ of format.read(lines, builder, options, originals)) {
         yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
@@ -121,6 +126,11 @@ export function* parseTraceWithProgress(
     },
   };
 }
+
+const findStatedNames = (
+  { findNames }: TraceFormat,
+  outputs: readonly ProgramOutput[],
+): ServerRenames => new Map(findNames && outputs.flatMap(({ lines }) => lines.flatMap(findNames)));
 
 /** The lines about Raft that belong to none of these outputs, because they lack the prefix or come from another program. */
 function linesOutside(outputs: readonly ProgramOutput[]): readonly number[] {

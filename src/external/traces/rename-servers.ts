@@ -54,7 +54,8 @@ export function resolveRenameChains(names: ServerRenames): ServerRenames {
   const finalNameOf = (name: NodeId): NodeId => {
     const visited = new Set([name]);
     for (let next = names.get(name); next !== undefined; next = names.get(next)) {
-      if (visited.has(next)) break;
+      // Names that lead to each other belong to one server, so they must all end at the same one.
+      if (visited.has(next)) return [...visited].slice([...visited].indexOf(next)).toSorted()[0]!;
       visited.add(next);
       name = next;
     }

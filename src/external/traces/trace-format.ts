@@ -1,3 +1,4 @@
+import type { NodeId } from '../../core/raft/node.js';
 import type { TraceBuilder } from './trace-builder.js';
 import type { TraceFormatName } from './trace.js';
 
@@ -8,6 +9,8 @@ export interface TraceFormat {
   readonly matchesLine: (line: string) => boolean;
   /** For a format that is also recognized by its wording: matches the lines that have its layout too. */
   readonly layout?: RegExp;
+  /** Returns the old and new server names that a line states. `read` finds those of all files in the builder. */
+  readonly findNames?: (line: string) => readonly (readonly [NodeId, NodeId])[];
   /** Records the content of a file's lines. Yields before each line, so that long files can be read in parts. */
   readonly read: (
     lines: readonly string[],

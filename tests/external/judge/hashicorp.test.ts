@@ -57,3 +57,64 @@ describe('a log of hashicorp/raft', () => {
     expect(judgeTexts(text).violations).toMatchObject([{ property: 'election-safety', term: 3 }]);
   });
 });
+
+const voteLine = (id: string, tally: number) =>
+  [1, 'DEBUG', `vote granted: from=${id} term=2 tally=${tally}`] as const;
+const membersLine = (verb: string, id: string, server = 1) =>
+  [
+    server,
+    'INFO',
+    `${verb} configuration: servers="[{Suffrage:Voter ID:${id} Address:192.0.2.${server}:8300}]"`,
+  ] as const;
+
+describe('a server of hashicorp/raft', () => {
+  const votes = [voteLine('alpha', 1), voteLine('beta', 2)];
+  const election = [candidateLine(1, 2), ...votes];
+
+  it.each([
+    ['a later configuration', 'alpha', [log(...election, membersLine('updating', 'alpha'))]],
+    [
+      'another file',
+      'alpha',
+      [
+        log(...election),
+        log(
+          membersLine('initial', 'beta', 2),
+          membersLine('updating', 'alpha'),
+          candidateLine(2, 3),
+        ),
+      ],
+    ],
+    [
+      'its vote for itself',
+      'alpha',
+      [log(candidateLine(1, 2), [1, 'DEBUG', 'voting for self: term=2 id=alpha'], ...votes)],
+    ],
+    [
+      'its vote before a win',
+      'alpha',
+      [log([1, 'DEBUG', 'voting for self: term=2 id=alpha'], ...votes, leaderLine(1))],
+    ],
+    ['only the tally', '192.0.2.1:8300', [log(...election)]],
+  ])('has one name and one vote if %s shows its ID', (_, name, files) => {
+    const { servers, steps } = parseTraceTexts(...files).recordings[0]!;
+    expect(servers).toEqual([name, 'beta']);
+    expect(steps.flatMap(({ peer }) => peer ?? [])).toEqual(['beta']);
+  });
+
+  it.each([
+    ['term=2 tally=2', '05.000'],
+    ['tally=2', '01.900'],
+  ])('leads its term after "election won: %s" at %s s', (values, seconds) => {
+    const files = [1, 2].map((server) =>
+      [
+        log(membersLine('initial', `c${server}`, server), candidateLine(server, 2)),
+        log([server, 'INFO', `election won: ${values}`], leaderLine(server)).replaceAll(
+          /00\.\d+Z/g,
+          `${seconds}Z`,
+        ),
+      ].join('\n'),
+    );
+    expect(judgeTexts(...files).violations).toMatchObject([{ term: 2 }]);
+  });
+});

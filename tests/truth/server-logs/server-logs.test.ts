@@ -104,6 +104,6 @@ it('A file with the newest line first is shown in the order of time', () => {
 
 it('A win gets no term from a candidacy that may have timed out since', () => {
   const text = `2024-05-01T10:00:00.000Z [INFO] raft: entering candidate state: node="Node at a [Candidate]" term=6
-2024-05-01T10:00:01.500Z [INFO] raft: entering leader state: leader="Node at a [Leader]"`;
+2024-05-01T10:00:02.500Z [INFO] raft: entering leader state: leader="Node at a [Leader]"`;
   expect(headlinesOf(text).at(-1)).toBe(loggedText(['leader', 'no-term'], { node: 'a' }));
 });

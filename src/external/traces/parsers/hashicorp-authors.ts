@@ -3,12 +3,10 @@
  * identified by its ID or address, which only some of its lines contain.
  */
 import type { NodeId } from '../../../core/raft/node.js';
-import { MAX_REORDERING_MS, type FileStretch } from '../log-line-times.js';
+import { MAX_REORDERING_MS } from '../log-line-times.js';
 import { parseServerName } from '../parse-json-fields.js';
-import type { TraceBuilder } from '../trace-builder.js';
-import { peerOf, type LogMessage } from './hashicorp-lines.js';
-
-type PlacedMessage = LogMessage & FileStretch;
+import type { IdentifiedMessage } from './hashicorp-identities.js';
+import { namesOtherServer } from './hashicorp-lines.js';
 
 /** What one logger's lines show in one section of the file. */
 interface Section {
@@ -20,19 +18,15 @@ interface Section {
   to: number;
 }
 
-const MEMBER = /ID:(?<id>\S+) Address:(?<address>[^\s}]+)/g;
-
-/** Returns the author of each message, or undefined if it is unknown. Passes the servers' IDs to the builder. */
+/** Returns the author of each message, or undefined if it is unknown. */
 export function findAuthors(
-  messages: readonly PlacedMessage[],
-  builder: TraceBuilder,
+  messages: readonly IdentifiedMessage[],
+  builderId: number,
 ): readonly (NodeId | undefined)[] {
-  for (const message of messages) learnNames(message, builder.names);
   const byLogger = new Map<string, Map<number, Section>>();
-  const resolve = (name: NodeId) => builder.names.get(name) ?? name;
   const unit = hasParagraphPerServer(messages) ? 'paragraph' : 'section';
   const sections = messages.map((message) => {
-    const { logger, at = 0 } = message;
+    const { logger, self, peer, at = 0 } = message;
     const known = byLogger.get(logger) ?? new Map<number, Section>();
     const section = known.get(message[unit]) ?? {
       authors: new Set(),
@@ -41,9 +35,8 @@ export function findAuthors(
       to: at,
     };
     byLogger.set(logger, known.set(message[unit], section));
-    const [self, peer] = [namedAuthor(message), otherServerIn(message)];
-    if (self !== undefined) section.authors.add(resolve(self));
-    if (peer !== undefined) section.peers.add(resolve(peer));
+    if (self !== undefined) section.authors.add(self);
+    if (peer !== undefined && namesOtherServer(message)) section.peers.add(peer);
     section.to = at;
     return section;
   });
@@ -51,19 +44,19 @@ export function findAuthors(
     [...byLogger].flatMap(([logger, known]) => {
       // Use the logger's name if no server names itself. If it has no number, it may be shared, so add the builder's id
       // in all files but the first.
-      const isFirst = builder.id === 1 || /\d/.test(logger);
-      const name = isFirst ? (parseServerName(logger) ?? logger) : `${logger} ${builder.id}`;
+      const isFirst = builderId === 1 || /\d/.test(logger);
+      const name = isFirst ? (parseServerName(logger) ?? logger) : `${logger} ${builderId}`;
       return findOwners([...known.values()], name);
     }),
   );
-  return messages.map((message, i) => namedAuthor(message) ?? owners.get(sections[i]!));
+  return messages.map(({ self }, i) => self ?? owners.get(sections[i]!));
 }
 
 /** True if blank lines can separate servers, because no server names itself on both sides of one. */
-function hasParagraphPerServer(messages: readonly PlacedMessage[]): boolean {
+function hasParagraphPerServer(messages: readonly IdentifiedMessage[]): boolean {
   const paragraphs = new Map<string, number>();
   return messages.every((message) => {
-    const self = namedAuthor(message);
+    const { self } = message;
     const key = `${message.section} ${self}`;
     const before = paragraphs.get(key) ?? message.paragraph;
     paragraphs.set(key, message.paragraph);
@@ -89,25 +82,4 @@ function findOwners(
     const isShared = owner === undefined || interleaved.has(owner) || section.peers.has(owner);
     return [section, isShared ? undefined : owner];
   });
-}
-
-function learnNames(message: LogMessage, names: Map<NodeId, NodeId>): void {
-  const members = [...(message.value('servers') ?? '').matchAll(MEMBER)];
-  for (const member of [...members.map(({ groups }) => groups), peerOf(message)]) {
-    const [from, to] = [parseServerName(member?.['address']), parseServerName(member?.['id'])];
-    if (from !== undefined && to !== undefined && from !== to) names.set(from, to);
-  }
-}
-
-/** The server that a line shows not to be its author. A candidate also logs its own vote as granted. */
-const otherServerIn = (message: LogMessage): NodeId | undefined =>
-  ['asks', 'rejects', 'cannot-reach', 'finds-newer-term'].includes(message.kind)
-    ? parseServerName(peerOf(message).id)
-    : undefined;
-
-/** The server that a line names as its author. In older versions, a follower's line also has the key `leader`. */
-function namedAuthor({ text, value }: LogMessage): NodeId | undefined {
-  if (/^(?:pre-)?voting for self$/.test(text)) return parseServerName(value('id'));
-  const self = value('node') ?? value('follower') ?? value('leader') ?? '';
-  return parseServerName(/^Node at (?<address>\S+) \[/.exec(self)?.groups?.['address']);
 }

@@ -1,15 +1,17 @@
 import type { NodeId, Role } from '../../../core/raft/node.js';
-import {
-  parseNonNegativeInteger,
-  isDamagedJsonLine,
-  parseServerName,
-} from '../parse-json-fields.js';
+import { parseNonNegativeInteger, isDamagedJsonLine } from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { withTimes, type NumberedMessage } from '../log-line-times.js';
 import { hasOmissionBetween, isAboutRaft } from '../log-line-topics.js';
 import { findAuthors } from './hashicorp-authors.js';
-import { parseHashicorpLine, peerOf, type LogMessage } from './hashicorp-lines.js';
+import { identifyServers, withOwnVotes, type IdentifiedMessage } from './hashicorp-identities.js';
+import {
+  findMembers,
+  MAX_ELECTION_MS,
+  parseHashicorpLine,
+  type LogMessage,
+} from './hashicorp-lines.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
@@ -29,6 +31,7 @@ export const hashicorpLogFormat: TraceFormat = {
       (prefix.includes('raft: ') && LIBRARY_VALUES.test(line))
     );
   },
+  findNames: findMembers,
   *read(lines, builder, _options, originals) {
     const parsed: NumberedMessage<LogMessage>[] = [];
     for (const [i, line] of lines.entries()) {
@@ -39,17 +42,18 @@ export const hashicorpLogFormat: TraceFormat = {
       else if (isAboutRaft(line)) builder.addUnusedLine(i + 1);
     }
     const timed = withTimes(parsed, originals, follows);
-    const messages = timed.map(([, message]) => message);
-    const authors = withWinners(messages, findAuthors(messages, builder));
+    const messages = identifyServers(timed, lines, builder.names);
+    const authors = withWinners(messages, findAuthors(messages, builder.id));
     const elections = new ElectionParser(usesPreVote(messages, authors));
-    for (const [i, [line, message]] of timed.entries()) {
+    for (const [i, message] of withOwnVotes(messages, authors, builder.names).entries()) {
+      const [line] = timed[i]!;
       if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? line, line)) elections.forget();
       const node = authors[i];
       if (node === undefined) builder.addUnusedLine(line, { lacksAuthor: true });
       else {
         const step = elections.parse(node, message);
         if (step !== null) builder.addLine(line, { ...step, node, at: message.at });
-        else if (PEER_KINDS.has(message.kind) && !peerOf(message).id) builder.addUnusedLine(line);
+        else if (PEER_KINDS.has(message.kind) && !message.peer) builder.addUnusedLine(line);
       }
     }
   },
@@ -103,6 +107,9 @@ const termOf = ({ value }: LogMessage) => parseNonNegativeInteger(value('term'))
 
 type Authors = readonly (NodeId | undefined)[];
 
+/** The longest time between a server's win and its line about being the leader. */
+const MAX_TAKEOVER_MS = 1000;
+
 /** Adds the authors of "election won", which names no server. The winner's next line is "entering leader state". */
 function withWinners(messages: readonly LogMessage[], authors: Authors): Authors {
   const all = [...authors];
@@ -118,7 +125,7 @@ function withWinners(messages: readonly LogMessage[], authors: Authors): Authors
     } else if (kind === 'leader') {
       const term = candidacies.get(node);
       candidacies.delete(node);
-      wins = wins.filter((win) => Math.abs(at - (messages[win]!.at ?? 0)) <= MAX_ELECTION_MS);
+      wins = wins.filter((win) => Math.abs(at - (messages[win]!.at ?? 0)) <= MAX_TAKEOVER_MS);
       const terms = wins.map((win) => termOf(messages[win]!));
       const isClear = new Set(terms).size === 1 && (terms[0] ?? Infinity) >= (term ?? 0);
       const position = isClear ? 0 : terms.indexOf(term);
@@ -149,9 +156,6 @@ function usesPreVote(messages: readonly LogMessage[], authors: Authors): boolean
 
 type Step = Omit<ParsedTraceLine, 'node' | 'at'>;
 
-/** The library's default election timeout. A later win may belong to another election, whose lines are missing. */
-const MAX_ELECTION_MS = 1000;
-
 /** Interprets lines about elections. */
 class ElectionParser {
   /** True if the servers use pre-vote, which is the default since hashicorp/raft 1.7. */
@@ -176,10 +180,9 @@ class ElectionParser {
     this.#terms.clear();
   }
 
-  parse(node: NodeId, message: LogMessage): Step | null {
-    const { at = 0, kind, text } = message;
+  parse(node: NodeId, message: IdentifiedMessage): Step | null {
+    const { at = 0, kind, text, peer } = message;
     const term = termOf(message);
-    const peer = parseServerName(peerOf(message).id);
     this.#trackElection(node, kind, term, at);
     switch (kind) {
       case 'start':
