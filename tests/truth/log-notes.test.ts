@@ -72,3 +72,18 @@ it('the reason about commands names the entry whose commands differ', () => {
   expect(formatPhrases(enLogAnswers, phrases)).toContain('S3 and S1 both have entry 3 from term 4');
   expect(formatPhrases(zhLogAnswers, phrases)).toContain('S3 和 S1 都存有任期 4 的条目 3');
 });
+
+it.each([
+  ['S1: [E1][E2] | S2: [E1]', 'terms are missing', ['S1: 1(E1) 2(E2) | S2: 1(E1)']],
+  [
+    'S1: 1 2 | S2 (kein Leader): 1 | S3: 1 2',
+    'unclear whether “kein Leader” marks the current leader',
+    ['(leader)', '(领导者)', ''].map((label) => `S1: 1 2 | S2 ${label}: 1 | S3: 1 2`),
+  ],
+])('the advice on %j leads to logs that can be read', (text, claim, corrections) => {
+  const parsed = parseLogs(text);
+  const phrases =
+    'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
+  expect(formatPhrases(enLogAnswers, phrases)).toContain(claim);
+  for (const corrected of corrections) expect(questionOf(corrected).logs[0]).toEqual([1, 2]);
+});

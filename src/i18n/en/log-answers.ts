@@ -111,6 +111,10 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '“{written}” was not understood. Write each term as a whole number from 1 to {maxTerm}, as in “S1: 1 1 2”.',
   'no-terms':
     'The entries of “{written}” have no terms, and differ from another log. Give each its term, as in “S1: 1(a) 2(b)”.',
+  'terms-missing':
+    'The terms are missing from “{written}”. Give each entry its term, as in “S1: 1(E1) 2(E2)”.',
+  'unclear-leader':
+    'It is unclear whether “{written}” marks the current leader. If it does, write just “leader”. Otherwise, remove it.',
   'not-a-log':
     '“{written}” was not understood as a log or a setting. Remove it, or write it like the other logs, as in “S1: 1 1 2”.',
   hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”.',

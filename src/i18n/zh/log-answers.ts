@@ -101,6 +101,9 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'not-a-term': '无法理解“{written}”。任期请写成 1 到 {maxTerm} 的整数，例如“S1: 1 1 2”。',
   'no-terms':
     '“{written}”的条目没有任期，且与另一份日志不同。请为每个条目写上任期，例如“S1: 1(a) 2(b)”。',
+  'terms-missing': '“{written}”缺少任期。请为每个条目写上任期，例如“S1: 1(E1) 2(E2)”。',
+  'unclear-leader':
+    '无法确定“{written}”是否表示当前的领导者。如果是，请只写“领导者”；否则请删除它。',
   'not-a-log':
     '无法把“{written}”读作日志或设置。请删除它，或照其他日志的写法来写，例如“S1: 1 1 2”。',
   hole: '“{written}”中有空位，所以没有读取。请写出每个条目的任期，直到最后一个，例如“1 1 2”。',

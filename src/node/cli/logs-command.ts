@@ -72,11 +72,14 @@ export async function runLogsCommand(
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
-  for (const note of notes) err(say(logParseNotePhrase(note)));
+  const assumed = notes.map((note) => say(logParseNotePhrase(note)));
+  for (const sentence of assumed) err(sentence);
   const answer = answerLogQuestion(question);
   if (args.includes('--json')) {
     if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
-    out(JSON.stringify(toJsonReport(question, answer)));
+    out(
+      JSON.stringify({ ...toJsonReport(question, answer), ...(assumed.length > 0 && { assumed }) }),
+    );
   } else for (const line of formatReport(question, answer)) out(line);
   return EXIT_ANSWERED;
 }

@@ -201,6 +201,8 @@ export interface LogInputProblem {
     | 'too-many-entries'
     | 'not-a-term'
     | 'no-terms'
+    | 'terms-missing'
+    | 'unclear-leader'
     | 'not-a-log'
     | 'hole'
     | 'pairs'
@@ -265,6 +267,19 @@ export type LogParseNote =
   /** Empty logs were added after the `given` ones, to make three. */
   | { readonly kind: 'completed'; readonly given: number };
 
+/** The words in a label, such as `our leader`, that are the only sign of who leads. */
+export interface GuessedLeader {
+  readonly line: number;
+  readonly text: string;
+  /** True if the term in that label was applied to all servers. */
+  readonly givesAllTerms: boolean;
+}
+
 export type ParsedLogs =
-  | { readonly question: LogQuestion; readonly notes: readonly LogParseNote[] }
+  | {
+      readonly question: LogQuestion;
+      readonly notes: readonly LogParseNote[];
+      /** Set only inside the reader, until the guess is checked. */
+      readonly guessedLeader?: GuessedLeader | undefined;
+    }
   | { readonly problem: LogInputProblem };

@@ -130,3 +130,9 @@ describe('raftarium logs', () => {
     ]);
   });
 });
+
+it.each(['1 2', '2 1'])('lists its assumptions about the log %s in the JSON', async (log) => {
+  expect(await jsonOf(`S1 (our leader): ${log} | S2: 1 | S3: 1`)).toMatchObject({
+    assumed: ['The server marked “our leader” was taken to be the leader now.'],
+  });
+});

@@ -1,5 +1,10 @@
 /* Rewrites two habits of students' notes that need an assumption: a placeholder at index 0, and entries without terms. */
-import { filledCellsOf, isBlank } from './log-entries.js';
+import {
+  ASSIGNMENT_COMMAND_REGEX,
+  filledCellsOf,
+  isBlank,
+  RAFT_KEYWORD_REGEX,
+} from './log-entries.js';
 import {
   areConsecutiveNumbers,
   LogParseError,
@@ -31,6 +36,15 @@ const ENTRIES_WITHOUT_TERMS =
 const hasOnlyNames = (log: Row): boolean =>
   ENTRIES_WITHOUT_TERMS.test(log.body) && !wordsOf(log).some(isBlank);
 
+/** Matches `E1` and `x=1`, whose numbers are not terms, unlike that of `t1`. */
+const NUMBERED_ENTRY = new RegExp(
+  String.raw`(?<![\p{L}\d])(?!t[ =_-]*\d|${RAFT_KEYWORD_REGEX})(?:(?:set )?${ASSIGNMENT_COMMAND_REGEX}|\p{L}+[_#-]?\d+|(?<=\[)\p{L}+(?: \d+)?(?=\]))`,
+  'giu',
+);
+
+const lacksTerms = ({ body }: Row): boolean =>
+  /\d/.test(body) && !/[\p{L}\d]/u.test(body.replaceAll(NUMBERED_ENTRY, ''));
+
 function withTerms(log: Row): Row {
   const entries = wordsOf(log).map((name) => `1(${name})`);
   return { ...log, body: entries.join(' ') };
@@ -38,10 +52,13 @@ function withTerms(log: Row): Row {
 
 /**
  * Gives term 1 to entries that have only names. Throws if two logs differ at an index, because their terms then decide
- * every answer.
+ * every answer, or if the names have numbers, which could be meant as terms.
  */
 export function withAssumedTerms(logs: readonly Row[]): RowsWithNotes {
   const filled = logs.filter((log) => filledCellsOf(log).length > 0);
+  const numbered = filled.find(lacksTerms);
+  if (numbered && filled.every((log) => lacksTerms(log) || hasOnlyNames(log)))
+    throw new LogParseError('terms-missing', numbered);
   const [longest = []] = filled.map(wordsOf).toSorted((a, b) => b.length - a.length);
   if (longest.length < 2 || !filled.every(hasOnlyNames)) return { rows: logs, notes: [] };
   const different = filled.find((log) => wordsOf(log).some((name, i) => name !== longest[i]));

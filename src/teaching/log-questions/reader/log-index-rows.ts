@@ -1,7 +1,13 @@
 /* Finds rows of indexes among the logs, such as one under each log. */
 import { countRowEntries, filledCellsOf } from './log-entries.js';
-import { isLogLabel, isTermLabel } from './log-labels.js';
+import {
+  containsKeyword,
+  FOLLOWER_KEYWORD_PATTERN,
+  isLogLabel,
+  isTermLabel,
+} from './log-labels.js';
 import { fitsPlace } from './log-names.js';
+import { LOG_QUESTION_LIMITS } from '../log-question.js';
 import { isIndexLabel } from './log-row-kinds.js';
 import { areConsecutiveNumbers, isLoneLabel, LogParseError, type Row } from './log-rows.js';
 
@@ -10,11 +16,32 @@ interface HeadingsAndLogs {
   readonly logs: readonly Row[];
 }
 
-const isBare = ({ label, body }: Row): boolean => label === '' && /^[\d\s,]*$/.test(body);
+const hasBareEntries = ({ body }: Row): boolean => /^[\d\s,]*$/.test(body);
+const isBare = (row: Row): boolean => row.label === '' && hasBareEntries(row);
 const isPartOfBlock = (row: Row): boolean =>
   isLoneLabel(row) || isTermLabel(row.label) || isLogLabel(row.label);
 export const countsUp = (row: Row): boolean =>
   row.label === '' && areConsecutiveNumbers(filledCellsOf(row));
+
+/**
+ * True if rows that count up may be logs without a role. A role is not a name, so among logs that have only roles, just
+ * the layout shows indexes: a row for each log, or one row below a cluster in which even the followers are labelled.
+ */
+function mayBeLogsWithoutRoles(counting: readonly Row[], logs: readonly Row[]): boolean {
+  const areWrittenAlike =
+    logs.some((log) => countRowEntries(log) > 0 && hasBareEntries(log)) || !counting.every(isBare);
+  if (!areWrittenAlike || logs.some(({ name }) => name !== '')) return false;
+  const filled = logs.filter((log) => countRowEntries(log) > 0);
+  const isCluster = logs.length >= LOG_QUESTION_LIMITS.minServers;
+  const hasRowForEachLog =
+    counting.length > 1 &&
+    filled.every((log, i) => countRowEntries(log) === filledCellsOf(counting[i]).length);
+  if (hasRowForEachLog)
+    return !isCluster && filled.every((log) => areConsecutiveNumbers(filledCellsOf(log)));
+  const hasFollower = logs.some(({ label }) => containsKeyword(FOLLOWER_KEYWORD_PATTERN, label));
+  const isBelowLogs = counting.every((row) => logs.every((log) => log.line < row.line));
+  return !(isCluster && hasFollower && (isBelowLogs || counting.length === logs.length));
+}
 
 /**
  * Returns the rows without a label that count up, and that stand out from the logs, because each log has a label or
@@ -34,6 +61,7 @@ function unlabelledIndexRows(rows: readonly Row[]): readonly Row[] {
   if (logs.length < 2 || isTableHeading || areCountedAsServers) return [];
   const filled = logs.filter((log) => countRowEntries(log) > 0);
   if (logs.some(isLoneLabel) || filled.length === 0 || filled.some(isBare)) return [];
+  if (mayBeLogsWithoutRoles(found, logs)) return [];
   const numbersLog = (row: Row): boolean => {
     const neighbours = [-1, 1].flatMap((step) => rows[rows.indexOf(row) + step] ?? []);
     const { length } = filledCellsOf(row);

@@ -8,8 +8,13 @@ import {
   normalizeServerLabel,
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
-import { LOG_QUESTION_LIMITS, type LogParseNote, type LogQuestion } from '../log-question.js';
-import { withoutMentions } from './log-roles.js';
+import {
+  LOG_QUESTION_LIMITS,
+  type GuessedLeader,
+  type LogParseNote,
+  type LogQuestion,
+} from '../log-question.js';
+import { notesForLabel, withoutMentions } from './log-roles.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
@@ -20,9 +25,7 @@ interface Table {
 
 export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   const [leader, secondLeader] = serversWithRole(LEADER_KEYWORD_PATTERN, table);
-  const lastLeader = [...table.logs, ...table.settings].findLast((row) =>
-    hasInLabel(LEADER_KEYWORD_PATTERN, row),
-  );
+  const lastLeader = [...table.logs, ...table.settings].findLast(namesLeader);
   if (lastLeader && secondLeader !== undefined) throw new LogParseError('two-leaders', lastLeader);
   const crashed = serversWithRole(CRASHED_KEYWORD_PATTERN, table);
   const terms = currentTermsOf(table, leader);
@@ -31,6 +34,22 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
     ...(leader !== undefined && { leader }),
     ...(crashed.length > 0 && { crashed }),
   };
+}
+
+const namesLeader = (row: Row): boolean => hasInLabel(LEADER_KEYWORD_PATTERN, row);
+
+/** Returns the words from which the leader was guessed, unless a setting or a plain role confirms them. */
+export function findGuessedLeader({ logs, settings }: Table): GuessedLeader | undefined {
+  const log = logs.find(namesLeader);
+  if (log === undefined || settings.some(namesLeader)) return undefined;
+  const guesses = notesForLabel(log).flatMap((note) =>
+    note.kind === 'read-as-leader' ? note.text : [],
+  );
+  const label = guesses.reduce((rest, guess) => rest.replace(guess, ''), log.label);
+  const [text] = guesses;
+  if (text === undefined || namesLeader({ ...log, label })) return undefined;
+  const hasTermSetting = settings.some((row) => hasInLabel(TERM_KEYWORD_PATTERN, row));
+  return { line: log.line, text, givesAllTerms: !hasTermSetting };
 }
 
 const wholeLabelOf = ({ label, rolesAfter = '' }: Row): string =>

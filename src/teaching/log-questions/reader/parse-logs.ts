@@ -9,6 +9,7 @@
  */
 import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
+import { givesOnlyCommitIndex } from './log-commit-index.js';
 import {
   findDifferentCommands,
   mayBeIndexes,
@@ -17,6 +18,7 @@ import {
 } from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
+import { checkGuessedLeader } from './log-guessed-leader.js';
 import { splitOffHeading } from './log-heading.js';
 import { withIndexRowsAsHeading } from './log-index-rows.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
@@ -35,7 +37,7 @@ import { splitOffRemarks, REMARK_FORMS } from './log-remarks.js';
 import { notesForLabel } from './log-roles.js';
 import { classifyRows } from './log-row-kinds.js';
 import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
-import { readSettings, settingNotes } from './log-settings.js';
+import { findGuessedLeader, readSettings, settingNotes } from './log-settings.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
@@ -44,7 +46,7 @@ const { minServers } = LOG_QUESTION_LIMITS;
 const MAX_TEXT_LENGTH = 4000;
 /** Rows are compared with each other, so their number is limited too. */
 const MAX_ROWS = 200;
-const QUOTES_ONE_PART = /pair-order|entries-as-objects|unknown-server|after-terms/;
+const QUOTES_ONE_PART = /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader/;
 
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
@@ -55,7 +57,7 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const parsed = readText(text);
+  const parsed = checkGuessedLeader(readText(text));
   // The reader rewrites lines, but a message quotes only what the user typed.
   const typedLines = text.split(LINE_BREAK).map((line) => line.trim());
   const asTyped = (note: LogParseNote): LogParseNote => {
@@ -118,9 +120,11 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
   return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
 }
 
-/** Reads the lines, and skips with a note those that only point at an entry. */
+/** Reads the lines, and skips with a note those that only point at an entry or give the commit index. */
 function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
-  const pointers = new Set(findPointerLines(lines));
+  // Bars may separate logs, so `readRows` decides about such lines.
+  const commitLines = lines.filter((line) => !/[|;]/.test(line.text) && givesOnlyCommitIndex(line));
+  const pointers = new Set([...findPointerLines(lines), ...commitLines]);
   const parsed = readTermsOrPairs(lines.filter((line) => !pointers.has(line)));
   if ('problem' in parsed) return parsed;
   const skipped = new Set([...pointers].map(({ text }) => text.trim()));
@@ -168,7 +172,7 @@ function completed(read: ReturnType<typeof readQuestion>): ParsedLogs {
   while (question.logs.length < minServers) question = withNewServer(question);
   const added: LogParseNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
   const problem = findLogLimitViolation(question);
-  return problem ? { problem } : { question, notes: [...read.notes, ...added] };
+  return problem ? { problem } : { ...read, question, notes: [...read.notes, ...added] };
 }
 
 /** Splits the lines into rows, settles where their labels end, and classifies them. */
@@ -176,10 +180,12 @@ function readRows(lines: readonly Line[]) {
   const split = splitIntoRows(lines);
   const excess = split.rows.filter((row) => !isEmpty(row))[MAX_ROWS];
   if (excess) throw new LogParseError('text-too-long', excess);
-  const sheet = splitOffSheetTitles(split.rows);
+  const commitRows = split.rows.filter(givesOnlyCommitIndex);
+  const sheet = splitOffSheetTitles(split.rows.filter((row) => !commitRows.includes(row)));
   const joined = rejoinSplitServerNames(sheet.rows);
   const labelled = disambiguateLeadingNumbers(joined.rows);
   const notes = [split, joined, labelled, sheet].flatMap((step) => step.notes);
+  notes.push(...commitRows.map(({ text }) => noteSkipped(text)));
   return { ...classifyRows(labelled.rows), notes };
 }
 
@@ -233,7 +239,11 @@ function readQuestion(
     ...(commands.flat().some(Boolean) && { commands }),
     ...(differentCommands && { differentCommands }),
   };
-  return { question: inUsualOrder(question, names), notes: [...distinctNotes] };
+  return {
+    question: inUsualOrder(question, names),
+    notes: [...distinctNotes],
+    guessedLeader: findGuessedLeader(table),
+  };
 }
 
 /** True if an empty row lies between unnamed logs, where the user may have meant it as an empty log. */

@@ -316,7 +316,7 @@ describe('parseLogs', () => {
     ['Server\tLog\tcurrentTerm\nS1\t1 1 2\t4\nS2\t1 1\t4\nS3\t1 3\t4', 'other-columns', 1],
     ['Index\tS1\tS2\tS3\n1\t1\t1\t1\n2\t1\t1\t3\n3\t2\t\t', 'other-columns', 1],
     ['3.1 4.1', 'pair-order', 1],
-    ['S1: 1 1\nS2: 1\nS3: 1\ncommitIndex: 1', 'not-a-log', 4],
+    ['S1: 1 1\nS2: 1\nS3: 1\nnextIndex: 1', 'not-a-log', 4],
     ['S1: 1 1\nS2: 1\nS3: 1\nThe leader is S3', 'not-a-log', 4],
     ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'not-a-log', 1],
     ['Leader 1 1 2\nFollower 1 1 1\nFollower 2 1 1', 'not-a-log', 2],
