@@ -29,15 +29,21 @@ const BATCH_LINES = 2000;
  * Returns a recorder's format or else the log format that most lines have, or undefined if no line identifies one. Lines
  * with only a format's wording decide only if no layout does.
  */
-export function* detectFormat(lines: readonly string[]): Generator<void, TraceFormat | undefined> {
+export function* detectFormat(
+  lines: readonly string[],
+  originals: readonly string[] = lines,
+): Generator<void, TraceFormat | undefined> {
   const scores = LOG_FORMATS.map((format) => ({ format, layouts: 0, lines: 0 }));
-  const filled = lines.filter((line) => line !== '');
+  const filled = [...lines.keys()].filter((i) => lines[i] !== '');
   for (let from = 0; from < filled.length; from += BATCH_LINES) {
     const batch = filled.slice(from, from + BATCH_LINES);
-    const recorder = RECORDER_FORMATS.find(({ matchesLine }) => batch.some(matchesLine));
+    const recorder = RECORDER_FORMATS.find(({ matchesLine }) =>
+      batch.some((i) => matchesLine(lines[i]!)),
+    );
     if (recorder !== undefined) return recorder;
-    for (const line of batch) {
-      const score = scores.find(({ format }) => format.matchesLine(line));
+    for (const i of batch) {
+      const line = lines[i]!;
+      const score = scores.find(({ format }) => format.matchesLine(line, originals[i]));
       if (score === undefined) continue;
       score.lines++;
       if (score.format.layout?.test(line) ?? true) score.layouts++;

@@ -69,7 +69,7 @@ export function* parseTraceWithProgress(
     const readOutputs: ProgramOutput[] = [];
     for (const [j, output] of outputs.entries()) {
       const { lines, places, originals = lines } = output;
-      const detection = detectFormat(lines);
+      const detection = detectFormat(lines, originals);
       let detected = detection.next();
       for (; detected.done !== true; detected = detection.next())
         yield (i + j / outputs.length) / files.length;
@@ -186,5 +186,5 @@ const DETECTION_CHARS = 1_000_000;
 /** Recognizes traces by their first lines. */
 export const looksLikeTrace = (text: string): boolean =>
   splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(
-    ({ lines }) => runGeneratorToEnd(detectFormat(lines)) !== undefined,
+    ({ lines, originals }) => runGeneratorToEnd(detectFormat(lines, originals)) !== undefined,
   );

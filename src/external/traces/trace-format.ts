@@ -6,7 +6,7 @@ import type { TraceFormatName } from './trace.js';
 export interface TraceFormat {
   readonly name: TraceFormatName;
   /** True if a line shows that it has this format. Words that any program could print are not enough. */
-  readonly matchesLine: (line: string) => boolean;
+  readonly matchesLine: (line: string, withCollectorPrefix?: string) => boolean;
   /** For a format that is also recognized by its wording: matches the lines that have its layout too. */
   readonly layout?: RegExp;
   /** Returns the old and new server names that a line states. `read` finds those of all files in the builder. */

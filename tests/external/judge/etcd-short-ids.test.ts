@@ -11,3 +11,8 @@ it.each(['vendor/go.etcd.io/etcd/raft', 'github.com/coreos/etcd/raft', 'go.etcd.
     expect(judgeTexts(lines.join('\n')).violations).toMatchObject([{ term: 2 }]);
   },
 );
+
+it('finds two leaders with short IDs if only the journal names etcd', () => {
+  const lines = [1, 2].map((id) => `Mar  2 10:00:00 host etcd[12]: ${id} became leader at term 2`);
+  expect(judgeTexts(lines.join('\n')).violations).toMatchObject([{ term: 2 }]);
+});

@@ -7,16 +7,19 @@ export interface EtcdLogLine {
   /** The message, which may still have a prefix. */
   readonly text: string;
   readonly fields: ParsedJsonObject;
+  /** The whole line, with its collector's prefix. */
+  readonly original: string;
 }
 
 /** Parses a line of an etcd server's JSON or text log, behind any prefix. */
-export function parseEtcdLogLine(line: string): EtcdLogLine {
+export function parseEtcdLogLine(line: string, original: string = line): EtcdLogLine {
   const fields = parseJsonLine(line.slice(Math.max(0, line.indexOf('{"')))) ?? {};
   const { msg, ts } = fields;
   return {
     at: parseTimestamp(ts, TIME_UNITS_PER_MS.seconds) ?? parseDateTime(line),
     text: (typeof msg === 'string' ? msg : line).replaceAll(/\s+/g, ' '),
     fields,
+    original,
   };
 }
 
@@ -92,20 +95,21 @@ export const isLongMemberId = (id: string): boolean => id.length >= (/[a-f]/.tes
 const LIBRARY_WORDS = /newRaft|Msg[A-Z]|\[logterm: |voters=|quorum is not active/;
 
 /** Matches the library's name, as in `go.etcd.io/raft`, or its source file after a glog header. */
-const LIBRARY_NAME = /\betcd|^[IWE]\d{4,6} .*\braft\.go:\d/;
+const LIBRARY_NAME = /\betcd|\b[IWE]\d{4,6} .{0,300}\braft\.go:\d/;
 
 /** True if the ID is the end of a name, as in `Server 1` or `node-1`. The library's messages begin with the ID. */
 export const hasNameForId = ({ prefix }: EtcdRaftMessage): boolean =>
   /(?:\w-|\b(?:server|node|peer|replica|member|follower|candidate|leader) #?)$/i.test(prefix);
 
 /** True if a line's format, source, member ID or wording shows that etcd's library wrote its message. */
-export function isWrittenByEtcd({ fields }: EtcdLogLine, message: EtcdRaftMessage): boolean {
+export function isWrittenByEtcd(
+  { fields, original }: EtcdLogLine,
+  message: EtcdRaftMessage,
+): boolean {
   const { prefix, text, values } = message;
   if (LOGGER.test(prefix) || (prefix === '' && typeof fields['caller'] === 'string')) return true;
   if (hasNameForId(message)) return false;
   return (
-    isLongMemberId(values['id'] ?? '') ||
-    LIBRARY_WORDS.test(text) ||
-    LIBRARY_NAME.test(`${prefix} ${JSON.stringify(fields)}`)
+    isLongMemberId(values['id'] ?? '') || LIBRARY_WORDS.test(text) || LIBRARY_NAME.test(original)
   );
 }

@@ -40,9 +40,9 @@ const FIELDS = [
 export const etcdServerLogFormat: TraceFormat = {
   name: 'etcd-server',
   layout: /"caller"|raft\d{4}\/| [A-Z] \| |\.go:\d+\t|\b[\da-f]{13,16}\b/,
-  matchesLine: (line) => {
+  matchesLine: (line, original) => {
     if (findEtcdRaftMessage(line.replaceAll(/\s+/g, ' ')) === null) return false;
-    const logged = parseEtcdLogLine(line);
+    const logged = parseEtcdLogLine(line, original);
     const message = findEtcdRaftMessage(logged.text);
     return message !== null && isWrittenByEtcd(logged, message);
   },
@@ -51,7 +51,7 @@ export const etcdServerLogFormat: TraceFormat = {
     for (const [i, line] of lines.entries()) {
       yield;
       if (line === '') continue;
-      const logged = parseEtcdLogLine(line);
+      const logged = parseEtcdLogLine(line, originals[i]);
       if (logged.fields['msg'] === undefined && isDamagedJsonLine(line))
         builder.addUnreadableLine(i + 1);
       else parsed.push([i + 1, { ...logged, message: findEtcdRaftMessage(logged.text) }]);
