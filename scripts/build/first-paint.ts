@@ -101,4 +101,25 @@ function filesOf(
   ]);
 }
 
-export const firstPaintPlugins = [prerenderPlugin, preloadPlugin];
+const MAIN_SCRIPT_TAG =
+  /<(?:script type="module"|link rel="modulepreload")[^>]* (?:src|href)="([^"]*)">(?:<\/script>)?/g;
+
+/**
+ * Replaces Vite's tags for the main scripts with a list, so that `index.html` decides when to request them. The
+ * browser's preload scanner would request the file of any tag at once.
+ */
+const mainScriptsPlugin: Plugin = {
+  name: 'main-scripts',
+  apply: (_, { command, mode }) => command === 'build' && mode !== 'file',
+  transformIndexHtml: {
+    order: 'post',
+    handler(html) {
+      const scripts = Array.from(html.matchAll(MAIN_SCRIPT_TAG), ([, path]) => path);
+      return html
+        .replaceAll(MAIN_SCRIPT_TAG, '')
+        .replace('content="[]"', () => `content='${JSON.stringify(scripts)}'`);
+    },
+  },
+};
+
+export const firstPaintPlugins = [prerenderPlugin, preloadPlugin, mainScriptsPlugin];

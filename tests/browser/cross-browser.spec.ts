@@ -12,6 +12,15 @@ test.describe.configure({ mode: 'default' });
 const LAPTOP = { width: 1366, height: 625 };
 const PHONE = { width: 390, height: 664 };
 
+test('A first visit starts after its prerendered picture', async ({ anyBrowser, baseURL }) => {
+  const page = await anyBrowser.newPage({ viewport: LAPTOP, permissions: [] });
+  await page.goto(`${baseURL}/`);
+  await expect.poll(() => page.evaluate(() => 'raftarium' in window, undefined)).toBe(true);
+  // `index.html` has moved the content of the template that it chose into the page.
+  const template = await page.evaluate((id) => document.getElementById(id)?.innerHTML, 'first-en');
+  expect(template).toBe('');
+});
+
 test('A leader is elected, commits a request, crashes and is replaced', async ({ visit }) => {
   const visitor = await visit(LAPTOP);
   await visitor.press('ArrowRight');

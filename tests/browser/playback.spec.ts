@@ -41,7 +41,9 @@ test.describe('Playback', () => {
       }, sampleMs);
     });
     await page.goto('/');
-    await expect(app.pauseButton).toBeVisible();
+    // The scripts wait for the first frame.
+    await page.clock.runFor(20);
+    await expect(app.nodes()).toHaveCount(3);
     await page.clock.runFor(5000);
     const opened = await page.evaluate(
       () => [...window.flights.values()].map(({ begin }) => begin)[0] ?? Infinity,
