@@ -25,7 +25,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'appliedByAll':
       return 'All three have applied x = 1. A heartbeat told both followers that it is committed.';
     case 'keptByMajority':
-      return `${failure.server} won, and has copied x = 2 to a majority. No log has an entry from a later term, so these servers refuse every candidate that lacks x = 2.`;
+      return `${failure.server} won, and has copied x = 2 to a majority. No log has an entry from a later term, so their logs are more up to date than any log without it.`;
     case 'deletedTooMany':
       return `The winner’s log is shorter than S1’s was, but it ends in a later term, which counts first. Its entry 2 differs, so S1 deleted ${failure.count} entries, from index 2 on.`;
     case 'copiedToOthers':
@@ -45,7 +45,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'rivalDeleted':
       return `${failure.server} was running while ${failure.leader} was the leader, so ${failure.leader} replaced the last copy of x = 3. A leader overwrites conflicting entries, whatever their term.`;
     default:
-      return 'x = 3 reached a majority first. It is from a later term than x = 2, so those servers refuse every candidate that has x = 2.';
+      return 'x = 3 reached a majority first. It is from a later term than x = 2, so their logs are more up to date than any that ends in x = 2.';
   }
 }
 

@@ -148,7 +148,7 @@ export const enHelp = {
     },
     clients: {
       title: 'Clients',
-      note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term. An unanswered request stays on screen until you send another. Click a client to retry.',
+      note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term. To see a client that has given up, select its server. Click a client to retry.',
       waits: 'is waiting',
       done: 'got a reply',
       stale: 'read a stale value',

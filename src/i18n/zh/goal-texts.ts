@@ -18,7 +18,7 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'appliedByAll':
         return '三台服务器都应用了 x = 1。两个跟随者都从心跳得知它已提交。';
       case 'keptByMajority':
-        return `${failure.server} 当选，并把 x = 2 复制到了多数派。没有哪份日志含有更高任期的条目，所以这些服务器会拒绝所有缺少 x = 2 的候选人。`;
+        return `${failure.server} 当选，并把 x = 2 复制到了多数派。没有哪份日志含有更高任期的条目，所以它们的日志比任何没有 x = 2 的日志都新。`;
       case 'deletedTooMany':
         return `当选者的日志比 S1 原来的短，但最后一个条目的任期更晚，而比较时先看任期。它的条目 2 与 S1 的不同，所以 S1 从索引 2 起删除了 ${failure.count} 个条目。`;
       case 'copiedToOthers':
@@ -38,7 +38,7 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'rivalDeleted':
         return `${failure.leader} 担任领导者时 ${failure.server} 正在运行，所以 x = 3 的最后一份副本被覆盖了。冲突的条目无论属于哪个任期，都会被领导者覆盖。`;
       default:
-        return 'x = 3 先复制到了多数派。它的任期比 x = 2 的高，所以这些服务器会拒绝所有存有 x = 2 的候选人。';
+        return 'x = 3 先复制到了多数派。它的任期比 x = 2 的高，所以它们的日志比任何以 x = 2 结尾的日志都新。';
     }
   },
   obstacle(obstacle) {

@@ -185,7 +185,9 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
         const headlines = clickThrough(page);
         expect(headlines.at(-1)?.split('|')[0]).not.toContain('?');
         const text = headlines.join().replaceAll(/\s/g, ' ');
-        expect(text).toMatch(REASONS[name] ?? /A majority voted for S\d/);
+        expect(text).toMatch(
+          REASONS[name] ?? /had a majority as soon as it counted the votes of S\d/,
+        );
         expect(text.split('can commit new writes').length).toBeLessThanOrEqual(2);
         page.stepByStop(1);
       }
