@@ -130,8 +130,8 @@ const DEMONSTRATIONS: Readonly<Record<string, (lecturer: Lecturer) => void>> = {
 /** What the stops must explain, for the demonstrations that are about more than a win. */
 const REASONS: Readonly<Record<string, RegExp>> = {
   majority: /Too few servers.*S\d stored it, but cannot commit/,
-  repair: /A majority voted.*are lost: a later leader/,
-  partition: /A majority voted.*stuck.*is lost: a later leader/,
+  repair: /had a majority.*are lost: a later leader/,
+  partition: /had a majority.*stuck.*is lost: a later leader/,
 };
 
 async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): Promise<string> {
