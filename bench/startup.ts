@@ -1,6 +1,6 @@
 import type { Browser } from '@playwright/test';
 import type { BenchBrowser } from './bench-browser.js';
-import { measureInTurn, throttle } from './comparison.js';
+import { measureInTurn, throttle, type Compared } from './comparison.js';
 import { median, type Measurement } from './measurements.js';
 
 const CHANGED_FRAMES = 10;
@@ -16,7 +16,8 @@ const MILESTONES = [
 
 /**
  * Measures a first visit with an empty cache: the time from navigation until the first paint, until the servers are
- * visible, until the page is usable, and until the tenth frame in which the drawing has changed.
+ * visible, until the page is usable, and until the tenth frame in which the drawing has changed. The figures named
+ * `local` are measured without slowing the CPU or the network.
  */
 export async function measureStartup(
   { browser, folder }: BenchBrowser,
@@ -24,15 +25,25 @@ export async function measureStartup(
   rounds = 9,
 ): Promise<readonly Measurement[]> {
   const folders = { page: folder, release: releaseFolder };
-  const visits = await measureInTurn(folders, rounds, (url) => timeMilestones(browser, url));
+  const visit = (isSlowed: boolean): Promise<Visits> =>
+    measureInTurn(folders, rounds, (url) => timeMilestones(browser, url, isSlowed));
+  return [
+    ...compareVisits('startup', await visit(true)),
+    ...compareVisits('startup.local', await visit(false)),
+  ];
+}
+
+type Visits = Compared<readonly (readonly number[])[]>;
+
+function compareVisits(prefix: string, visits: Visits): readonly Measurement[] {
   return MILESTONES.flatMap(({ name, maxRatio }, i) => {
     const pageMs = median(visits.page.map((times) => times[i] ?? NaN));
     const releaseMs = median(visits.release.map((times) => times[i] ?? NaN));
     return [
-      { name: `startup.${name}_ms`, value: pageMs, unit: 'ms' },
-      { name: `startup.release.${name}_ms`, value: releaseMs, unit: 'ms' },
+      { name: `${prefix}.${name}_ms`, value: pageMs, unit: 'ms' },
+      { name: `${prefix}.release.${name}_ms`, value: releaseMs, unit: 'ms' },
       {
-        name: `startup.${name}.per_release`,
+        name: `${prefix}.${name}.per_release`,
         value: pageMs / releaseMs,
         unit: '×',
         atMost: maxRatio,
@@ -42,9 +53,13 @@ export async function measureStartup(
 }
 
 /** Returns the time of each milestone, in ms. */
-async function timeMilestones(browser: Browser, url: string): Promise<readonly number[]> {
+async function timeMilestones(
+  browser: Browser,
+  url: string,
+  isSlowed: boolean,
+): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
-  await throttle(page, NETWORK);
+  if (isSlowed) await throttle(page, NETWORK);
   await page.addInitScript(markMilestones, CHANGED_FRAMES);
   await page.goto(url, { waitUntil: 'commit' });
   const found = await page.waitForFunction(

@@ -6,7 +6,12 @@ const SCRIPTS = ['entry.js', 'react.js'];
 const HEAD_SCRIPT = /<script>(.*?)<\/script>/s.exec(readFileSync('index.html', 'utf8'))?.[1] ?? '';
 
 /** Runs the script in the head of `index.html`, and returns the files that it requests. */
-function listEarlyRequests({ address = '/', hidden = false, globals = {} }): readonly string[] {
+function listEarlyRequests({
+  address = '/',
+  hidden = false,
+  responseMs = 60,
+  globals = {},
+}): readonly string[] {
   const requested: string[] = [];
   const baseURI = 'https://raftarium.example/';
   const window = {};
@@ -16,6 +21,7 @@ function listEarlyRequests({ address = '/', hidden = false, globals = {} }): rea
     window,
     parent: window,
     location: new URL(address, baseURI),
+    performance: { getEntriesByType: () => [{ requestStart: 500 }], now: () => 500 + responseMs },
     matchMedia: () => ({ matches: false }),
     document: {
       baseURI,
@@ -38,6 +44,7 @@ it.each([
   ['a lesson', { address: '/lesson/majority/' }],
   ['a shared run', { address: '/#run=abc' }],
   ['a background tab', { hidden: true }],
+  ['a slow network', { responseMs: 61 }],
   ['a frame', { globals: { parent: {} } }],
   ['a saved tab', { globals: { sessionStorage: { 'raftarium.run': '' } } }],
   ['a later visit', { globals: { localStorage: { getItem: () => '{"newcomer":false}' } } }],

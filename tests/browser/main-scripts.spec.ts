@@ -15,12 +15,10 @@ async function expectStart(page: Pick<Page, 'evaluate'>): Promise<void> {
 test.describe('Without animation frames', () => {
   test.beforeEach(({ page }) => page.addInitScript('requestAnimationFrame = () => 0'));
 
-  test('a first visit requests the main scripts only when its tab is hidden', async ({ page }) => {
-    const urls: string[] = [];
-    page.on('request', (request) => urls.push(request.url()));
+  test('a first visit runs the main scripts only when its tab is hidden', async ({ page }) => {
     await page.goto('/');
     await expect(page.locator('.stage .disc')).toHaveCount(3);
-    expect(urls.filter((url) => /assets\/(?:index|page-react)-/.test(url))).toEqual([]);
+    await expect(page.locator('script[type="module"]')).toHaveCount(0);
     await page.evaluate(hideTab);
     await expectStart(page);
   });
