@@ -4,7 +4,7 @@ import type { RaftNode } from '../../src/core/raft/node.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
 import { describeNews } from '../../src/i18n/en/goal-results.js';
 import { listTurnNews, type TurnNews } from '../../src/teaching/scenarios/goal-turn-news.js';
-import { endOfTurn, type GoalTurn } from '../../src/teaching/scenarios/goal-turn.js';
+import { endOfTurn, nextWriteOf, type GoalTurn } from '../../src/teaching/scenarios/goal-turn.js';
 import type { GoalMove } from '../../src/teaching/scenarios/lesson-goals.js';
 import {
   GOAL_BY_LESSON,
@@ -225,7 +225,7 @@ function checkContinuations(
 describe('The reply to an action in a goal', () => {
   it.each([
     ['majority', 'crash S2, crash S3, crash S4, write', '3 of all 5 servers'],
-    ['write', 'write, playOn', 'can’t commit it until'],
+    ['write', 'write, playOn', 'as committed until'],
     ['leader-dies', 'elect S3', 'S2 refused'],
     ['disk', 'crash S3, restart S3', 'forgotten its vote'],
     ['five-logs', 'elect S2', 'extra entries'],
@@ -240,4 +240,9 @@ describe('The reply to an action in a goal', () => {
       expect(checkContinuations(name, [], 3)).toBeGreaterThan(3);
     },
   );
+});
+
+it('offers no write with the value of an entry that has been replaced', () => {
+  const goal = play(GOAL_BY_LESSON['own-term'], parseMoves('elect S1, restart S5'));
+  expect(nextWriteOf(goal.now)).toBe('SET x = 4');
 });

@@ -66,7 +66,7 @@ export function describeNews(news: TurnNews): string {
     case 'stuck':
       return `${news.leader} can’t confirm ${write}, which is only on ${servers}. It needs a majority: ${news.needed} of all ${news.total} servers, reachable or not.`;
     case 'uncommitted':
-      return `${write} is stored ${isOne ? `only on ${servers}, so it can still be lost` : `on ${servers}`}. ${news.leader} can’t commit it until it hears that a majority has it.`;
+      return `${write} is stored ${isOne ? `only on ${servers}, so it can still be lost` : `on ${servers}`}. ${news.leader} can’t mark it as committed until it hears that a majority has it.`;
     case 'committed':
       return `${news.leader} committed ${write}: it is from ${news.leader}’s own term, and a majority has it.`;
     case 'copied':

@@ -54,7 +54,7 @@ export const enPresenter = {
     opening: 'Opening…',
     notices: {
       stopDeleted: 'The stop was deleted.',
-      runContinues: 'This run starts where the previous item ends. Undo adds its earlier stops.',
+      runContinues: 'The stops that repeat the previous item were left out. Undo brings them back.',
       runTrimmed: 'The earlier stops were deleted.',
       editsKept: 'Undo has kept what you added, because you have edited it since.',
       itemRemoved: 'The item was removed.',

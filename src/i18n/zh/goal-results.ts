@@ -59,7 +59,7 @@ export function describeNews(news: TurnNews): string {
     case 'stuck':
       return `只有 ${servers} 存下了 ${write}，${news.leader} 无法确认。多数派是全部 ${news.total} 台中的 ${news.needed} 台，联系不上的也算在总数里。`;
     case 'uncommitted':
-      return `${servers} 存下了 ${write}${news.servers.length === 1 ? '，但只有这一份，仍可能丢失' : ''}。${news.leader} 得知多数派都有它之后，才能提交。`;
+      return `${servers} 存下了 ${write}${news.servers.length === 1 ? '，但只有这一份，仍可能丢失' : ''}。${news.leader} 得知多数派都有它之后，才能把它标记为已提交。`;
     case 'committed':
       return `${news.leader} 提交了 ${write}：它来自 ${news.leader} 的当前任期，而且多数派都有它。`;
     case 'copied':

@@ -55,7 +55,7 @@ export const zhPresenter: PresenterWords = {
     opening: '正在打开…',
     notices: {
       stopDeleted: '已删除这一站。',
-      runContinues: '这次运行从上一项结束的地方开始。撤销即可补回之前的各站。',
+      runContinues: '已略去与上一项重复的各站，撤销即可恢复。',
       runTrimmed: '已删除之前的各站。',
       editsKept: '添加的内容已被你编辑过，因此撤销时予以保留。',
       itemRemoved: '已移除这一项。',

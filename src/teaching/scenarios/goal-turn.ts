@@ -37,9 +37,9 @@ const QUIET_MS = { heartbeats: 250, elections: 650 };
 
 export const endOfTurn = ({ moments }: GoalTurn): Moment => moments.at(-1) ?? moments[0];
 
-function latestValueOf({ world, calls }: Moment): number {
-  const values = world.servers.flatMap(({ node }) =>
-    [...node.log].map(({ command }) => Number(/^SET x = (\d+)$/.exec(command)?.[1] ?? 0)),
+function latestValueOf({ world, calls, initialDisks }: Moment): number {
+  const values = [...initialDisks, ...world.servers.map(({ node }) => node)].flatMap(({ log }) =>
+    [...log].map(({ command }) => Number(/^SET x = (\d+)$/.exec(command)?.[1] ?? 0)),
   );
   return Math.max(calls.count, ...values);
 }

@@ -170,7 +170,7 @@ export async function openPlan(plan: ClassPlan): Promise<void> {
   if (addsRun) await addCurrentRun(plan);
 }
 
-/** Adds the user's run. If it continues the plan's last item, it starts where that item ends. */
+/** Adds the user's run. If it continues the plan's last item, the repeated stops are left out. */
 export async function addCurrentRun(plan: ClassPlan): Promise<void> {
   const item = await itemOfCurrentRun(
     plan.page,
