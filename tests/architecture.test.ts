@@ -204,7 +204,6 @@ it('the initial bundle has only these catalogs, each with both languages', () =>
     'src/i18n/zh/capability-labels.ts',
     'src/i18n/zh/client-status.ts',
     'src/i18n/zh/message-descriptions.ts',
-    'src/i18n/zh/screen-reader-announcements.ts',
     'src/i18n/zh/story.ts',
     'src/i18n/zh/votes-and-log-annotations.ts',
   ]);

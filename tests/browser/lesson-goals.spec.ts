@@ -43,6 +43,14 @@ test('A lesson’s goal is missed and then reached by keyboard, with everything 
   await expect(button(words.lesson.goalReached)).toHaveCount(1);
 });
 
+test('A clicker opens the goal after a lesson’s last step', async ({ app, page }) => {
+  await app.open('/lesson/majority/');
+  await expect(page.locator('.step')).toBeVisible();
+  while ((await page.locator('.your-turn').count()) === 0) await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.goal-card')).toBeVisible();
+});
+
 test('A goal opens from Lessons, offers its actions in the picture, and survives a reload', async ({
   app,
   page,

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { activeStepAtPlayhead } from '../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../src/app/features/lesson/resume-lesson.js';
 import { openLectureFromHash } from '../../src/app/features/presenter/lecture-runner.js';
 import { parsePlaylistHash } from '../../src/app/features/presenter/playlist.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
 import { describeNews } from '../../src/i18n/en/goal-results.js';
-import { listTurnNews, type TurnNews } from '../../src/teaching/scenarios/goal-turn-news.js';
+import { listTurnNews, type TurnNews } from '../../src/teaching/episodes/goal-turn-news.js';
 import { endOfTurn, nextWriteOf, type GoalTurn } from '../../src/teaching/scenarios/goal-turn.js';
 import type { GoalMove } from '../../src/teaching/scenarios/lesson-goals.js';
 import {

@@ -5,7 +5,7 @@ import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../src/app/features/lesson/resume-lesson.js';
 import { countLessonSteps } from '../../src/app/features/lesson/step-lookup.js';
 import { showAnswer } from '../../src/app/features/scenarios/open-search-destination.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';

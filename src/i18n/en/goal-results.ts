@@ -1,4 +1,4 @@
-import type { TurnNews } from '../../teaching/scenarios/goal-turn-news.js';
+import type { TurnNews } from '../../teaching/episodes/goal-turn-news.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { formatList } from './grammar.js';
 

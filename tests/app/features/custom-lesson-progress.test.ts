@@ -7,7 +7,7 @@ import {
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
 import { updateRunDescription } from '../../../src/app/features/lesson/lesson-editing.js';
-import { resumeLesson } from '../../../src/app/features/lesson/open-lesson.js';
+import { resumeLesson } from '../../../src/app/features/lesson/resume-lesson.js';
 import {
   lessonIdOf,
   loadLessonProgress,

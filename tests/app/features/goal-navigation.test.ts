@@ -11,7 +11,7 @@ import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
-import { resumeLesson } from '../../../src/app/features/lesson/open-lesson.js';
+import { resumeLesson } from '../../../src/app/features/lesson/resume-lesson.js';
 import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
 import { isLessonFinished, loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
 import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
@@ -24,9 +24,6 @@ import type { RunDescription } from '../../../src/teaching/scenarios/run-descrip
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { en } from '../../../src/i18n/en/words.js';
-
-// The card is not needed here, and is slow to import.
-vi.mock('../../../src/app/features/lesson/goal-card.js', () => ({ GoalCard: null }));
 
 const GOAL = 'crash-the-most';
 const CRASH = { kind: 'crash', server: 'S2' } as const;
@@ -73,8 +70,8 @@ it('A clicker goes from the last step to the goal, and on to the next lesson', a
   openLessonStep(page, lesson, countLessonSteps(lesson.lesson!) - 1);
   answerLessonQuestion(page, 0);
   state().tool!.onAdvance!('step');
-  await vi.dynamicImportSettled();
-  expect(attempt()?.moves).toEqual([]);
+  expect(state().tool).toHaveProperty('requestedGoal', GOAL);
+  openGoal(page, GOAL);
   state().tool!.onAdvance!('step');
   await vi.dynamicImportSettled();
   expect(state().runDescription?.lesson?.name).toBe('leader');

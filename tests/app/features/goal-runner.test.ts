@@ -1,6 +1,6 @@
 // @module-tag slow
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { goalOfferedBy } from '../../../src/app/features/lesson/goal-loader.js';
+import { goalOfferedBy } from '../../../src/app/features/lesson/offered-goal.js';
 import {
   continueSolution,
   makeGoalMove,

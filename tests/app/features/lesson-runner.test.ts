@@ -32,7 +32,7 @@ import {
   saveCurrentStep,
   saveResultSeen,
 } from '../../../src/app/features/lesson/progress-storage.js';
-import { resumeLesson } from '../../../src/app/features/lesson/open-lesson.js';
+import { resumeLesson } from '../../../src/app/features/lesson/resume-lesson.js';
 import { listLessonQuestions } from '../../../src/teaching/scenarios/lesson-questions.js';
 import reasons from '../../../src/teaching/scenarios/reasons.json';
 import {

@@ -10,7 +10,7 @@ import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../../src/app/features/lesson/resume-lesson.js';
 import {
   continueFromLogs,
   playRunProducingLogs,

@@ -3,7 +3,7 @@ import { Suspense, useState, type ReactNode } from 'react';
 import { lessonGoalWords } from '../../../i18n/catalogs/lesson-goals.js';
 import { scenarioWords } from '../../../i18n/catalogs/scenarios.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
-import { listTurnNews } from '../../../teaching/scenarios/goal-turn-news.js';
+import { listTurnNews } from '../../../teaching/episodes/goal-turn-news.js';
 import { endOfTurn, nextWriteOf, type GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalMove } from '../../../teaching/scenarios/lesson-goals.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';

@@ -6,9 +6,10 @@ import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { useTogglePlayback } from '../playback/use-toggle-playback.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import { resumeLesson } from './open-lesson.js';
+import { resumeLesson } from './resume-lesson.js';
 import { countLessonSteps } from './step-lookup.js';
-import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { openGoalWhenLoaded } from './goal-loader.js';
+import { goalOfferedBy } from './offered-goal.js';
 import { NextLessonButton } from './next-lesson-button.js';
 import {
   answerLessonQuestion,

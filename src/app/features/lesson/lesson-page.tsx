@@ -4,7 +4,7 @@ import { lessonGoalOf } from '../../store/state/app-state.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { PlaybackBar } from '../playback/playback-bar.js';
-import { GoalCard } from './goal-loader.js';
+import { GoalCard, useRequestedGoal } from './goal-loader.js';
 import { LessonCard } from './lesson-card.js';
 import { answerByPress, leaveStepIfItWaits } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
@@ -36,6 +36,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const logView = useAppState((state) => state.logView);
   const isExperimentOpen = useAppState((state) => state.isExperimentOpen);
   const goal = useAppState((state) => lessonGoalOf(state.tool));
+  useRequestedGoal();
   const picture = goal && hiddenParts.includes('log') ? 'only-cluster' : pictureOfStep(current);
   const followsStep = current !== null && current.phase !== 'other-branch';
   const showsTools = !goal && (!followsStep || isExperimentOpen);

@@ -42,7 +42,7 @@ import {
   saveLessonAnswer,
   saveCurrentStep,
 } from './progress-storage.js';
-import { goalOfferedBy, openGoalWhenLoaded } from './goal-loader.js';
+import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from './syllabus.js';
@@ -363,7 +363,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     onAdvance(how) {
       const current = getCurrent();
       const state = raftarium.store.getState();
-      const { runDescription, playing } = state;
+      const { runDescription, playing, tool } = state;
       if (current === null || runDescription === null || current.phase === 'other-branch')
         return false;
       const resumesRun = current.phase === 'running' && !playing;
@@ -375,7 +375,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       else if (current.phase === 'awaiting-answer')
         answerLessonQuestion(raftarium, earlierTestAnswer(current, runDescription) ?? null);
       else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
-      else if (current.phase === 'complete' && goal) void openGoalWhenLoaded(raftarium, goal);
+      else if (current.phase === 'complete' && goal && tool?.name === 'lesson')
+        raftarium.setTool({ ...tool, requestedGoal: goal });
       else if (current.phase === 'complete')
         void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
       // Continuing early skips to the end of the step.

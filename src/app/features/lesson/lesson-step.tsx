@@ -4,7 +4,7 @@ import { scoreLessonResult } from '../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { ClientSessionTable } from './client-table.js';
-import { goalOfferedBy } from './goal-loader.js';
+import { goalOfferedBy } from './offered-goal.js';
 import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { SubmitResultForm, buildLessonResult, UnsavedProgressWarning } from './submit-result.js';

@@ -81,6 +81,8 @@ export interface LessonTool extends ToolHandlers {
   readonly awaitedAction?: (state: AppState) => AwaitedAction | null;
   /** Set while the learner tries the lesson's goal, whose run then replaces the lesson's. */
   readonly goal?: GoalAttempt | undefined;
+  /** The goal that the lesson's page is about to open. */
+  readonly requestedGoal?: LessonGoalName;
 }
 
 /** The action that a lesson's step asks the learner to perform. */

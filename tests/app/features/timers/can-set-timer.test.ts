@@ -3,7 +3,7 @@ import {
   startManualMode,
   startPartitionTool,
 } from '../../../../src/app/features/faults/fault-tools.js';
-import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../../../src/app/features/lesson/resume-lesson.js';
 import { canSetTimer } from '../../../../src/app/features/timers/can-set-timer.js';
 import { openRecording, pageWith, worldOf, type RunMaker } from '../../../support/kinds-of-run.js';
 

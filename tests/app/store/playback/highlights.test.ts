@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../../../src/app/features/lesson/resume-lesson.js';
 import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
 import {
   visibleHighlight,

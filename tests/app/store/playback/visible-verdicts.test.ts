@@ -4,7 +4,7 @@ import {
   openLessonStep,
   performLessonAction,
 } from '../../../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../../src/app/features/lesson/open-lesson.js';
+import { openLessonByName } from '../../../../src/app/features/lesson/resume-lesson.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
 import { locateLessonStep } from '../../../../src/app/features/lesson/step-lookup.js';

@@ -8,7 +8,7 @@ import {
   type ElectionNews,
 } from './goal-election-news.js';
 import { listLogNews, type LogNews } from './goal-log-news.js';
-import { endOfTurn, type GoalTurn } from './goal-turn.js';
+import { endOfTurn, type GoalTurn } from '../scenarios/goal-turn.js';
 
 /** How many servers could form a majority. `count` of them are connected to `leader`, or are running if it is null. */
 interface ClusterNews {
