@@ -101,3 +101,16 @@ test('The panel of a phone stays open between timer fields', async ({ app, page 
   await typeTimers(app);
   await expectNoAxeViolations(page, 'timers on a phone');
 });
+
+test('Between two events, screen readers get the time left that the field shows', async ({
+  app,
+}) => {
+  await app.openEmptyRun();
+  await app.advance(100);
+  await app.openTab('inspect');
+  await expect(timerField(app, 'S1')).not.toHaveValue('');
+  const shown = await timerField(app, 'S1').inputValue();
+  await expect(app.cluster.locator('.in-words li').first()).toContainText(
+    words.page.stage.electionLeft(shown),
+  );
+});

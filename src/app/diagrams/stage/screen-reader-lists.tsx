@@ -4,7 +4,12 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
-import { useWords, useScreenReaderState, useLocalizedCatalog } from '../../ui/app-context.js';
+import {
+  useApp,
+  useWords,
+  useScreenReaderState,
+  useLocalizedCatalog,
+} from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
 import { areElectionsScripted } from '../../store/modes/lesson-view.js';
@@ -23,6 +28,8 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
   const clientText = useLocalizedCatalog(clientStatusWords);
   const appState = useScreenReaderState();
   const { world } = appState.moment;
+  // A run can be paused between two events.
+  const { time } = useApp().raftarium.playhead();
   const clients = visibleClients(appState);
   const tallies = visibleTallies(world, visibleHighlight(appState));
   const flying = world.exchanges.filter((one) => isInFlight(one) && !isConnectionError(one));
@@ -35,7 +42,7 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
             {nodeAriaLabel(
               server,
               words,
-              describeCountdown(server, world, words, areElectionsScripted(appState)),
+              describeCountdown(server, world, words, areElectionsScripted(appState), time),
             )}
           </li>
         ))}
@@ -90,12 +97,13 @@ export function describeCountdown(
   world: World,
   { stage }: Words,
   hidesElectionTimer = false,
+  time: number = world.time,
 ): string {
-  const lease = status === 'up' ? leaderQuorumContact(world, node, world.time)?.lease : null;
+  const lease = status === 'up' ? leaderQuorumContact(world, node, time)?.lease : null;
   if (lease)
     return lease.left > 0 ? stage.leaseLeft(formatMs(Math.ceil(lease.left))) : stage.noLease;
   const timer = displayedTimerOf(node);
   if (timer === null || (hidesElectionTimer && node.leadership === null)) return '';
   const formatRemaining = node.leadership === null ? stage.electionLeft : stage.heartbeatLeft;
-  return formatRemaining(formatTimeLeft(timer, world.time));
+  return formatRemaining(formatTimeLeft(timer, time));
 }
