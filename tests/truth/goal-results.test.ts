@@ -246,3 +246,10 @@ it('offers no write with the value of an entry that has been replaced', () => {
   const goal = play(GOAL_BY_LESSON['own-term'], parseMoves('elect S1, restart S5'));
   expect(nextWriteOf(goal.now)).toBe('SET x = 4');
 });
+
+it.each(['S2', 'S3'])('is right that %s can win with a shorter log than S1', (id) => {
+  const { turns, now } = play(GOAL_BY_LESSON['five-logs'], parseMoves(`elect ${id}`));
+  const start = turns[0]!.moments[0].world;
+  expect(nodeIn(start, id).log.length).toBeLessThan(nodeIn(start, 'S1').log.length);
+  expect(nodeIn(now.world, id).leadership).not.toBeNull();
+});

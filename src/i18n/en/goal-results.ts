@@ -64,7 +64,7 @@ export function describeNews(news: TurnNews): string {
     case 'forgotVote':
       return `${news.server} has forgotten its vote, which was only in memory.`;
     case 'stuck':
-      return `${news.leader} can’t confirm ${write}, which is only on ${servers}. It needs a majority: ${news.needed} of all ${news.total} servers, reachable or not.`;
+      return `${write} is only on ${servers}, so it isn’t safe. To confirm it, ${news.leader} needs a majority: ${news.needed} of all ${news.total} servers, reachable or not.`;
     case 'uncommitted':
       return `${write} is stored ${isOne ? `only on ${servers}, so it can still be lost` : `on ${servers}`}. ${news.leader} can’t mark it as committed until it hears that a majority has it.`;
     case 'committed':
@@ -72,7 +72,7 @@ export function describeNews(news: TurnNews): string {
     case 'copied':
       return `${news.leader} sent the missing ${write} to ${servers}.`;
     case 'copiedOlder':
-      return `${news.leader} copied ${write} to ${servers}. Copies alone don’t commit an entry from an earlier term.`;
+      return `${news.leader} copied ${write} to ${servers}. Copies alone don’t commit an entry from an earlier term, in case a later one replaces it.`;
     case 'applied':
       return `${servers} heard that ${write} is committed, and applied it.`;
     case 'notApplied':

@@ -29,7 +29,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'deletedTooMany':
       return `The winner’s log is shorter than S1’s was, but it ends in a later term, which counts first. Its entry 2 differs, so S1 deleted ${failure.count} entries, from index 2 on.`;
     case 'copiedToOthers':
-      return 'S1 won, and a leader never deletes its own entries. But the longest log need not win: a candidate only has to be as up to date as a majority.';
+      return 'S1 won, and a leader never deletes its own entries. But the longest log need not win: S2 and S3 began with shorter logs that a majority would also accept.';
     case 'committed':
       return `${failure.leader} could reach a majority, which stored x = 2 in the term in which it was written. So x = 2 is committed, and no leader can replace it.`;
     case 'oldEntryCommitted':

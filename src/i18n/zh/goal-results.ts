@@ -57,7 +57,7 @@ export function describeNews(news: TurnNews): string {
     case 'forgotVote':
       return `${news.server} 的投票记录只在内存里，现在已经丢了。`;
     case 'stuck':
-      return `只有 ${servers} 存下了 ${write}，${news.leader} 无法确认。多数派是全部 ${news.total} 台中的 ${news.needed} 台，联系不上的也算在总数里。`;
+      return `只有 ${servers} 存下了 ${write}，还不安全，${news.leader} 无法确认。多数派是全部 ${news.total} 台中的 ${news.needed} 台，联系不上的也算在总数里。`;
     case 'uncommitted':
       return `${servers} 存下了 ${write}${news.servers.length === 1 ? '，但只有这一份，仍可能丢失' : ''}。${news.leader} 得知多数派都有它之后，才能把它标记为已提交。`;
     case 'committed':
@@ -65,7 +65,7 @@ export function describeNews(news: TurnNews): string {
     case 'copied':
       return `${news.leader} 给 ${servers} 补上了 ${write}。`;
     case 'copiedOlder':
-      return `${news.leader} 把 ${write} 复制给了 ${servers}。旧任期的条目不能只靠副本数提交。`;
+      return `${news.leader} 把 ${write} 复制给了 ${servers}。旧任期的条目不能只靠副本数提交：若有任期更晚的条目，仍可能覆盖它。`;
     case 'applied':
       return `${servers} 得知 ${write} 已提交，于是应用了它。`;
     case 'notApplied':

@@ -22,7 +22,7 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'deletedTooMany':
         return `当选者的日志比 S1 原来的短，但最后一个条目的任期更晚，而比较时先看任期。它的条目 2 与 S1 的不同，所以 S1 从索引 2 起删除了 ${failure.count} 个条目。`;
       case 'copiedToOthers':
-        return 'S1 当选了，而领导者从不删除自己的条目。但当选的未必是日志最长的：候选人的日志只要不比多数派的旧就行。';
+        return 'S1 当选了，而领导者从不删除自己的条目。但当选的未必是日志最长的：S2 和 S3 起初的日志更短，却同样能得到多数派的票。';
       case 'committed':
         return `${failure.leader} 能与多数派通信，x = 2 在写入它的任期内就存到了多数派。所以它已提交，任何领导者都不能覆盖它。`;
       case 'oldEntryCommitted':
