@@ -72,7 +72,7 @@ export function describeNews(news: TurnNews): string {
     case 'copied':
       return `${news.leader} sent the missing ${write} to ${servers}.`;
     case 'copiedOlder':
-      return `${news.leader} copied ${write} to ${servers}. Copies alone don’t commit an entry from an earlier term, in case a later one replaces it.`;
+      return `${news.leader} copied ${write} to ${servers}. Copies alone don’t commit an entry from an earlier term, in case a newer entry replaces it.`;
     case 'applied':
       return `${servers} heard that ${write} is committed, and applied it.`;
     case 'notApplied':

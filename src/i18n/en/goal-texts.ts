@@ -19,7 +19,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'threeCandidates':
       return 'Nobody can win this election, but it has three candidates. The goal allows only two.';
     case 'twoCrashed':
-      return 'The goal needs two running servers. One alone is no majority, because the two that are down still count.';
+      return 'Only one server is running, and the goal needs two. A majority is still two of three, even while servers are down.';
     case 'crashedTooEarly':
       return `${failure.server} crashed before it had stored x = 1.`;
     case 'appliedByAll':

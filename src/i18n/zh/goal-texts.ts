@@ -12,7 +12,7 @@ export const zhGoalTexts: typeof enGoalTexts = {
       case 'threeCandidates':
         return '这次选举没有人能当选，但候选人有三个。目标只允许两个。';
       case 'twoCrashed':
-        return '这个目标需要两台服务器在运行。只剩一台不算多数派，因为宕机的两台也计入总数。';
+        return '只剩一台服务器在运行，而这个目标需要两台。即使有服务器宕机，多数派仍是三台中的两台。';
       case 'crashedTooEarly':
         return `${failure.server} 还没存储 x = 1 就宕机了。`;
       case 'appliedByAll':
