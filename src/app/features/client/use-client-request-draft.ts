@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
+import type { Moment } from '../../../core/history/moment.js';
+import type { Run } from '../../../core/history/run.js';
 import {
   findUnansweredSession,
   nextClientSequence,
@@ -73,9 +75,7 @@ export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
       return findLeader(world) === null ? actions.reasons.noLeader : null;
     return findServer(world, to)?.status === 'down' ? words.down(to) : null;
   });
-  const suggestion = useAppState(
-    useMemo(() => createSuggestionSelector(raftarium, lastSent), [raftarium, lastSent]),
-  );
+  const suggestion = useSuggestion(lastSent);
   const request = text.trim() === '' ? suggestion : text;
   const parsed = parseTypedRequest(request);
   const problem = parsed.ok ? obstacle : words.errors[parsed.error];
@@ -150,30 +150,39 @@ function labelOf(command: KvCommand): string {
     : formatKvCommand(command).replace(/^SET /, '');
 }
 
-/** Creates a selector for the request that a lesson waits for, or else for a new write. */
-function createSuggestionSelector(
-  raftarium: Raftarium,
-  lastSent: string | undefined,
-): (state: AppState) => string {
-  let cached: { readonly inputs: readonly unknown[]; readonly command: string } | undefined;
-  return (state: AppState): string => {
-    const awaited = awaitedLessonAction(state)?.command;
-    if (awaited?.do === 'request') return awaited.command;
-    const { world, calls } = state.moment;
+/** Returns the request that a lesson waits for, or else a new write. */
+function useSuggestion(lastSent: string | undefined): string {
+  const { raftarium } = useApp();
+  const awaited = useAppState((state) => {
+    const command = awaitedLessonAction(state)?.command;
+    return command?.do === 'request' ? command.command : null;
+  });
+  const source = useAppState(useMemo(() => createSourceSelector(raftarium), [raftarium]));
+  // The search reads the whole run, so it must not be in a selector, which runs for every command of a program.
+  const write = useMemo(
+    () => suggestCommand(source.run, source.moment, lastSent),
+    [source, lastSent],
+  );
+  return awaited ?? write;
+}
+
+interface SuggestionSource {
+  readonly run: Run;
+  readonly moment: Moment;
+}
+
+/** Creates a selector whose result changes only when the run may have a new command. */
+function createSourceSelector(raftarium: Raftarium): (state: AppState) => SuggestionSource {
+  let cached: (SuggestionSource & { readonly inputs: readonly unknown[] }) | undefined;
+  return ({ moment, branch }: AppState): SuggestionSource => {
+    const { world, calls, isObserved } = moment;
     const run = raftarium.run();
-    // The search reads every log, so it is not repeated for automatic requests, which cannot change its result.
-    const logs = world.stream === null ? world.servers.map(({ node }) => node.log) : [];
+    // Only real servers get entries without a known request, and automatic requests cannot change the suggestion.
+    const logs =
+      isObserved && world.stream === null ? world.servers.map(({ node }) => node.log) : [];
     const requests = world.stream === null ? calls.count : null;
-    const inputs = [
-      run,
-      run.revision,
-      state.branch.actions.length,
-      rulesOf(world),
-      requests,
-      ...logs,
-    ];
-    if (cached === undefined || !shallow(cached.inputs, inputs))
-      cached = { inputs, command: suggestCommand(run, state.moment, lastSent) };
-    return cached.command;
+    const inputs = [run, run.revision, branch.actions.length, rulesOf(world), requests, ...logs];
+    if (cached === undefined || !shallow(cached.inputs, inputs)) cached = { inputs, run, moment };
+    return cached;
   };
 }
