@@ -43,7 +43,7 @@ function describeFailure(failure: GoalFailure): string {
     case 'lostRole':
       return `${failure.server} will restart as a follower, and its next election would be in term 2. So it can’t be one of two leaders in term 1.`;
     case 'rivalDeleted':
-      return `${failure.server} was running while ${failure.leader} was the leader, so ${failure.leader} replaced the last copy of x = 3. A leader overwrites conflicting entries, whatever their term.`;
+      return `${failure.server} was running while ${failure.leader} was the leader, so ${failure.leader} replaced the last copy of x = 3. A leader overwrites conflicting entries, regardless of their term.`;
     default:
       return 'x = 3 reached a majority first. It is from a later term than x = 2, so their logs are more up to date than any that ends in x = 2.';
   }

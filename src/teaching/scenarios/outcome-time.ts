@@ -37,7 +37,7 @@ export function findClusterSettleTime(
   return findSettleTimeAfter(run, branch, from, start);
 }
 
-/** Like `findClusterSettleTime`, for a search period from `start`. The period begins anew when a set timer expires. */
+/** Like `findClusterSettleTime`, for a search period from `start`. The period starts again when a set timer expires. */
 export function findSettleTimeAfter(
   run: Pick<Run, 'nextAt' | 'peek'>,
   branch: number,

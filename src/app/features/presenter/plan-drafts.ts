@@ -1,4 +1,4 @@
-/* What the page and Plan a class tell each other. The editor itself loads on demand. */
+/* Draft keys shared by the page and Plan a class. The editor itself loads on demand. */
 import { integerRangeValidator, objectValidator } from '../../../core/history/json-validators.js';
 import { checkboxDraftKey, type DraftKey } from '../../store/state/drafts.js';
 
