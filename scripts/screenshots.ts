@@ -1,7 +1,7 @@
 /** Regenerates the pictures of the README, the manual and the getting-started guide from the built page. */
 import { chromium, type Locator } from '@playwright/test';
 import { preview } from 'vite';
-import { planCrashOfLeader } from '../tests/browser/support/class-plan-steps.js';
+import { planCrashOfLeader } from '../tests/browser/support/class-editor-steps.js';
 import {
   followStep,
   GUIDE_STEPS,

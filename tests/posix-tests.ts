@@ -3,7 +3,7 @@
  * signals. `tests/posix-tests.test.ts` fails if a file is missing here.
  */
 export const POSIX_TESTS: readonly string[] = [
-  'tests/app/features/curl-command.test.ts',
+  'tests/app/features/panels/inspect/curl-command.test.ts',
   'tests/build-pictures.test.ts',
   'tests/node/check/agree-on-language.test.ts',
   'tests/node/check/commands.test.ts',

@@ -48,8 +48,8 @@ const MODULES_BY_NEED: Readonly<Record<string, string>> = {
     Object.keys(LANGUAGE_NAMES).map((language) => [language, `/src/i18n/${language}/words.ts`]),
   ),
   link: '/src/app/navigation/index.ts',
-  lesson: '/src/app/features/lesson/index.ts',
-  scenario: '/src/app/features/scenarios/index.ts',
+  lesson: '/src/app/features/course/lesson/index.ts',
+  scenario: '/src/app/features/course/scenarios/index.ts',
 };
 
 /**

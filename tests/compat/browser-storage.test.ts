@@ -1,16 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { savePresenterMode } from '../../src/app/features/presenter/presenter-mode-storage.js';
-import { keepPresenterWindowForReload } from '../../src/app/features/presenter/presenter-window-lifecycle.js';
-import { saveDraftPlaylist } from '../../src/app/features/presenter/playlist-storage.js';
-import { saveChallengeScore } from '../../src/app/features/scenarios/challenge-scores.js';
+import { savePresenterMode } from '../../src/app/features/presenting/presenter/presenter-mode-storage.js';
+import { keepPresenterWindowForReload } from '../../src/app/features/presenting/presenter/presenter-window-lifecycle.js';
+import { saveDraftPlaylist } from '../../src/app/features/presenting/class/stored-item-names.js';
+import { saveChallengeScore } from '../../src/app/features/course/scenarios/challenge-scores.js';
 import {
   answerLessonQuestion,
   openLessonStep,
-} from '../../src/app/features/lesson/lesson-runner.js';
+} from '../../src/app/features/course/lesson/lesson-runner.js';
 import {
   resetLessonProgress,
   saveFreeTextAnswer,
-} from '../../src/app/features/lesson/progress-storage.js';
+} from '../../src/app/features/course/progress/progress-storage.js';
 import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage-sync.js';
 import { readPreferences, writePreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';

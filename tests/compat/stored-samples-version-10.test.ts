@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadBestChallengeScores } from '../../src/app/features/scenarios/challenge-scores.js';
+import { loadBestChallengeScores } from '../../src/app/features/course/scenarios/challenge-scores.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';

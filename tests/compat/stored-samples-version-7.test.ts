@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { latestAttempt } from '../../src/app/features/log-questions/exercise-attempts.js';
+import { latestAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { activeStepAtPlayhead } from '../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../src/app/features/lesson/resume-lesson.js';
-import { openLectureFromHash } from '../../src/app/features/presenter/lecture-runner.js';
-import { parsePlaylistHash } from '../../src/app/features/presenter/playlist.js';
+import { activeStepAtPlayhead } from '../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
+import { openLectureFromHash } from '../../src/app/features/presenting/class/class-runner.js';
+import { parsePlaylistHash } from '../../src/app/features/presenting/class/class-items.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { exitPageMode } from '../../src/app/shell/exit-page-mode.js';
-import { isOnLectureDetour } from '../../src/app/store/modes/lecture-item.js';
+import { isOnLectureDetour } from '../../src/app/store/modes/class-item.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { latestAttempt } from '../../src/app/features/log-questions/exercise-attempts.js';
+import { latestAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium } from '../../src/app/store/store.js';
@@ -11,7 +11,7 @@ import { parseRunFile } from '../../src/formats/run-file.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { COURSE_EXAM_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
-import homework from '../app/features/homework-samples.json';
+import homework from '../app/features/teacher-tools/marking/homework-samples.json';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { documentOf, installSamplesOf, progressIn } from './stored-samples.js';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import { loadLessonProgress } from '../../src/app/features/lesson/progress-storage.js';
-import { buildLessonResult } from '../../src/app/features/lesson/submit-result.js';
+import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
+import { buildLessonResult } from '../../src/app/features/course/submit-result/submit-result.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';

@@ -1,6 +1,6 @@
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
-import { openPlaylistItem } from '../../src/app/features/presenter/open-playlist-item.js';
-import { parsePlaylistHash } from '../../src/app/features/presenter/playlist.js';
+import { openPlaylistItem } from '../../src/app/features/presenting/class/open-class-item.js';
+import { parsePlaylistHash } from '../../src/app/features/presenting/class/class-items.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';

@@ -1,18 +1,18 @@
-import { openBugRepro } from '../../src/app/features/bug-lab/open-bug-repro.js';
-import { deliverMessages } from '../../src/app/features/faults/deliver-messages.js';
-import { startManualMode } from '../../src/app/features/faults/fault-tools.js';
+import { openBugRepro } from '../../src/app/features/panels/violations/open-bug-repro.js';
+import { deliverMessages } from '../../src/app/features/controls/faults/deliver-messages.js';
+import { startManualMode } from '../../src/app/features/controls/faults/fault-tools.js';
 import {
   continueFromLogs,
   playRunProducingLogs,
-} from '../../src/app/features/log-questions/open-witness.js';
+} from '../../src/app/features/explore/log-questions/open-witness.js';
 import {
   startAddServerDraft,
   startDraftedMembershipChange,
-} from '../../src/app/features/members/draft-actions.js';
-import type { MembershipDraft } from '../../src/app/features/members/draft-plan.js';
-import { memberSelectionOf } from '../../src/app/features/members/member-selection.js';
-import { openBundledRecording } from '../../src/app/features/scenarios/open-recording.js';
-import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+} from '../../src/app/features/controls/members/draft-actions.js';
+import type { MembershipDraft } from '../../src/app/features/controls/members/draft-plan.js';
+import { memberSelectionOf } from '../../src/app/features/controls/members/member-selection.js';
+import { openBundledRecording } from '../../src/app/features/course/scenarios/open-recording.js';
+import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import type { Raftarium } from '../../src/app/store/store.js';
 import type { LineEdits } from '../../src/core/edits/editable-lines.js';
 import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';

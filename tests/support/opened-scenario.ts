@@ -1,4 +1,4 @@
-import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';

@@ -1,5 +1,5 @@
 import { afterAll, vi } from 'vitest';
-import { discardUnsavedProgress } from '../../src/app/features/lesson/progress-storage.js';
+import { discardUnsavedProgress } from '../../src/app/features/course/progress/progress-storage.js';
 
 // The files of a worker share its globals, and their order varies.
 afterAll(() => {

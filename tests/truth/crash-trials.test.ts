@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import {
   describeTrials,
   crashTrialsByDuration,
-} from '../../src/app/features/settings/describe-trials.js';
-import { layOutTrialDots } from '../../src/app/features/settings/place-dots.js';
-import { scenarioOfTrial } from '../../src/app/features/settings/watch-trial.js';
+} from '../../src/app/features/controls/setup/describe-trials.js';
+import { layOutTrialDots } from '../../src/app/features/controls/setup/place-dots.js';
+import { scenarioOfTrial } from '../../src/app/features/controls/setup/watch-trial.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { createWorld, nextEventAt, type Origin } from '../../src/core/simulation/world.js';

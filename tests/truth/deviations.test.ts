@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { visibleVerdicts } from '../../src/app/store/playback/visible-verdicts.js';
 import { BUG_EDITS, type BugName } from '../../src/core/edits/bugs.js';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { settingsLostOnContinue } from '../../src/app/features/log-questions/continued-setup.js';
-import { continueFromLogs } from '../../src/app/features/log-questions/open-witness.js';
+import { settingsLostOnContinue } from '../../src/app/features/explore/log-questions/continued-setup.js';
+import { continueFromLogs } from '../../src/app/features/explore/log-questions/open-witness.js';
 import { toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { withInitialLogs } from '../../src/app/store/state/setup-of.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';

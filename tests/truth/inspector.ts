@@ -6,7 +6,7 @@ import {
   describePendingRead,
   describeSnapshotStorage,
   describeCapabilityStatus,
-} from '../../src/app/features/inspector/describe-capability-status.js';
+} from '../../src/app/features/panels/inspect/describe-capability-status.js';
 import { claimSentence, splitSentences, type Claim } from './claims.js';
 import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import type { Scene } from './scene.js';

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeKnownPeerState } from '../../src/app/features/node-knowledge/describe-peer.js';
+import { describeKnownPeerState } from '../../src/app/features/panels/server-knowledge/describe-peer.js';
 import type { Moment } from '../../src/core/history/moment.js';
 import { Run } from '../../src/core/history/run.js';
 import { roleOf, type Log, type NodeId, type RaftNode } from '../../src/core/raft/node.js';

@@ -4,10 +4,10 @@ import {
   activeLessonStep,
   answerLessonQuestion,
   openLessonStep,
-} from '../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../src/app/features/lesson/resume-lesson.js';
-import { countLessonSteps } from '../../src/app/features/lesson/step-lookup.js';
-import { showAnswer } from '../../src/app/features/scenarios/open-search-destination.js';
+} from '../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
+import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
+import { showAnswer } from '../../src/app/features/explore/gallery/open-search-destination.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';

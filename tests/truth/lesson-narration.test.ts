@@ -9,8 +9,8 @@ import {
   answerLessonQuestion,
   goToNextStep,
   openLessonStep,
-} from '../../src/app/features/lesson/lesson-runner.js';
-import { loadCourseLessons } from '../../src/app/features/lesson/syllabus.js';
+} from '../../src/app/features/course/lesson/lesson-runner.js';
+import { loadCourseLessons } from '../../src/app/features/course/progress/syllabus.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { en } from '../../src/i18n/en/words.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { describeMajorityPair } from '../../src/app/features/members/majority-pair-quiz.js';
+import { describeMajorityPair } from '../../src/app/features/controls/members/majority-pair-quiz.js';
 import {
   createMajorityPair,
   withServerPicked,
-} from '../../src/app/features/members/majority-pair.js';
+} from '../../src/app/features/controls/members/majority-pair.js';
 import { words } from '../support/words.js';
 
 it.each([3, 4, 5])('names the overlap exactly when both groups are majorities of %i', (size) => {

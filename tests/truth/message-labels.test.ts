@@ -1,6 +1,6 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeCarriedEntries } from '../../src/app/features/faults/describe-carried-entries.js';
+import { describeCarriedEntries } from '../../src/app/features/controls/faults/describe-carried-entries.js';
 import { termAt, type Log } from '../../src/core/raft/node.js';
 import { isInFlight, type Exchange } from '../../src/core/simulation/exchange.js';
 import {

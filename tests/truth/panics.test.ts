@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { chooseHeadlineKind } from '../../src/app/diagrams/headline/headline-kind.js';
-import { openRerunWithoutBug } from '../../src/app/features/bug-lab/rerun-without-bug.js';
-import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { openRerunWithoutBug } from '../../src/app/features/panels/violations/rerun-without-bug.js';
+import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { BUG_EDITS } from '../../src/core/edits/bugs.js';
 import { capabilitiesNeededByEdits, type LineEdits } from '../../src/core/edits/editable-lines.js';

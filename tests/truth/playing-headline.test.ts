@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { suggestedAction } from '../../src/app/features/actions/action-bar-actions.js';
+import { suggestedAction } from '../../src/app/features/controls/actions/action-bar-actions.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { capabilityDecoration } from '../../src/app/features/capabilities/stage/node-decoration.js';
-import { shownReadIndexes } from '../../src/app/features/capabilities/stage/shown-read-indexes.js';
+import { capabilityDecoration } from '../../src/app/features/controls/capabilities/node-decoration.js';
+import { shownReadIndexes } from '../../src/app/features/controls/capabilities/shown-read-indexes.js';
 import { nextMoment, type Moment } from '../../src/core/history/moment.js';
 import { enCapabilityLabels as words } from '../../src/i18n/en/capability-labels.js';
 import { en } from '../../src/i18n/en/words.js';

@@ -2,9 +2,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeMessageFlight } from '../../src/app/diagrams/space-time/diagram-words.js';
-import { clipFrames } from '../../src/app/features/export/clip-timing.js';
-import { describeClipRange } from '../../src/app/features/export/describe-clip-range.js';
-import { rangeMadeByHand } from '../../src/app/features/export/range-by-hand.js';
+import { clipFrames } from '../../src/app/features/sharing/export/clip-timing.js';
+import { describeClipRange } from '../../src/app/features/sharing/export/describe-clip-range.js';
+import { rangeMadeByHand } from '../../src/app/features/sharing/export/range-by-hand.js';
 import type { Raftarium } from '../../src/app/store/store.js';
 import { axisOf, type RunAxis } from '../../src/core/history/run-axis.js';
 import type { World } from '../../src/core/simulation/world.js';

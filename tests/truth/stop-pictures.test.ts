@@ -1,7 +1,7 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
-import { openScenario } from '../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import {
   visibleHighlight,
   visibleStruckOutEntries,

@@ -1,6 +1,6 @@
 import { selectRecordings } from '../../external/traces/folder-files.js';
 import type { Raftarium } from '../store/store.js';
-import { openPastedText, openUserFiles } from '../features/open-files/open-files.js';
+import { openPastedText, openUserFiles } from '../features/explore/open-files/open-files.js';
 
 /** Opens files and folders that are dropped on the page, and text that is pasted outside a text field. */
 export function listenForDropAndPaste(raftarium: Raftarium): void {

@@ -26,15 +26,15 @@ import {
   restoreLectureItem,
   restoreSavedBrowserTab,
 } from './restore-browser-tab.js';
-import { loadRecordings, loadScenarios } from '../features/scenarios/lazy.js';
-import { loadPresenter } from '../features/presenter/lazy.js';
+import { loadRecordings, loadScenarios } from '../features/course/scenarios/lazy.js';
+import { loadPresenter } from '../features/presenting/presenter/lazy.js';
 import {
   openRemoteLesson,
   openFilesFromUrls,
   openRunLink,
-} from '../features/open-files/open-files.js';
-import { loadLogQuestions } from '../features/log-questions/lazy.js';
-import { loadLesson } from '../features/lesson/lazy.js';
+} from '../features/explore/open-files/open-files.js';
+import { loadLogQuestions } from '../features/explore/log-questions/lazy.js';
+import { loadLesson } from '../features/course/lesson/lazy.js';
 
 /**
  * Opens the page's first run, and returns whether there was a run to open. A reload restores the run that was open.

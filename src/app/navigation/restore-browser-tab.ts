@@ -9,9 +9,9 @@ import type { Raftarium } from '../store/store.js';
 import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
 import { restoreStoredDetour } from './stored-detour.js';
 import { isRecordedRun, type StoredTraceFiles } from '../store/runs/stored-trace-files.js';
-import { MAX_OPENED_BYTES, openUserFiles } from '../features/open-files/open-files.js';
-import { loadFaults } from '../features/faults/lazy.js';
-import { loadLesson } from '../features/lesson/lazy.js';
+import { MAX_OPENED_BYTES, openUserFiles } from '../features/explore/open-files/open-files.js';
+import { loadFaults } from '../features/controls/faults/lazy.js';
+import { loadLesson } from '../features/course/lesson/lazy.js';
 
 function parseStoredFile(file: SavedBrowserTab['run'] | null | undefined): ScenarioDocument | null {
   const result = typeof file === 'string' ? parseRunFile(file, file.length) : null;

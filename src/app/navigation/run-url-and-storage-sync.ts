@@ -17,7 +17,7 @@ import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 import { replaceAddress, replaceHash } from '../store/util/browser-address.js';
-import { presentedLecture } from '../store/modes/lecture-item.js';
+import { presentedLecture } from '../store/modes/class-item.js';
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the

@@ -14,7 +14,7 @@ import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
 import { serializeDetour } from './stored-detour.js';
-import { suspendedLectureItem } from '../store/modes/lecture-item.js';
+import { suspendedLectureItem } from '../store/modes/class-item.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {

@@ -4,7 +4,7 @@ import { toRunDocument } from '../store/runs/run-document.js';
 import { lessonProgressOf, type PanelTab } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { StoredDetour } from '../store/runs/saved-browser-tab.js';
-import { loadLesson } from '../features/lesson/lazy.js';
+import { loadLesson } from '../features/course/lesson/lazy.js';
 
 const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
   ['inspect', 'inspect'],

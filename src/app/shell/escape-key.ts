@@ -1,10 +1,10 @@
-import { STARTED_FROM_PLAN } from '../features/presenter/plan-drafts.js';
+import { STARTED_FROM_PLAN } from '../features/presenting/class/editor-drafts.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
-import { isOnLectureDetour } from '../store/modes/lecture-item.js';
+import { isOnLectureDetour } from '../store/modes/class-item.js';
 
 /**
  * The modes that Escape exits in presenter mode. Some clickers send Escape, so it ends a lecture only if that leads back

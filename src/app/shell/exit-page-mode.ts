@@ -4,7 +4,7 @@ import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { isOnLectureDetour } from '../store/modes/lecture-item.js';
+import { isOnLectureDetour } from '../store/modes/class-item.js';
 
 /** In these modes, nothing is open over the run. */
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'content', 'presenting']);

@@ -1,10 +1,10 @@
 import type { DiagramLayers } from '../diagrams/diagram-layers.js';
-import { CapabilityStage } from '../features/capabilities/lazy.js';
-import * as causes from '../features/causes/lazy.js';
-import * as faults from '../features/faults/lazy.js';
-import * as nodeKnowledge from '../features/node-knowledge/lazy.js';
-import { SafetyPropertyList } from '../features/safety/lazy.js';
-import { TimerHandles } from '../features/timers/lazy.js';
+import { CapabilityStage } from '../features/controls/capabilities/lazy.js';
+import * as causes from '../features/controls/why/lazy.js';
+import * as faults from '../features/controls/faults/lazy.js';
+import * as nodeKnowledge from '../features/panels/server-knowledge/lazy.js';
+import { SafetyPropertyList } from '../features/panels/safety/lazy.js';
+import { TimerHandles } from '../features/controls/timers/lazy.js';
 
 /** The layers that features draw in the diagrams. Each is loaded when a diagram first shows it. */
 export const FEATURE_LAYERS: DiagramLayers = {

@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useState } from 'react';
-import { GlossaryTooltip } from '../features/help/lazy.js';
+import { GlossaryTooltip } from '../features/panels/help/lazy.js';
 
 /** Shows the explanation of any element with a `data-field`. */
 export function GlossaryTooltipLoader() {

@@ -4,15 +4,15 @@ import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { reconnectPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
+import { reconnectPresenterWindow } from '../features/presenting/presenter/presenter-window-lifecycle.js';
 import { registerServiceWorker } from '../navigation/register-service-worker.js';
 import { enableAutoScrollIntoView } from './scroll-into-view.js';
 import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
 import { loadNavigation } from '../navigation/lazy.js';
-import { loadShare } from '../features/share/lazy.js';
-import { loadEmbed } from '../features/embed/lazy.js';
-import { loadScenarios } from '../features/scenarios/lazy.js';
+import { loadShare } from '../features/sharing/share/lazy.js';
+import { loadEmbed } from '../features/sharing/embed/lazy.js';
+import { loadScenarios } from '../features/course/scenarios/lazy.js';
 
 /**
  * Starts everything that the first render does not need, once the page is idle. From then on, the run is saved and

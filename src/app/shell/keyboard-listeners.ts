@@ -1,7 +1,7 @@
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { shortcutKeyOf } from '../ui/shortcut-key.js';
-import { forwardKeyToParentPage } from '../features/embed/forward-keys.js';
+import { forwardKeyToParentPage } from '../features/sharing/embed/forward-keys.js';
 import { moveFocusOutOfField } from './focus-recovery.js';
 import { shortcutActionFor } from './shortcuts.js';
 

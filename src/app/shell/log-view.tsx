@@ -1,7 +1,7 @@
 import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
-import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
-import { StateMachineValuesView } from '../features/state-machine/lazy.js';
+import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
+import { StateMachineValuesView } from '../features/panels/values/lazy.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 

@@ -2,7 +2,7 @@ import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
-import { SelectionMenuLoader } from '../features/actions/selection-menu-loader.js';
+import { SelectionMenuLoader } from '../features/controls/actions/selection-menu-loader.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 import { showsLogsBesideValues } from './layout/page-layout.js';

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
-import { LectureMenu } from '../features/presenter/lazy.js';
-import { QuestionTitle } from '../features/scenarios/lazy.js';
+import { LectureMenu } from '../features/presenting/presenter/lazy.js';
+import { QuestionTitle } from '../features/course/scenarios/lazy.js';
 import { questionAnsweredByRun } from '../store/modes/mode-stack.js';
 import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/modes/page-modes.js';
 import {

@@ -14,26 +14,26 @@ import {
 } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from './run-title.js';
-import '../features/scenarios/scenarios.css';
-import { useStopHeadline } from '../features/scenarios/stop-headline.js';
-import { StoryItemText } from '../features/story/story-row.js';
+import '../features/course/scenarios/scenarios.css';
+import { useStopHeadline } from '../features/course/scenarios/stop-headline.js';
+import { StoryItemText } from '../features/panels/story/story-row.js';
 import { localizeText } from '../../i18n/localized-text.js';
 import { nextStop } from '../store/playback/scenario-stops.js';
-import { ActionBar } from '../features/actions/action-bar.js';
+import { ActionBar } from '../features/controls/actions/action-bar.js';
 import { SheetToggleButton } from '../ui/sheet-button.js';
 import { PageModeBar } from './page-mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
-import { PlaybackBar } from '../features/playback/playback-bar.js';
+import { PlaybackBar } from '../features/controls/playback/playback-bar.js';
 import {
   keepPresenterWindowForReload,
   mirrorStyleSheets,
-} from '../features/presenter/presenter-window-lifecycle.js';
-import { NextPlaylistItemTitle } from '../features/presenter/playlist-view.js';
-import { PresenterNotes } from '../features/presenter/presenter-notes.js';
+} from '../features/presenting/presenter/presenter-window-lifecycle.js';
+import { NextPlaylistItemTitle } from '../features/presenting/class/class-menu.js';
+import { PresenterNotes } from '../features/presenting/presenter/presenter-notes.js';
 import { activePanelToolName, lessonProgressOf } from '../store/state/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
 import { chooseHeadlineKind, type HeadlineKind } from '../diagrams/headline/headline-kind.js';
-import { ScenarioButtons } from '../features/scenarios/lazy.js';
+import { ScenarioButtons } from '../features/course/scenarios/lazy.js';
 import { currentPageMode } from '../store/modes/page-modes.js';
 import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { HeadlineOfKind } from './headline/headline-of-kind.js';

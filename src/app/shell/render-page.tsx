@@ -1,7 +1,7 @@
 import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { RequestInputProvider } from '../features/client/request-input.js';
+import { RequestInputProvider } from '../features/controls/send/request-input.js';
 import type { HideablePagePart } from '../store/state/url-options.js';
 import type { Raftarium } from '../store/store.js';
 import { AppProvider } from '../ui/app-context.js';

@@ -1,6 +1,6 @@
 import { Suspense } from 'react';
 import { localizeText } from '../../i18n/localized-text.js';
-import { CatalogRunTitle } from '../features/scenarios/lazy.js';
+import { CatalogRunTitle } from '../features/course/scenarios/lazy.js';
 import { useAppState } from '../ui/app-context.js';
 import { PageTitle } from '../ui/page-title.js';
 

@@ -2,19 +2,22 @@ import { findServer } from '../../core/simulation/world.js';
 import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import { currentStop } from '../store/playback/scenario-stops.js';
 import type { Raftarium } from '../store/store.js';
-import { toggleLinkCut } from '../features/actions/toggle-link.js';
-import { pageThroughAnswers } from '../features/log-questions/answer-paging.js';
-import { playbackActionForKey, type PlaybackTarget } from '../features/playback/playback-keys.js';
-import { startRunWithNewSeed } from '../features/settings/start-run-with-new-seed.js';
+import { toggleLinkCut } from '../features/controls/actions/toggle-link.js';
+import { pageThroughAnswers } from '../features/explore/log-questions/answer-paging.js';
+import {
+  playbackActionForKey,
+  type PlaybackTarget,
+} from '../features/controls/playback/playback-keys.js';
+import { startRunWithNewSeed } from '../features/controls/setup/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
 import { isAwaitingQuizAnswer } from '../store/modes/is-awaiting-quiz-answer.js';
-import { loadPresenter } from '../features/presenter/lazy.js';
-import { loadScenarios } from '../features/scenarios/lazy.js';
-import { loadCauses } from '../features/causes/lazy.js';
-import { loadFaults } from '../features/faults/lazy.js';
-import { loadPredict } from '../features/predict/lazy.js';
-import { isInLecture, showsPlannedLogs } from '../store/modes/lecture-item.js';
+import { loadPresenter } from '../features/presenting/presenter/lazy.js';
+import { loadScenarios } from '../features/course/scenarios/lazy.js';
+import { loadCauses } from '../features/controls/why/lazy.js';
+import { loadFaults } from '../features/controls/faults/lazy.js';
+import { loadPredict } from '../features/controls/predict/lazy.js';
+import { isInLecture, showsPlannedLogs } from '../store/modes/class-item.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;

@@ -3,7 +3,7 @@ import { startFirstVisitGreeting } from '../diagrams/headline/start-greeting.js'
 import {
   savePresenterMode,
   wasPresentingBeforeReload,
-} from '../features/presenter/presenter-mode-storage.js';
+} from '../features/presenting/presenter/presenter-mode-storage.js';
 import { loadNavigation } from '../navigation/lazy.js';
 import { DEFAULT_RUN_ORIGIN, GREETING_RUN_ORIGIN } from '../store/runs/default-run.js';
 import { writePreferences, type Preferences } from '../store/state/preferences.js';

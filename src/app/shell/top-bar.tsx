@@ -1,10 +1,10 @@
 import { Menu } from 'lucide-react';
 import { Suspense, type ReactNode } from 'react';
-import { ClassPlanButton } from '../features/class-plan/class-plan-button.js';
-import { OpenFullPageLink } from '../features/embed/lazy.js';
-import { LogSheetButton } from '../features/log-questions/log-sheet-button.js';
-import { openPresenterWindow } from '../features/presenter/presenter-window-lifecycle.js';
-import { ShareMenu } from '../features/share/share-menu.js';
+import { ClassPlanButton } from '../features/teacher-tools/class-editor/class-editor-button.js';
+import { OpenFullPageLink } from '../features/sharing/embed/lazy.js';
+import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
+import { openPresenterWindow } from '../features/presenting/presenter/presenter-window-lifecycle.js';
+import { ShareMenu } from '../features/sharing/share/share-menu.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo, ChineseLanguageIcon } from '../ui/icons.js';
 import { isEmbedded } from '../ui/is-embedded.js';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { lessonAidsOf } from '../../../src/app/diagrams/log/lesson-aids.js';
 import { labelVocabularyOf } from '../../../src/app/diagrams/stage/messages/label-vocabulary.js';
-import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../src/app/features/lesson/resume-lesson.js';
+import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 
 /** Returns the page's state at each step of a lesson. */

@@ -8,8 +8,8 @@ import {
   answerLessonQuestion,
   openLessonStep,
   seekOnBranch,
-} from '../../../src/app/features/lesson/lesson-runner.js';
-import { countLessonSteps } from '../../../src/app/features/lesson/step-lookup.js';
+} from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { countLessonSteps } from '../../../src/app/features/course/progress/step-lookup.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import type { AppState } from '../../../src/app/store/state/app-state.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { describeMomentChange } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
-import { deliverMessages } from '../../../src/app/features/faults/deliver-messages.js';
-import { startManualMode } from '../../../src/app/features/faults/fault-tools.js';
+import { deliverMessages } from '../../../src/app/features/controls/faults/deliver-messages.js';
+import { startManualMode } from '../../../src/app/features/controls/faults/fault-tools.js';
 import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
 import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';

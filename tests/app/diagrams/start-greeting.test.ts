@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { startFirstVisitGreeting } from '../../../src/app/diagrams/headline/start-greeting.js';
-import { suggestedAction } from '../../../src/app/features/actions/action-bar-actions.js';
+import { suggestedAction } from '../../../src/app/features/controls/actions/action-bar-actions.js';
 import {
   DEFAULT_RUN_ORIGIN,
   GREETING_RUN_ORIGIN,

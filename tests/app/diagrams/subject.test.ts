@@ -18,7 +18,7 @@ import {
   answerLessonQuestion,
   openLessonStep,
   seekOnBranch,
-} from '../../../src/app/features/lesson/lesson-runner.js';
+} from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';

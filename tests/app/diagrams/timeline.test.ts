@@ -16,7 +16,7 @@ import {
   layOutTimeline,
 } from '../../../src/app/diagrams/timeline/timeline-layout.js';
 import { visiblePixelSpans } from '../../../src/app/diagrams/timeline/visible-spans.js';
-import { eventMarkerLabel } from '../../../src/app/features/playback/timeline-marker-labels.js';
+import { eventMarkerLabel } from '../../../src/app/features/controls/playback/timeline-marker-labels.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { RolePeriod } from '../../../src/core/history/timeline.js';
 import { CURRENT_LEADER_ALIAS } from '../../../src/core/simulation/command.js';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { updateStep } from '../../../src/app/features/lesson/lesson-editing.js';
+import { updateStep } from '../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import {
   activeStepAtPlayhead,
   answerLessonQuestion,
-} from '../../../src/app/features/lesson/lesson-runner.js';
-import { createShareLink } from '../../../src/app/features/share/use-share-link.js';
+} from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { createShareLink } from '../../../src/app/urls/use-share-link.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { createRunLink } from '../../../src/app/urls/create-run-link.js';
 import { advanceWorldToTime } from '../../../src/core/simulation/advance-world.js';

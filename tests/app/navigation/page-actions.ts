@@ -1,30 +1,30 @@
 import { expect } from 'vitest';
-import { openBugRepro } from '../../../src/app/features/bug-lab/open-bug-repro.js';
-import { openRerunWithoutBug } from '../../../src/app/features/bug-lab/rerun-without-bug.js';
+import { openBugRepro } from '../../../src/app/features/panels/violations/open-bug-repro.js';
+import { openRerunWithoutBug } from '../../../src/app/features/panels/violations/rerun-without-bug.js';
 import {
   startPartitionTool,
   toggleManualMode,
-} from '../../../src/app/features/faults/fault-tools.js';
+} from '../../../src/app/features/controls/faults/fault-tools.js';
 import {
   activeLessonStep,
   answerLessonQuestion,
   openLessonStep,
-} from '../../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../src/app/features/lesson/resume-lesson.js';
+} from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
 import {
   continueFromLogs,
   playRunProducingLogs,
-} from '../../../src/app/features/log-questions/open-witness.js';
+} from '../../../src/app/features/explore/log-questions/open-witness.js';
 import {
   startAddServerDraft,
   startDraftedMembershipChange,
   startRemoveServerDraft,
-} from '../../../src/app/features/members/draft-actions.js';
-import { memberSelectionOf } from '../../../src/app/features/members/member-selection.js';
-import { openUserFiles } from '../../../src/app/features/open-files/open-files.js';
-import { togglePredictionMode } from '../../../src/app/features/predict/prediction-mode.js';
-import { showAnswer } from '../../../src/app/features/scenarios/open-search-destination.js';
-import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+} from '../../../src/app/features/controls/members/draft-actions.js';
+import { memberSelectionOf } from '../../../src/app/features/controls/members/member-selection.js';
+import { openUserFiles } from '../../../src/app/features/explore/open-files/open-files.js';
+import { togglePredictionMode } from '../../../src/app/features/controls/predict/prediction-mode.js';
+import { showAnswer } from '../../../src/app/features/explore/gallery/open-search-destination.js';
+import { openScenario } from '../../../src/app/features/course/scenarios/open-scenario.js';
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';

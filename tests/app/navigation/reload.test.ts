@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../../src/app/features/course/scenarios/open-scenario.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { formatRunFile } from '../../../src/formats/run-file.js';
 import { openLastVisitRun, readLastVisitRun } from '../../../src/app/store/runs/last-visit-run.js';

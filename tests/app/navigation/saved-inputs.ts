@@ -1,27 +1,30 @@
-import { TYPED_RULES_DRAFT_KEY } from '../../../src/app/features/bug-lab/rule-draft-keys.js';
+import { TYPED_RULES_DRAFT_KEY } from '../../../src/app/store/state/rule-draft-keys.js';
 import {
   loadLessonProgress,
   saveFreeTextAnswer,
-} from '../../../src/app/features/lesson/progress-storage.js';
+} from '../../../src/app/features/course/progress/progress-storage.js';
 import {
   LESSON_DRAFT_KEY,
   previewLessonAsLearner,
-} from '../../../src/app/features/lesson/lesson-draft.js';
+} from '../../../src/app/features/teacher-tools/lesson-editor/lesson-draft.js';
 import {
   updateRunDescription,
   updateStep,
-} from '../../../src/app/features/lesson/lesson-editing.js';
-import { loadLessonFile } from '../../../src/app/features/lesson/syllabus.js';
+} from '../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
+import { loadLessonFile } from '../../../src/app/features/course/progress/syllabus.js';
 import {
   latestAttempt,
   newAssignment,
   startOrResumeAttempt,
-} from '../../../src/app/features/log-questions/exercise-attempts.js';
+} from '../../../src/app/features/explore/log-questions/exercise-attempts.js';
 import {
   loadBestChallengeScores,
   saveChallengeScore,
-} from '../../../src/app/features/scenarios/challenge-scores.js';
-import { SETUP_DRAFT_KEY, setupDraftOf } from '../../../src/app/features/settings/setup-draft.js';
+} from '../../../src/app/features/course/scenarios/challenge-scores.js';
+import {
+  SETUP_DRAFT_KEY,
+  setupDraftOf,
+} from '../../../src/app/features/controls/setup/setup-draft.js';
 import { readPreferences, writePreferences } from '../../../src/app/store/state/preferences.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   explainCurrentEvent,
   explainOrStepThroughCauses,
-} from '../../../src/app/features/causes/explain-actions.js';
+} from '../../../src/app/features/controls/why/explain-actions.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { openLessonByName } from '../../../src/app/features/lesson/resume-lesson.js';
-import { openLessonStep } from '../../../src/app/features/lesson/lesson-runner.js';
-import { openRemoteLesson } from '../../../src/app/features/open-files/open-files.js';
+import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
+import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { openRemoteLesson } from '../../../src/app/features/explore/open-files/open-files.js';
 import { createRunLink } from '../../../src/app/urls/create-run-link.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 

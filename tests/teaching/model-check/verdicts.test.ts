@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { canReuseSearchFor } from '../../../src/app/features/break-it/counterexample-controller.js';
+import { canReuseSearchFor } from '../../../src/app/features/explore/break-it/counterexample-controller.js';
 import {
   capabilitiesNeededByEdits,
   type LineEdits,

@@ -11,7 +11,7 @@ import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.j
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { formatRunFile } from '../../../src/formats/run-file.js';
-import { openScenario } from '../../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../../src/app/features/course/scenarios/open-scenario.js';
 import { CHALLENGE_SOLUTIONS, type Solution } from '../../support/challenge-solutions.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { words } from '../../support/words.js';

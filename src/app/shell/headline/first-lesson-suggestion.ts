@@ -1,4 +1,4 @@
-import { suggestedAction } from '../../features/actions/action-bar-actions.js';
+import { suggestedAction } from '../../features/controls/actions/action-bar-actions.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
 

@@ -1,6 +1,9 @@
 import { Suspense } from 'react';
-import { LiveActionErrorNotice, LiveClusterButtons } from '../../features/live-cluster/lazy.js';
-import { ScenarioButtons } from '../../features/scenarios/lazy.js';
+import {
+  LiveActionErrorNotice,
+  LiveClusterButtons,
+} from '../../features/real-systems/live-cluster/lazy.js';
+import { ScenarioButtons } from '../../features/course/scenarios/lazy.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';

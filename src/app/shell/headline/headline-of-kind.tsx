@@ -1,20 +1,20 @@
 import { useIsRecorded } from '../../ui/app-context.js';
-import { PartitionHeadline } from '../../features/faults/lazy.js';
-import { ViolationHeadline } from '../../features/bug-lab/lazy.js';
-import { WrongStepHeadline } from '../../features/trace-report/lazy.js';
-import { ScenarioHeadline } from '../../features/scenarios/lazy.js';
+import { PartitionHeadline } from '../../features/controls/faults/lazy.js';
+import { ViolationHeadline } from '../../features/panels/violations/lazy.js';
+import { WrongStepHeadline } from '../../features/real-systems/recordings/lazy.js';
+import { ScenarioHeadline } from '../../features/course/scenarios/lazy.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
-import { MembershipHeadline } from '../../features/members/lazy.js';
-import { SenderNoteHeadline } from '../../features/share/lazy.js';
+import { MembershipHeadline } from '../../features/controls/members/lazy.js';
+import { SenderNoteHeadline } from '../../features/sharing/share/lazy.js';
 import {
   LoadProblemsBanner,
   LoadProgressBanner,
   LoadWarningsBanner,
 } from '../../navigation/lazy.js';
-import { PredictionHeadline } from '../../features/predict/lazy.js';
-import { NodeViewHeadline } from '../../features/node-knowledge/lazy.js';
-import { ClickedEntryHeadline } from '../../features/causes/lazy.js';
-import { LectureSlideHeadline } from '../../features/presenter/lazy.js';
+import { PredictionHeadline } from '../../features/controls/predict/lazy.js';
+import { NodeViewHeadline } from '../../features/panels/server-knowledge/lazy.js';
+import { ClickedEntryHeadline } from '../../features/controls/why/lazy.js';
+import { LectureSlideHeadline } from '../../features/presenting/presenter/lazy.js';
 import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 

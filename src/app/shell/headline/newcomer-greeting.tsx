@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
-import { loadLesson } from '../../features/lesson/lazy.js';
+import { loadLesson } from '../../features/course/lesson/lazy.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';

@@ -6,7 +6,7 @@ import { activePanelToolName, type AppState } from '../../store/state/app-state.
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
-import { SHOWS_ROLES_DRAFT_KEY } from '../../features/roles/shows-roles.js';
+import { SHOWS_ROLES_DRAFT_KEY } from '../../features/panels/roles/shows-roles.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */

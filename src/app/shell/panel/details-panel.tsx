@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
 import { Suspense, useId } from 'react';
-import { RolesSwitch } from '../../features/roles/roles-switch.js';
-import { StoryFilterMenu } from '../../features/story/story-filter-menu.js';
-import { PredictionModeSwitch } from '../../features/predict/prediction-mode-switch.js';
-import { PseudocodePanel } from '../../features/pseudocode/lazy.js';
+import { RolesSwitch } from '../../features/panels/roles/roles-switch.js';
+import { StoryFilterMenu } from '../../features/panels/story/story-filter-menu.js';
+import { PredictionModeSwitch } from '../../features/controls/predict/prediction-mode-switch.js';
+import { PseudocodePanel } from '../../features/panels/rules/lazy.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { TabList } from '../../ui/tab-list.js';
 import { InspectTab } from './inspect-tab.js';

@@ -1,7 +1,7 @@
-import { PanicPanel, ViolationPanel } from '../../features/bug-lab/lazy.js';
-import { CausesPanel } from '../../features/causes/lazy.js';
-import { LinkInspector } from '../../features/faults/lazy.js';
-import { Inspector } from '../../features/inspector/lazy.js';
+import { PanicPanel, ViolationPanel } from '../../features/panels/violations/lazy.js';
+import { CausesPanel } from '../../features/controls/why/lazy.js';
+import { LinkInspector } from '../../features/controls/faults/lazy.js';
+import { Inspector } from '../../features/panels/inspect/lazy.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { revealedViolations } from '../../ui/use-story-items.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';

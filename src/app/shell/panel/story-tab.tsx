@@ -1,12 +1,12 @@
 import { Suspense } from 'react';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
-import { ManualModePanel } from '../../features/faults/lazy.js';
-import { StoryList } from '../../features/story/story-list.js';
-import { MembershipPanel } from '../../features/members/lazy.js';
-import { PredictionPanel } from '../../features/predict/lazy.js';
-import { RunDescriptionCard } from '../../features/scenarios/lazy.js';
-import { TraceReportPanel } from '../../features/trace-report/lazy.js';
+import { ManualModePanel } from '../../features/controls/faults/lazy.js';
+import { StoryList } from '../../features/panels/story/story-list.js';
+import { MembershipPanel } from '../../features/controls/members/lazy.js';
+import { PredictionPanel } from '../../features/controls/predict/lazy.js';
+import { RunDescriptionCard } from '../../features/course/scenarios/lazy.js';
+import { TraceReportPanel } from '../../features/real-systems/recordings/lazy.js';
 import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
 import { useActivePanelToolName, useAppState, useIsRecorded } from '../../ui/app-context.js';
 

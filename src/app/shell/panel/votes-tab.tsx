@@ -1,5 +1,5 @@
-import { RoleDiagram } from '../../features/roles/lazy.js';
-import { SHOWS_ROLES_DRAFT_KEY } from '../../features/roles/shows-roles.js';
+import { RoleDiagram } from '../../features/panels/roles/lazy.js';
+import { SHOWS_ROLES_DRAFT_KEY } from '../../features/panels/roles/shows-roles.js';
 import { lazyComponent } from '../../ui/lazy-component.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
 

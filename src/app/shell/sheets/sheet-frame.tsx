@@ -1,21 +1,21 @@
 import { Suspense, useEffect, useRef } from 'react';
 import { LoadProblemsBanner } from '../../navigation/lazy.js';
-import { BreakItSheet } from '../../features/break-it/lazy.js';
-import { ClusterSetupForm } from '../../features/settings/lazy.js';
-import { HelpSheet } from '../../features/help/lazy.js';
+import { BreakItSheet } from '../../features/explore/break-it/lazy.js';
+import { ClusterSetupForm } from '../../features/controls/setup/lazy.js';
+import { HelpSheet } from '../../features/panels/help/lazy.js';
 import {
   LessonEditorSheet,
   LessonListSheet,
   StudentResultsChecker,
-} from '../../features/lesson/lazy.js';
-import { ConnectSheet } from '../../features/live-cluster/lazy.js';
+} from '../../features/course/lesson/lazy.js';
+import { ConnectSheet } from '../../features/real-systems/live-cluster/lazy.js';
 import {
   AssignmentSheet,
   ExerciseSheet,
   LogQuestionSheet,
-} from '../../features/log-questions/lazy.js';
-import { ClassPlanSheet } from '../../features/class-plan/lazy.js';
-import { ChallengeList, ScenarioGallery } from '../../features/scenarios/lazy.js';
+} from '../../features/explore/log-questions/lazy.js';
+import { ClassPlanSheet } from '../../features/teacher-tools/class-editor/lazy.js';
+import { ChallengeList, ScenarioGallery } from '../../features/course/scenarios/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';

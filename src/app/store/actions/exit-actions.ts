@@ -5,7 +5,7 @@ import type { createCommandActions } from './command-actions.js';
 import { currentPageMode, type PageMode } from '../modes/page-modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
-import { isLectureItem, isOnLectureDetour } from '../modes/lecture-item.js';
+import { isLectureItem, isOnLectureDetour } from '../modes/class-item.js';
 
 type Actions = ViewActions &
   BranchActions &

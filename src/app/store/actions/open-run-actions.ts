@@ -17,7 +17,7 @@ import { isPredicting } from '../modes/page-modes.js';
 import { clusterSetupOf } from '../state/setup-of.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
-import { isInLecture, isLectureItem, suspendedLectureItem } from '../modes/lecture-item.js';
+import { isInLecture, isLectureItem, suspendedLectureItem } from '../modes/class-item.js';
 
 /** The view in which scenarios, lessons and counterexamples open, because their text refers to it. */
 const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;

@@ -16,7 +16,7 @@ import {
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
 import { foldsOf } from '../playback/folds.js';
-import { presentedLecture } from '../modes/lecture-item.js';
+import { presentedLecture } from '../modes/class-item.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;

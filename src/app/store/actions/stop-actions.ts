@@ -11,7 +11,7 @@ import {
 import type { createStepActions } from './step-actions.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
 import type { ViewActions } from './view-actions.js';
-import { isInLecture } from '../modes/lecture-item.js';
+import { isInLecture } from '../modes/class-item.js';
 
 type Actions = ViewActions &
   ReturnType<typeof createPlaybackActions> &

@@ -2,7 +2,7 @@ import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js'
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
 import { lessonGoalOf, type DetourStart, type AppState } from '../state/app-state.js';
-import { isOnLectureDetour } from './lecture-item.js';
+import { isOnLectureDetour } from './class-item.js';
 
 /**
  * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the

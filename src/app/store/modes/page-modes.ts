@@ -2,7 +2,7 @@ import { byHandToolOf, type AppState, type StackedMode } from '../state/app-stat
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
 import { isSameScenarioOrLesson } from './same-content.js';
-import { isLectureItem, showsPlannedLogs } from './lecture-item.js';
+import { isLectureItem, showsPlannedLogs } from './class-item.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;

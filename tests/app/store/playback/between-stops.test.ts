@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
-import { STARTER_SCENARIOS } from '../../../../src/app/features/scenarios/gallery-sections.js';
-import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
+import { clipFrames } from '../../../../src/app/features/sharing/export/clip-timing.js';
+import { STARTER_SCENARIOS } from '../../../../src/app/features/explore/gallery/gallery-sections.js';
+import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleHighlight } from '../../../../src/app/store/playback/visible-highlight.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';

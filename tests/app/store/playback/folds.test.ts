@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
-import { clipFrames } from '../../../../src/app/features/export/clip-timing.js';
-import { rangeOfLatestAction } from '../../../../src/app/features/export/range-of-latest-action.js';
+import { clipFrames } from '../../../../src/app/features/sharing/export/clip-timing.js';
+import { rangeOfLatestAction } from '../../../../src/app/features/sharing/export/range-of-latest-action.js';
 import { foldsOf } from '../../../../src/app/store/playback/folds.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../../src/app/store/state/playback-speeds.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
@@ -25,11 +25,11 @@ import {
 import {
   setLessonSteps,
   stepsFromUserActions,
-} from '../../../../src/app/features/lesson/lesson-editing.js';
+} from '../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import {
   openLessonStep,
   performLessonAction,
-} from '../../../../src/app/features/lesson/lesson-runner.js';
+} from '../../../../src/app/features/course/lesson/lesson-runner.js';
 
 // A busy machine must not cut frames short.
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { openLessonByName } from '../../../../src/app/features/lesson/resume-lesson.js';
-import { toggleNodeView } from '../../../../src/app/features/node-knowledge/toggle-node-view.js';
+import { openLessonByName } from '../../../../src/app/features/course/lesson/resume-lesson.js';
+import { toggleNodeView } from '../../../../src/app/features/panels/server-knowledge/toggle-node-view.js';
 import {
   visibleHighlight,
   visibleStruckOutEntries,

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fullTimelineLength } from '../../../../src/app/diagrams/timeline/time-window.js';
-import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
 import { createConsoleApi } from '../../../../src/app/store/console-api.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import {

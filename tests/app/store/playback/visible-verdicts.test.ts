@@ -3,11 +3,11 @@ import {
   answerLessonQuestion,
   openLessonStep,
   performLessonAction,
-} from '../../../../src/app/features/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../../src/app/features/lesson/resume-lesson.js';
+} from '../../../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../../src/app/features/course/lesson/resume-lesson.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
-import { locateLessonStep } from '../../../../src/app/features/lesson/step-lookup.js';
+import { locateLessonStep } from '../../../../src/app/features/course/progress/step-lookup.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode } from '../../../support/episode-runs.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';

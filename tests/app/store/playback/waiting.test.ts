@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../../../../src/app/features/scenarios/open-scenario.js';
+import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
 import { nextStop } from '../../../../src/app/store/playback/scenario-stops.js';
 import { stopReadingTimeMs } from '../../../../src/app/store/playback/stop-reading-time.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';

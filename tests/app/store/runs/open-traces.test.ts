@@ -9,9 +9,9 @@ import {
   openTraceFiles,
   setTraceNoDisk,
 } from '../../../../src/app/store/runs/open-traces.js';
-import { openCorrectedBranch } from '../../../../src/app/features/trace-report/open-corrected-branch.js';
+import { openCorrectedBranch } from '../../../../src/app/features/real-systems/recordings/open-corrected-branch.js';
 import { traceFilesToStore } from '../../../../src/app/store/runs/stored-trace-files.js';
-import { openUserFiles } from '../../../../src/app/features/open-files/open-files.js';
+import { openUserFiles } from '../../../../src/app/features/explore/open-files/open-files.js';
 import { restoreSavedBrowserTab } from '../../../../src/app/navigation/restore-browser-tab.js';
 import type { SavedBrowserTab } from '../../../../src/app/store/runs/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';

@@ -1,1 +1,0 @@
-export { CapabilityStage } from './stage/capability-stage.js';

@@ -1,0 +1,29 @@
+import type { SimulationCommand } from '../../../../core/simulation/command.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { ClusterAttachment } from '../../../store/live-cluster/cluster-attachment.js';
+import type { LiveClusterSource } from '../../../store/state/live-cluster-source.js';
+
+export type ActionName = keyof Words['actions']['names'];
+
+export type ImpossibleReason = keyof Words['actions']['reasons'];
+
+/** Something that the user can do to the cluster, or the reason why that is impossible now. */
+export interface Action {
+  readonly name: ActionName;
+  readonly command: SimulationCommand;
+  readonly impossible?: ImpossibleReason | undefined;
+}
+
+/** Marks an action as impossible if the connected live cluster cannot carry it out. */
+export function disableIfUnsupportedLive(
+  action: Action,
+  liveSource: LiveClusterSource | null,
+): Action {
+  // `ClusterAttachment` is imported only as a type, so that a simulated run does not load its code.
+  const refusal = (liveSource as ClusterAttachment | null)?.refusalOf(action.command);
+  const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);
+  return { ...action, impossible };
+}
+
+export const isSameAction = (a: Action, b: Action): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,216 @@
+import type { ReactNode } from 'react';
+import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
+import { useApp, useAppState, useIsLive, useWords } from '../../../ui/app-context.js';
+import { ClientRequestForm } from './client-request-form.js';
+import type { ClientRequestDraft } from '../send/use-client-request-draft.js';
+import { startManualMode } from '../faults/fault-tools.js';
+import { useFaultWords } from '../faults/words.js';
+import { ActionButton, CommandButton } from './action-button.js';
+import { AddServerButton, PartitionButton } from './partition-and-add-buttons.js';
+import {
+  commandsToTimeOutAll,
+  leaderVoteGivesMajority,
+  serversWithElectionTimers,
+} from './time-out-all.js';
+
+interface Props {
+  readonly draft: ClientRequestDraft;
+  readonly close: () => void;
+  /** The first item. */
+  readonly children: ReactNode;
+}
+
+/** The content of the "More" menu. It starts with the actions that do not fit in the action bar. */
+export function MoreActions({ draft, close, children }: Props) {
+  const isLive = useIsLive();
+  return (
+    <div className={isLive ? 'more-actions' : 'more-actions with-groups'}>
+      <div>
+        {children}
+        <ClientRequestForm draft={draft} onSent={close} />
+        <PartitionButton className="menu-item" onDone={close} />
+        <AddServerButton className="menu-item" onDone={close} />
+      </div>
+      {!isLive && (
+        <>
+          <hr />
+          <div>
+            <RequestStreamPicker />
+            <RandomFaultPicker />
+          </div>
+          <hr />
+          <div>
+            <TimerButtons close={close} />
+          </div>
+          <hr />
+          <div>
+            <SnapshotsButton close={close} />
+            <ManualModeButton close={close} />
+            <StartOverButton close={close} />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Intervals between automatic requests; 0 stands for none. */
+const INTERVALS_MS = [0, 500, 200, 100, 50];
+
+function RequestStreamPicker() {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  const every = useAppState((state) => state.moment.world.stream?.every ?? 0);
+  return (
+    <MenuPicker
+      label={words.stream}
+      note={words.streamNote}
+      value={`${every}`}
+      options={[...new Set([...INTERVALS_MS, every])].map((ms) => [
+        `${ms}`,
+        ms === 0 ? words.strengths.off : words.every(ms),
+      ])}
+      onChange={(ms) =>
+        raftarium.dispatch({ do: 'stream', to: CURRENT_LEADER_ALIAS, every: Number(ms) || null })
+      }
+    />
+  );
+}
+
+const RANDOM_FAULT_STRENGTHS = { off: 0, light: 0.1, rough: 0.4, storm: 1 } as const;
+type StrengthName = keyof typeof RANDOM_FAULT_STRENGTHS;
+
+function nameOfStrength(strength: number): StrengthName {
+  if (strength === 0) return 'off';
+  if (strength <= 0.2) return 'light';
+  return strength <= 0.7 ? 'rough' : 'storm';
+}
+
+function RandomFaultPicker() {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  const current = useAppState(({ moment }) => nameOfStrength(moment.world.weather?.strength ?? 0));
+  const names = Object.keys(RANDOM_FAULT_STRENGTHS) as StrengthName[];
+  return (
+    <MenuPicker
+      label={words.randomFaults}
+      note={words.randomFaultsNote}
+      value={current}
+      options={names.map((name) => [name, words.strengths[name]])}
+      onChange={(name) =>
+        raftarium.dispatch({ do: 'weather', strength: RANDOM_FAULT_STRENGTHS[name] })
+      }
+    />
+  );
+}
+
+function TimerButtons({ close }: Pick<Props, 'close'>) {
+  const { notes } = useFaultWords();
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  const hasTimers = useAppState(({ moment }) => serversWithElectionTimers(moment.world).length > 0);
+  const cannotSplit = useAppState(({ moment }) => leaderVoteGivesMajority(moment.world));
+  const impossible = hasTimers ? undefined : 'noTimers';
+  function timeOutAll(): void {
+    raftarium.dispatchAll(commandsToTimeOutAll(raftarium.playhead().moment.world));
+    close();
+  }
+  return (
+    <>
+      <ActionButton
+        className="menu-item"
+        note={notes.meet}
+        impossible={impossible}
+        onPress={timeOutAll}
+      >
+        {names.meet}
+      </ActionButton>
+      {cannotSplit && <p className="note">{notes.leaderDecides}</p>}
+      <CommandButton
+        className="menu-item"
+        note={notes.spread}
+        action={{ name: 'spread', command: { do: 'spread' }, impossible }}
+        onDone={close}
+      />
+    </>
+  );
+}
+
+function StartOverButton({ close }: Pick<Props, 'close'>) {
+  const { startOver } = useFaultWords().more;
+  const { raftarium } = useApp();
+  const isFreePlay = useAppState(({ runDescription }) => runDescription === null);
+  function start(): void {
+    close();
+    raftarium.startOver();
+  }
+  return (
+    isFreePlay && (
+      <button type="button" className="menu-item" onClick={start}>
+        {startOver}
+      </button>
+    )
+  );
+}
+
+function SnapshotsButton({ close }: Pick<Props, 'close'>) {
+  const words = useFaultWords().more;
+  const { raftarium } = useApp();
+  return (
+    <button
+      type="button"
+      className="menu-item"
+      onClick={() => {
+        raftarium.showLogView('values');
+        close();
+      }}
+    >
+      {words.snapshots}
+    </button>
+  );
+}
+
+function ManualModeButton({ close }: Pick<Props, 'close'>) {
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  return (
+    <ActionButton
+      className="menu-item"
+      shortcut="H"
+      onPress={() => {
+        startManualMode(raftarium);
+        close();
+      }}
+    >
+      {names.byHand}
+    </ActionButton>
+  );
+}
+
+interface PickerProps<Value extends string> {
+  readonly label: string;
+  readonly note?: string;
+  readonly value: Value;
+  readonly options: readonly (readonly [value: Value, text: string])[];
+  readonly onChange: (value: Value) => void;
+}
+
+function MenuPicker<Value extends string>(props: PickerProps<Value>) {
+  const { label, note, value, options, onChange } = props;
+  return (
+    <label className="menu-item" title={note}>
+      {label}
+      <select
+        aria-label={label}
+        value={value}
+        onChange={({ target }) => onChange(target.value as Value)}
+      >
+        {options.map(([option, text]) => (
+          <option key={option} value={option}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,1 @@
+export { CapabilityStage } from './capability-stage.js';

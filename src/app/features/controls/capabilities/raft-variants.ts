@@ -1,0 +1,41 @@
+import {
+  ETCD_CAPABILITIES,
+  CAPABILITY_DEFINITIONS,
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../../../core/raft/capabilities.js';
+import type { World } from '../../../../core/simulation/world.js';
+
+type RaftSetup = Pick<World, 'preset' | 'capabilities'>;
+
+/** Named combinations of a preset and capabilities. A run stores the list of capabilities, never the variant's name. */
+export const NAMED_RAFT_VARIANTS = {
+  minimal: { preset: 'memory-only', capabilities: [] },
+  'figure-2': { preset: 'figure-2', capabilities: [] },
+  etcd: { preset: 'figure-2', capabilities: ETCD_CAPABILITIES },
+} as const satisfies Record<string, RaftSetup>;
+
+export type RaftVariant = keyof typeof NAMED_RAFT_VARIANTS | 'own';
+
+const namesOf = (list: readonly CapabilityName[]) => withRequiredCapabilities(list).join();
+
+export function raftVariantOf({ preset, capabilities: enabled }: RaftSetup): RaftVariant {
+  if (preset === 'memory-only') return 'minimal';
+  if (enabled.length === 0) return 'figure-2';
+  return namesOf(enabled) === namesOf(ETCD_CAPABILITIES) ? 'etcd' : 'own';
+}
+
+/**
+ * Turns one capability on or off. Turning it on adds its requirements and removes conflicts; turning it off removes the
+ * capabilities that depend on it.
+ */
+export function withCapabilityToggled(
+  enabled: readonly CapabilityName[],
+  name: CapabilityName,
+): readonly CapabilityName[] {
+  const without = (removed?: CapabilityName) =>
+    enabled.filter((one) => withRequiredCapabilities([one]).every((needed) => needed !== removed));
+  return enabled.includes(name)
+    ? without(name)
+    : withRequiredCapabilities([...without(CAPABILITY_DEFINITIONS[name].excludes), name]);
+}

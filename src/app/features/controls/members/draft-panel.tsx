@@ -1,0 +1,97 @@
+import {
+  displayedConfiguration,
+  withoutNodes,
+} from '../../../../teaching/explain/members/voter-change.js';
+import { newestVoterSet } from '../../../../core/raft/configuration.js';
+import { rulesOf } from '../../../../core/simulation/world.js';
+import { useApp, useWorldIgnoringTimers, useIsLive } from '../../../ui/app-context.js';
+import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
+import {
+  canCatchUp,
+  placeholderServersForDraft,
+  planMembershipDraft,
+  type MembershipDraft,
+} from './draft-plan.js';
+import { setMemberSelection, toggleSelectedMember } from './member-selection.js';
+import { useMembershipChangeWords } from './hooks.js';
+import { ServerPicker } from './panel-elements.js';
+import '../../../ui/check.css';
+
+const METHODS = ['joint', 'single'] as const;
+
+/** The choices of a draft, and the steps that the change would take. */
+export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraft }) {
+  const words = useMembershipChangeWords().draft;
+  const { raftarium } = useApp();
+  const world = useWorldIgnoringTimers();
+  const isLive = useIsLive();
+  const { wanted, method, catchUp, size } = draft;
+  const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(
+    ({ id }) => id,
+  );
+  const members = displayedConfiguration(world);
+  const nonVoters = withoutNodes(ids, newestVoterSet(members));
+  const rules = rulesOf(world, world.servers[0]?.id);
+  const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);
+  const update = (changes: Partial<MembershipDraft>) =>
+    setMemberSelection(raftarium, { ...draft, ...changes });
+  return (
+    <section className="members-panel stack" aria-label={words.label}>
+      <div className="member-rows row">
+        <ServerPicker label={words.voters} ids={ids} chosen={wanted.voters} />
+        {nextServerToAdd(world, draft, isLive) !== null && (
+          <button type="button" onClick={() => startAddServerDraft(raftarium)}>
+            {words.addAnother}
+          </button>
+        )}
+      </div>
+      <div className="member-rows row">
+        <div className="switch" role="group" aria-label={words.method}>
+          {METHODS.map((option) => (
+            <button
+              key={option}
+              type="button"
+              aria-pressed={option === method}
+              onClick={() => update({ method: option })}
+            >
+              {words.methods[option === 'joint' && skipsJointStep ? 'direct' : option]}
+            </button>
+          ))}
+        </div>
+        {nonVoters.map((id) => (
+          <label key={id} className="check">
+            <input
+              type="checkbox"
+              checked={wanted.learners.includes(id)}
+              // Unchecking makes a new server a voter again, and removes an existing learner.
+              onChange={({ target }) =>
+                toggleSelectedMember(raftarium, id, target.checked || members.learners.includes(id))
+              }
+            />
+            {words.asLearner(id)}
+          </label>
+        ))}
+        {canCatchUp(world, draft) && (
+          <label className="check">
+            <input
+              type="checkbox"
+              checked={catchUp}
+              onChange={({ target }) => update({ catchUp: target.checked })}
+            />
+            {words.catchUp}
+          </label>
+        )}
+      </div>
+      <ol className="change-phases">
+        {planMembershipDraft(world, draft)?.phases.map((phase) => {
+          const [title, note] = words.phases[phase.kind](phase.ids);
+          return (
+            <li key={title}>
+              <b>{title}</b> <span className="note">{note}</span>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}

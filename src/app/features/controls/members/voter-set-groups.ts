@@ -1,0 +1,104 @@
+import {
+  isSameNodeSet,
+  type VoterChange,
+  type NodeIds,
+} from '../../../../teaching/explain/members/voter-change.js';
+import { quorumProgressIn } from '../../../../teaching/explain/members/quorum-progress.js';
+import type { Moment } from '../../../../core/history/moment.js';
+import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
+import { configurationOf } from '../../../../core/raft/node.js';
+import { tallyVoterSet } from '../../../../core/raft/quorum.js';
+import { findLeader } from '../../../../core/simulation/world.js';
+import { hasOpenLessonQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
+import { useAppState, useUnrecordedFields } from '../../../ui/app-context.js';
+import {
+  measureNoteLayout,
+  plainLine,
+  strongLine,
+  verdictLine,
+} from '../../../diagrams/stage/labels/note-forms.js';
+import type { ServerGroup } from '../../../diagrams/stage/server-groups.js';
+import type { MemberSelection } from './member-selection.js';
+import { useMembershipChangeWords } from './hooks.js';
+import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
+
+const MAX_LIST_OVERHANG_EM = 0.5;
+
+/**
+ * Returns the old and the new set of voters, each labelled with a count of its servers. If the user is editing a draft
+ * or answering a quiz, the counts are based on that selection (`choice`).
+ */
+export function useVoterSetGroups(
+  change: VoterChange | null,
+  choice: MemberSelection,
+): readonly ServerGroup[] {
+  const words = useMembershipChangeWords();
+  const knowsCopies = !useUnrecordedFields().has('matchIndex');
+  // Hide the counts during a lesson's question, because they reveal which set the leader uses.
+  const hidesCounts = useAppState(hasOpenLessonQuestion);
+  return useDeepEqualSlice(({ moment }) =>
+    (change ?? []).map((set, i): ServerGroup => {
+      const name = i === 0 ? words.sets.old : words.sets.new;
+      const title = name + words.counts.servers(set);
+      const tone = i === 0 ? 'cool' : 'warm';
+      if (hidesCounts) {
+        const forms = [[title], [name, set.join(' ')], [name]].map((lines) =>
+          measureNoteLayout(lines.map(plainLine)),
+        );
+        return { ids: set, tone, forms, description: title };
+      }
+      const [count, ending] = describeVoterSetCount(set, choice, moment, knowsCopies, words);
+      const { confirmed, votes, majority } = words.counts;
+      const later = [confirmed, votes, majority].map((format) => format(set.length, set.length));
+      const formOf = (heading: string, countLine: typeof strongLine) => {
+        const lines = [plainLine(heading), countLine(count), plainLine(ending)];
+        // Reserve space for the text after the count, so that the note's size does not change with that text.
+        return {
+          ...measureNoteLayout(lines, later.map(countLine)),
+          lines: ending === '' ? lines.slice(0, -1) : lines,
+        };
+      };
+      // A partition divides the set's band, so even a short form lists the servers if that takes little room.
+      const shortFormOf = (countLine: typeof strongLine) => {
+        const [listed, unlisted] = [formOf(title, countLine), formOf(name, countLine)];
+        return listed.width <= unlisted.width + MAX_LIST_OVERHANG_EM ? listed : unlisted;
+      };
+      return {
+        ids: set,
+        tone,
+        // Every form keeps the ending, because it may name the server that the count is about.
+        forms: [formOf(title, verdictLine), shortFormOf(verdictLine), shortFormOf(strongLine)],
+        description: `${title} · ${count} ${ending}`.trim(),
+      };
+    }),
+  );
+}
+
+/**
+ * Returns the two parts of a voter set's label: a count of votes or copies, and an ending, such as how many are needed.
+ * If nothing is being counted, the label gives the size of a majority, or says that the leader does not use this set.
+ */
+export function describeVoterSetCount(
+  set: NodeIds,
+  choice: MemberSelection,
+  moment: Moment,
+  knowsCopies: boolean,
+  { counts: words }: MembershipChangeWords,
+): readonly [count: string, ending: string] {
+  const progress = choice === null ? quorumProgressIn(set, moment) : null;
+  const leader = choice === null && progress === null ? findLeader(moment.world) : null;
+  if (leader && !configurationOf(leader.node).voters.some((used) => isSameNodeSet(used, set)))
+    return words.unusedBy(leader.id);
+  const isKnown = progress !== null && (knowsCopies || progress.index === null);
+  const knownIds = isKnown ? progress.ids : null;
+  const ids = choice?.kind === 'guess' ? choice.chosen : knownIds;
+  const tally = tallyVoterSet(set, ids ?? []);
+  if (ids === null) return [words.majority(tally.needed, tally.size), ''];
+  const formatCopies = progress === null ? words.copies : words.confirmed;
+  const formatCount = progress?.index === null ? words.votes : formatCopies;
+  const counted = formatCount(tally.count, tally.size);
+  // Omit the ending until the guess is checked, because the ending says whether the count is enough.
+  if (choice?.kind === 'guess' && !choice.isChecked) return [counted, ''];
+  if (progress?.index === null) return [counted, words.votesFor(progress.by)];
+  return [counted, tally.count >= tally.needed ? words.enough : words.needs(tally.needed)];
+}

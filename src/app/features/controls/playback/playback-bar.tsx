@@ -1,0 +1,71 @@
+import { Timeline } from '../../../diagrams/timeline/timeline.js';
+import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
+import { BranchMenu } from '../branches/branch-menu.js';
+import { CurrentTime } from './current-time.js';
+import { PlaybackButtons } from './playback-buttons.js';
+import { PlaybackBarContainer } from './playback-frame.js';
+import { SpeedMenu } from './speed-menu.js';
+import { useTimelineItems } from './use-timeline-items.js';
+import { useTogglePlayback } from './use-toggle-playback.js';
+import { UndoButtons } from './undo-buttons.js';
+
+interface Props {
+  /** In a lesson's step, the buttons move the run instead of turning the lesson's pages. This prepares a move forward. */
+  readonly onBeforeAdvance?: (() => void) | undefined;
+}
+
+/** The bar at the bottom of the page. On a narrow page, the timeline is above the buttons. */
+export function PlaybackBar({ onBeforeAdvance }: Props) {
+  const { raftarium } = useApp();
+  const playing = useAppState((state) => state.playing);
+  const toggle = useTogglePlayback(onBeforeAdvance);
+  const isInStep = onBeforeAdvance !== undefined;
+  const atStart = useAppState(
+    ({ moment, tool }) => moment.world.events === 0 && (isInStep || tool?.onStepBack === undefined),
+  );
+  function step(direction: 1 | -1): void {
+    if (isInStep && playing) raftarium.togglePlayback();
+    if (direction === 1) onBeforeAdvance?.();
+    if (direction === -1 && isInStep) raftarium.stepBack();
+    else raftarium.stepOver(direction);
+  }
+  return (
+    <PlaybackBarContainer>
+      <PlaybackButtons
+        playing={playing}
+        isAtStart={atStart}
+        toStart={() => raftarium.seekStart()}
+        toggle={toggle}
+        step={step}
+      />
+      <div className="clock">
+        <CurrentTime />
+        <SpeedMenu />
+      </div>
+      <div className="transport-track">
+        <UndoButtons />
+        <RunTrack />
+      </div>
+    </PlaybackBarContainer>
+  );
+}
+
+/** The timeline, and the buttons at its right end. */
+function RunTrack() {
+  const words = useWords().playback;
+  const { raftarium } = useApp();
+  const isZoomed = useAppState(({ timeWindow }) => timeWindow !== null);
+  return (
+    <>
+      <Timeline {...useTimelineItems()} />
+      <div className="timeline-buttons">
+        {isZoomed && (
+          <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
+            {words.wholeRun}
+          </button>
+        )}
+        <BranchMenu />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import type { MouseEvent, ReactNode } from 'react';
+import { useWords } from '../../../ui/app-context.js';
+import type { PlaybackTarget } from './playback-keys.js';
+
+interface Props extends Pick<PlaybackTarget, 'toStart' | 'step'> {
+  readonly toggle: (event: MouseEvent) => void;
+  readonly playing: boolean;
+  readonly isAtStart?: boolean;
+}
+
+export function PlaybackButtons({ playing, isAtStart = false, toStart, toggle, step }: Props) {
+  const words = useWords().playback;
+  return (
+    <div className="buttons line">
+      <RoundButton className="to-start" label={words.start} disabled={isAtStart} onClick={toStart}>
+        <ChevronFirst />
+      </RoundButton>
+      <RoundButton label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
+        <ChevronLeft />
+      </RoundButton>
+      <RoundButton className="play" label={playing ? words.pause : words.play} onClick={toggle}>
+        {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+      </RoundButton>
+      <RoundButton label={words.step} onClick={() => step(1)}>
+        <ChevronRight />
+      </RoundButton>
+    </div>
+  );
+}
+
+function RoundButton({
+  label,
+  className = '',
+  ...props
+}: {
+  readonly label: string;
+  readonly className?: string;
+  readonly disabled?: boolean;
+  readonly onClick: (event: MouseEvent) => void;
+  readonly children: ReactNode;
+}) {
+  return (
+    <button
+      type="button"
+      className={`round ${className}`}
+      aria-label={label}
+      title={label}
+      {...props}
+    />
+  );
+}

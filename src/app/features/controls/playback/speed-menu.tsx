@@ -1,0 +1,73 @@
+import { ChevronUp } from 'lucide-react';
+import { PLAYBACK_SPEEDS } from '../../../store/state/playback-speeds.js';
+import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
+import { MenuButton } from '../../../ui/menu.js';
+import { ToggleSwitch } from '../../../ui/toggle-switch.js';
+
+export function SpeedMenu() {
+  const words = useWords().playback;
+  const speed = useAppState((state) => state.speed);
+  return (
+    <MenuButton
+      label={words.speed}
+      className="speed-button"
+      buttonLabel={`${words.speed} ${words.speedName(speed)}`}
+      button={
+        <>
+          {words.speedName(speed)}
+          <ChevronUp size="1em" />
+        </>
+      }
+    >
+      {() => (
+        <div className="speed-options">
+          <SpeedSlider speed={speed} />
+          <PreferenceSwitch preference="skipQuiet" />
+          <PreferenceSwitch preference="everyEvent" />
+        </div>
+      )}
+    </MenuButton>
+  );
+}
+
+/** The slider's positions are the indexes of `PLAYBACK_SPEEDS`. */
+function SpeedSlider({ speed }: { readonly speed: number }) {
+  const words = useWords().playback;
+  const { raftarium } = useApp();
+  return (
+    <div className="menu-item speed-slider">
+      <small className="caption" aria-hidden="true">
+        {words.slower}
+      </small>
+      <input
+        type="range"
+        min={0}
+        max={PLAYBACK_SPEEDS.length - 1}
+        value={PLAYBACK_SPEEDS.findIndex((option) => option === speed)}
+        aria-label={words.speed}
+        aria-valuetext={words.speedName(speed)}
+        onChange={({ target }) =>
+          raftarium.setSpeed(PLAYBACK_SPEEDS[target.valueAsNumber] ?? speed)
+        }
+      />
+      <small className="caption" aria-hidden="true">
+        {words.faster}
+      </small>
+    </div>
+  );
+}
+
+function PreferenceSwitch({ preference }: { readonly preference: 'skipQuiet' | 'everyEvent' }) {
+  const words = useWords().playback;
+  const { raftarium } = useApp();
+  const checked = useAppState((state) => state.preferences[preference]);
+  return (
+    <ToggleSwitch
+      className="menu-item"
+      checked={checked}
+      onChange={(isOn) => raftarium.updatePreferences({ [preference]: isOn })}
+    >
+      {words[preference]}
+    </ToggleSwitch>
+  );
+}

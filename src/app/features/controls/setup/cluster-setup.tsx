@@ -1,0 +1,114 @@
+import { ArrowRight, Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useBlurOnLeave } from '../../../ui/use-blur-on-leave.js';
+import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
+import { usePersistedDraft } from '../../../ui/use-draft.js';
+import { describeSetupDraft } from './describe-setup-draft.js';
+import { LeaderFailoverTimePlot } from './new-leader-times.js';
+import { useClusterSetupWords } from './number-field.js';
+import { RaftVariantFields } from './raft-variant-fields.js';
+import { ServerCountAndVoterFields } from './server-count-and-voter-fields.js';
+import {
+  isSameSetup,
+  SETUP_DRAFT_KEY,
+  setupDraftOf,
+  runOriginOfDraft,
+  settingsToApply,
+  type SetupDraft,
+} from './setup-draft.js';
+import { TimingFields } from './timing-fields.js';
+import { isFreePlay } from '../../../store/modes/mode-stack.js';
+import { openLastVisitRun, readLastVisitRun } from '../../../store/runs/last-visit-run.js';
+import { withInitialLogs } from '../../../store/state/setup-of.js';
+import './cluster-setup.css';
+
+/** The Setup form, which edits a draft of the cluster's size, timing and Raft variant. */
+export function ClusterSetupForm() {
+  const words = useClusterSetupWords();
+  const capabilityTexts = useLocalizedCatalog(capabilityWords);
+  const { raftarium } = useApp();
+  const hasPreviousRun = useAppState(({ previousRun }) => previousRun !== null);
+  const isEmbedded = useAppState(({ embedding }) => embedding !== 'none');
+  const [lastVisitRun] = useState(() => (isEmbedded ? null : readLastVisitRun()));
+  const isOwnRun = useAppState(isFreePlay);
+  const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
+  const [draft = before, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
+  useBlurOnLeave();
+  function onChange(changes: Partial<SetupDraft>): void {
+    const changed = { ...draft, ...changes };
+    setDraft(isSameSetup(before, changed) ? undefined : changed);
+  }
+  const settings = settingsToApply(before, draft);
+  const withLogs = isOwnRun
+    ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
+    : null;
+  const closeAnd = (act: () => void) => () => {
+    raftarium.toggleSheet(null);
+    act();
+  };
+  const confirmWith = (act: () => void) =>
+    closeAnd(() => {
+      act();
+      setDraft(undefined);
+    });
+  return (
+    <div className="setup">
+      <header className="row spread">
+        <div aria-live="polite">
+          <h1 className="section-title">{describeSetupDraft(draft, words, capabilityTexts)}</h1>
+          <p className="muted">{settings === null ? words.draftNote : words.applyNote}</p>
+        </div>
+        <div className="row">
+          <DiscardDraftButton draft={draft === before ? undefined : draft} onChange={setDraft} />
+          {hasPreviousRun && settings === null && (
+            <button type="button" onClick={closeAnd(() => raftarium.returnToPreviousRun())}>
+              <Undo2 size="1.1em" aria-hidden="true" /> {words.previous}
+            </button>
+          )}
+          {lastVisitRun !== null && settings === null && (
+            <button
+              type="button"
+              onClick={closeAnd(() => void openLastVisitRun(raftarium, lastVisitRun))}
+            >
+              <Undo2 size="1.1em" aria-hidden="true" /> {words.lastVisit}
+            </button>
+          )}
+          {settings !== null && (
+            <button
+              type="button"
+              className="primary"
+              onClick={confirmWith(() => raftarium.dispatch({ do: 'configure', settings }))}
+            >
+              {words.apply}
+            </button>
+          )}
+          {withLogs !== null && (
+            <button
+              type="button"
+              onClick={confirmWith(() => {
+                raftarium.startNewRun(withLogs);
+                raftarium.seekBy(0);
+              })}
+            >
+              {words.startWithLogs}
+            </button>
+          )}
+          <button
+            type="button"
+            className={settings === null ? 'primary' : undefined}
+            onClick={confirmWith(() => raftarium.startNewRun(runOriginOfDraft(draft)))}
+          >
+            {words.start} <ArrowRight size="1.1em" aria-hidden="true" />
+          </button>
+        </div>
+      </header>
+      <ServerCountAndVoterFields draft={draft} onChange={onChange} />
+      <TimingFields draft={draft} onChange={onChange}>
+        <LeaderFailoverTimePlot draft={draft} />
+      </TimingFields>
+      <RaftVariantFields draft={draft} onChange={onChange} />
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+import { Dices } from 'lucide-react';
+import type { PropsWithChildren, ReactNode } from 'react';
+import {
+  DEFAULT_SETTINGS,
+  SETTING_LIMITS,
+  type NumberRange,
+  type SimulationSettings,
+} from '../../../../core/simulation/settings.js';
+import { randomSeed } from './start-run-with-new-seed.js';
+import { NumberInput, useClusterSetupWords } from './number-field.js';
+import type { SetupDraftProps } from './setup-draft.js';
+
+const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
+
+/** The timers, the network and the seed of a draft. The children follow them, so that a chart of their effect is in view. */
+export function TimingFields({
+  draft: { settings, seed },
+  onChange,
+  children,
+}: PropsWithChildren<SetupDraftProps>) {
+  const words = useClusterSetupWords();
+  const { electionTimeout, heartbeatInterval, latency, loss } = settings;
+  const configure = (changes: Partial<SimulationSettings>) =>
+    onChange({ settings: { ...settings, ...changes } });
+  const isDefault =
+    JSON.stringify({ ...settings, ...DEFAULT_SETTINGS }) === JSON.stringify(settings);
+  const lossLimit: NumberRange = [SETTING_LIMITS.loss[0] * 100, SETTING_LIMITS.loss[1] * 100];
+  return (
+    <section className="setup-timing column">
+      <header className="row spread">
+        <h2 className="section-title">{words.timing}</h2>
+        {!isDefault && (
+          <button type="button" className="plain" onClick={() => configure(DEFAULT_SETTINGS)}>
+            {words.reset}
+          </button>
+        )}
+      </header>
+      <div className="row">
+        <Setting name={words.electionTimeout} field="timeout">
+          <RangeInputs
+            name={words.electionTimeout}
+            value={electionTimeout}
+            limit={SETTING_LIMITS.electionTimeout}
+            onChange={(range) => configure({ electionTimeout: range })}
+          />
+        </Setting>
+        <Setting name={words.heartbeat}>
+          <NumberInput
+            label={words.heartbeat}
+            value={heartbeatInterval}
+            limit={SETTING_LIMITS.heartbeatInterval}
+            typingLimit={SETTING_LIMITS.heartbeatInterval}
+            onChange={(value) => configure({ heartbeatInterval: value })}
+          />
+          {words.ms}
+        </Setting>
+        <Setting name={words.latency} field="network">
+          <RangeInputs
+            name={words.latency}
+            value={latency}
+            limit={SETTING_LIMITS.latency}
+            onChange={(range) => configure({ latency: range })}
+          />
+        </Setting>
+        <Setting name={words.loss}>
+          <NumberInput
+            label={words.loss}
+            value={Math.round(loss * 100)}
+            limit={lossLimit}
+            typingLimit={lossLimit}
+            onChange={(percent) => configure({ loss: percent / 100 })}
+          />
+          {words.percent}
+        </Setting>
+        <Setting name={words.seed}>
+          <NumberInput
+            label={words.seed}
+            value={seed}
+            limit={SEED_LIMIT}
+            typingLimit={SEED_LIMIT}
+            onChange={(value) => onChange({ seed: value })}
+          />
+          <button
+            type="button"
+            className="icon"
+            aria-label={words.otherSeed}
+            title={words.otherSeed}
+            onClick={() => onChange({ seed: randomSeed() })}
+          >
+            <Dices size="1.2em" aria-hidden="true" />
+          </button>
+        </Setting>
+      </div>
+      {heartbeatInterval >= electionTimeout[0] && (
+        <p className="warning">{words.heartbeatTooSlow}</p>
+      )}
+      {children}
+    </section>
+  );
+}
+
+interface SettingProps {
+  readonly name: string;
+  /** The id of the glossary entry that explains this setting. */
+  readonly field?: string;
+  readonly children: ReactNode;
+}
+
+function Setting({ name, field, children }: SettingProps) {
+  return (
+    <div className="setting">
+      <h3 className="subheading" data-field={field}>
+        {name}
+      </h3>
+      <p className="line">{children}</p>
+    </div>
+  );
+}
+
+interface RangeProps {
+  readonly name: string;
+  readonly value: NumberRange;
+  readonly limit: NumberRange;
+  readonly onChange: (range: NumberRange) => void;
+}
+
+/**
+ * Two inputs for a range. Raising the minimum above the maximum also raises the maximum, and vice versa. That
+ * adjustment waits until the user has finished typing.
+ */
+function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
+  const words = useClusterSetupWords();
+  return (
+    <>
+      <NumberInput
+        label={words.lowest(name)}
+        value={min}
+        limit={limit}
+        typingLimit={[limit[0], max]}
+        onChange={(value) => onChange([value, Math.max(value, max)])}
+      />
+      {words.to}
+      <NumberInput
+        label={words.highest(name)}
+        value={max}
+        limit={limit}
+        typingLimit={[min, limit[1]]}
+        onChange={(value) => onChange([Math.min(value, min), value])}
+      />
+      {words.ms}
+    </>
+  );
+}

@@ -1,0 +1,59 @@
+import type { TimeWindow } from '../../../store/state/app-state.js';
+import type { Size } from '../../../ui/use-element-size.js';
+import type { LaneLayout } from '../../../diagrams/space-time/space-time-layout.js';
+import type { ComparisonChartData } from './comparison-chart-data.js';
+
+/** Positions in the chart of one run. All lengths are in px. */
+export interface ComparisonChartLayout extends LaneLayout, Size {
+  readonly em: number;
+  readonly pitch: number;
+  readonly window: TimeWindow;
+  readonly x: (time: number) => number;
+  /** The centres of the rows for cut links and for client calls; null if the row is left out. */
+  readonly cutsY: number | null;
+  readonly callsY: number | null;
+}
+
+const NAMES_WIDTH_EM = 3.2;
+const CUTS_HEIGHT_EM = 1.15;
+const CALLS_HEIGHT_EM = 2;
+const LANE_PITCH_EM = { min: 0.95, max: 8 };
+
+/**
+ * Lays out the chart of one run. If space is short, the row for cut links is dropped first, then the row for client
+ * calls.
+ */
+export function layOutComparisonChart(
+  data: ComparisonChartData,
+  { from, to }: { readonly from: number; readonly to: number },
+  { width, height }: Size,
+  em: number,
+): ComparisonChartLayout {
+  const ids = data.lastMoment.world.servers.map(({ id }) => id);
+  const spareHeight = height / em - ids.length * LANE_PITCH_EM.min;
+  const callsHeight = data.calls.length > 0 && spareHeight >= CALLS_HEIGHT_EM ? CALLS_HEIGHT_EM : 0;
+  const cutsHeight =
+    data.cuts.length > 0 && spareHeight - callsHeight >= CUTS_HEIGHT_EM ? CUTS_HEIGHT_EM : 0;
+  const pitch = Math.min(
+    LANE_PITCH_EM.max * em,
+    (height - (cutsHeight + callsHeight) * em) / ids.length,
+  );
+  const thick = Math.min(1.15 * em, 0.6 * pitch);
+  const top = cutsHeight * em + Math.min(0.75 * em, pitch / 2);
+  const pxPerMs = (width - (NAMES_WIDTH_EM + 0.5) * em) / (to - from);
+  return {
+    width,
+    height,
+    em,
+    ids,
+    pitch,
+    middles: ids.map((_, i) => top + i * pitch),
+    thick,
+    thin: 0.35 * thick,
+    timerHeight: 0,
+    window: [from, to],
+    x: (time) => NAMES_WIDTH_EM * em + (Math.max(from, Math.min(to, time)) - from) * pxPerMs,
+    cutsY: cutsHeight === 0 ? null : (cutsHeight * em) / 2,
+    callsY: callsHeight === 0 ? null : (cutsHeight + 0.5) * em + ids.length * pitch,
+  };
+}

@@ -1,0 +1,123 @@
+import { memo, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { CapabilityWords } from '../../../../i18n/en/capabilities.js';
+import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import type { ScreenReaderAnnouncer } from '../../../ui/screen-reader-announcer.js';
+import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { formatMs, termColorClass } from '../../../ui/formatting.js';
+import { headlineForMoment } from '../../../diagrams/headline/headline-content.js';
+import { roleRangesInWindow } from '../../../diagrams/space-time/node-lanes.js';
+import { PlaybackButtons } from '../../controls/playback/playback-buttons.js';
+import { PlaybackBarContainer } from '../../controls/playback/playback-frame.js';
+import { interceptComparisonKeys, isScreenBlack } from './comparison-shortcuts.js';
+import { createAnimationLoop } from '../../../ui/animation-loop.js';
+import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
+
+/** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
+export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns }) {
+  const pageWords = useWords();
+  const { playback } = pageWords;
+  const words = useLocalizedCatalog(capabilityWords);
+  const playing = useStore(runs.clock, (state) => state.playing);
+  const time = useStore(runs.clock, (state) => Math.floor(state.time));
+  useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
+  const presenterWindow = useAppState((state) => state.presenterWindow);
+  const { raftarium, announcer } = useApp();
+  useEffect(
+    () => announceSteps(runs, announcer, pageWords, words),
+    [runs, announcer, pageWords, words],
+  );
+  useEffect(
+    () => interceptComparisonKeys(runs, raftarium, presenterWindow),
+    [runs, raftarium, presenterWindow],
+  );
+  return (
+    <PlaybackBarContainer className="comparison-controls">
+      <PlaybackButtons
+        playing={playing}
+        toStart={runs.toStart}
+        toggle={runs.toggle}
+        step={runs.step}
+      />
+      <p role="timer" aria-label={playback.time}>
+        <b>{formatMs(time)}</b> ms
+      </p>
+      <div className="both-runs">
+        {COMPARISON_SIDES.map((side) => (
+          <LeaderBar key={side} runs={runs} side={side} />
+        ))}
+        <input
+          type="range"
+          aria-label={words.twice}
+          aria-valuetext={`${formatMs(time)} ms`}
+          min={runs.from}
+          max={runs.to}
+          value={time}
+          onChange={(event) => runs.seek(event.target.valueAsNumber)}
+        />
+      </div>
+    </PlaybackBarContainer>
+  );
+}
+
+/** Announces the headlines of both runs wherever the user steps to. */
+function announceSteps(
+  runs: PairedRuns,
+  announcer: ScreenReaderAnnouncer,
+  pageWords: Words,
+  words: CapabilityWords,
+): () => void {
+  return runs.clock.subscribe(({ time, playing }, before) => {
+    // Cancel any pending announcement, because the comparison opens paused and then plays immediately.
+    if (playing) announcer.announceNow('', 'moment');
+    if (playing || before.playing) return;
+    const headlines = COMPARISON_SIDES.map((side) => {
+      const { moment } = runs.sides[side].raftarium.playhead();
+      return words.inHalf[side](headlineForMoment(moment, pageWords).title);
+    });
+    announcer.announceNow(pageWords.headline.at(formatMs(Math.floor(time)), headlines), 'moment');
+  });
+}
+
+/** Draws a bar along the time axis. Wherever the run has a leader, the bar has the colour of that leader's term. */
+const LeaderBar = memo(function LeaderBar({
+  runs,
+  side,
+}: {
+  readonly runs: PairedRuns;
+  readonly side: ComparisonSide;
+}) {
+  const percent = (ms: number) => `${(100 * ms) / (runs.to - runs.from)}%`;
+  const leaderRanges = runs.sides[side].chartData.lastMoment.timeline.lanes
+    .flatMap((lane) => roleRangesInWindow(lane, [runs.from, runs.to]))
+    .filter(({ role }) => role === 'leader')
+    .toSorted((a, b) => a.term - b.term);
+  return (
+    <>
+      <small className="caption" aria-hidden="true">
+        {useLocalizedCatalog(capabilityWords).halves[side]}
+      </small>
+      <span>
+        {leaderRanges.map(({ from, to, term }) => (
+          <i
+            key={`${term} ${from}`}
+            className={termColorClass(term)}
+            style={{ left: percent(from - runs.from), width: percent(to - from) }}
+          />
+        ))}
+      </span>
+    </>
+  );
+});
+
+function startFrameLoop(runs: PairedRuns): () => void {
+  const loop = createAnimationLoop(
+    () => runs.clock.getState().playing,
+    (elapsedMs) => {
+      if (!isScreenBlack()) runs.tick(elapsedMs);
+    },
+  );
+  loop.request();
+  return loop.cancel;
+}

@@ -1,0 +1,65 @@
+import type { Raftarium } from '../../../store/store.js';
+import { shortcutKeyOf } from '../../../ui/shortcut-key.js';
+import {
+  playbackActionForKey,
+  type PlaybackTarget,
+} from '../../controls/playback/playback-keys.js';
+import type { PairedRuns } from './paired-runs.js';
+import { presentedLecture } from '../../../store/modes/class-item.js';
+
+/** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
+const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
+
+/** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
+export const isScreenBlack = (): boolean => document.querySelector('dialog.black') !== null;
+
+/**
+ * Intercepts key presses during a comparison, so that they do not act on the user's own, hidden run. Returns a function
+ * that removes the listeners.
+ */
+export function interceptComparisonKeys(
+  runs: PairedRuns,
+  raftarium: Raftarium,
+  presenterWindow: Window | null,
+): () => void {
+  const isAtEdge = (direction: 1 | -1): boolean =>
+    runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
+  function step(direction: 1 | -1): void {
+    const state = raftarium.store.getState();
+    const lecture = presentedLecture(state);
+    const leavesComparison =
+      lecture !== null && (isAtEdge(direction) || lecture.slideAt(state) === 'end');
+    if (!leavesComparison) runs.step(direction);
+    else if (lecture.items[lecture.at] === `comparison/${state.comparison}`)
+      lecture.stepToItem(direction);
+    // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
+    // Exit.
+    else raftarium.setComparison(null);
+  }
+  function stepByStop(direction: 1 | -1): void {
+    const { runDescription, lecture } = raftarium.store.getState();
+    const returnsToScenario =
+      direction === -1 && isAtEdge(direction) && runDescription !== null && lecture === null;
+    if (returnsToScenario) raftarium.setComparison(null);
+    else step(direction);
+  }
+  const player: PlaybackTarget = { ...runs, step, stepByStop };
+  function onKeyDown(event: KeyboardEvent): void {
+    const { target } = event;
+    const key = shortcutKeyOf(event);
+    const isIn = (selector: string) => (target as Partial<Element>).closest?.(selector) != null;
+    if (key === null || PAGE_KEYS.test(key) || event.defaultPrevented) return;
+    if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
+    event.stopPropagation();
+    if (key === ' ' && isIn('button')) return;
+    const action = playbackActionForKey(player, key, raftarium.store.getState().presenting);
+    if (action === null) return;
+    event.preventDefault();
+    action();
+  }
+  const listening = new AbortController();
+  for (const view of [window, presenterWindow]) {
+    view?.addEventListener('keydown', onKeyDown, { capture: true, signal: listening.signal });
+  }
+  return () => listening.abort();
+}

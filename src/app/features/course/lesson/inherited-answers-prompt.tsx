@@ -1,0 +1,44 @@
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { useApp } from '../../../ui/app-context.js';
+import { mayTakeFocus } from '../../../ui/is-embedded.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
+import { openLessonStep } from './lesson-runner.js';
+import { resolveInheritedAnswers } from '../progress/progress-storage.js';
+import { useLessonWords } from '../../../ui/use-lesson-words.js';
+
+function reveal(prompt: HTMLElement | null): void {
+  if (mayTakeFocus()) prompt?.scrollIntoView({ block: 'nearest' });
+}
+
+/**
+ * Asks whether answers that an earlier release saved under this title belong to this lesson. Only the student can know,
+ * because that release did not record the questions.
+ */
+export function InheritedAnswersPrompt({
+  runDescription,
+  onResolved,
+}: {
+  readonly runDescription: RunDescription;
+  readonly onResolved: () => void;
+}): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords().inherited;
+  const question = useAnnouncedRef<HTMLParagraphElement>();
+  function resolve(areOwn: boolean): void {
+    resolveInheritedAnswers(runDescription, areOwn);
+    if (!areOwn) openLessonStep(raftarium, runDescription, 0);
+    onResolved();
+  }
+  return (
+    <div className="inherited-answers row" ref={reveal}>
+      <p ref={question}>{words.question}</p>
+      <button type="button" onClick={() => resolve(true)}>
+        {words.yes}
+      </button>
+      <button type="button" onClick={() => resolve(false)}>
+        {words.no}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+import type { ReactNode } from 'react';
+import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
+import { useAppState, useWords } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
+import { isOnDetour } from '../../../store/modes/detour.js';
+import { LessonControls } from './lesson-controls.js';
+import { LessonStepContent } from './lesson-step.js';
+import { LessonStepMenu } from './step-menu.js';
+import { useActiveStep } from './use-active-step.js';
+import { followNewText } from './follow-new-text.js';
+import { useLessonFocus } from './use-lesson-focus.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+import { lessonIdOf } from '../progress/progress-storage.js';
+import './lesson.css';
+
+interface Props {
+  readonly headline: ReactNode;
+  /** A button beside the number of the step. */
+  readonly children: ReactNode;
+}
+
+/** The reading column. New text appears below what was read, and the buttons stay at its bottom. */
+export function LessonCard({ headline, children }: Props): Markup {
+  const runDescription = useAppState((state) => state.runDescription);
+  const headlineKind = useAppState(chooseHeadlineKind);
+  const current = useActiveStep();
+  const { modes } = useWords();
+  const localize = useLocalizer();
+  useLessonFocus();
+  if (runDescription === null) return null;
+  const title = localize(runDescription.title ?? '') || modes.lesson;
+  const narration = headlineKind !== 'lesson' && headline;
+  return (
+    <section className="lesson-card" aria-label={title} tabIndex={-1}>
+      {narration === false && <h1 className="in-words">{title}</h1>}
+      {/* The key makes each step start at its top, and be announced in full. */}
+      <div
+        className="lesson-text"
+        key={`${lessonIdOf(runDescription)} ${current?.progress.step}`}
+        ref={followNewText}
+      >
+        <div className="stack">
+          <div className="lesson-head">
+            {current !== null && (
+              <LessonStepMenu current={current} runDescription={runDescription} />
+            )}
+            {children}
+          </div>
+          {current === null || current.phase === 'other-branch' ? (
+            <>
+              {current === null ? <p>{localize(runDescription.watch ?? '')}</p> : <DetourNote />}
+              {narration}
+            </>
+          ) : (
+            <LessonStepContent
+              current={current}
+              runDescription={runDescription}
+              narration={narration}
+            />
+          )}
+        </div>
+      </div>
+      <LessonControls current={current} runDescription={runDescription} />
+    </section>
+  );
+}
+
+/** A note that replaces the lesson's step while the learner experiments on another branch of the run. */
+function DetourNote(): Markup {
+  const words = useLessonWords();
+  const canExit = useAppState(isOnDetour);
+  return (
+    <p className="away" ref={useAnnouncedRef<HTMLParagraphElement>()}>
+      {canExit ? words.away : words.otherBranch}
+    </p>
+  );
+}

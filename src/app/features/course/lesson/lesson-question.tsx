@@ -1,0 +1,256 @@
+import { Check, X } from 'lucide-react';
+import { useId, useRef } from 'react';
+import type { LessonAnswer } from '../../../../teaching/scenarios/lesson-steps.js';
+import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
+import { useOnSaveInOtherTab } from '../../../ui/use-other-tab-save.js';
+import { ignoreDoubleClick } from './ignore-double-click.js';
+import {
+  questionsWithSavedAnswers,
+  customLessonOf,
+  progressKeyOf,
+  loadLessonProgress,
+  saveFreeTextAnswer,
+} from '../progress/progress-storage.js';
+import { LessonProse } from './lesson-prose.js';
+import { answerLessonQuestion } from './lesson-runner.js';
+import type { StepProps } from './use-active-step.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+import { lessonProgressOf } from '../../../store/state/app-state.js';
+import { checkboxDraftKey } from '../../../store/state/drafts.js';
+import { usePersistedDraft } from '../../../ui/use-draft.js';
+
+/**
+ * Shows a step's question. After the learner answers, feedback replaces the other options. The correct answer appears once playback has
+ * shown the outcome.
+ */
+export function LessonQuestion({
+  current: { step, progress, lesson, isOutcomeShown, hasPlayedOn },
+  runDescription,
+  hidesFeedback,
+}: StepProps & { readonly hidesFeedback: boolean }) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const questionId = useId();
+  const presenting = useAppState((state) => state.presenting);
+  const given = progress.said[progress.step];
+  if (lesson.test && given !== undefined) return <h2 className="question">{words.testOver}</h2>;
+  const chosen = step.answers?.find((_, i) => i === given);
+  const revealed = step.answers?.filter(({ right }) => right && isOutcomeShown) ?? [];
+  const judged = hidesFeedback ? [] : [...new Set([chosen ?? [], revealed].flat())];
+  // The built-in lessons word their questions so that they stay true while the run plays on.
+  const isPictureLater =
+    hasPlayedOn && given !== undefined && customLessonOf(runDescription) !== undefined;
+  return (
+    <>
+      {step.ask !== undefined && (
+        <h2 className="question" id={questionId}>
+          <LessonProse text={localize(step.ask)} />
+        </h2>
+      )}
+      {step.answers !== undefined && chosen === undefined && judged.length === 0 && (
+        <AnswerButtons
+          answers={step.answers}
+          isOpen={given === undefined}
+          labelledBy={questionId}
+          testStep={lesson.test ? progress.step : null}
+        />
+      )}
+      {chosen !== undefined && (
+        <p
+          className={
+            judged.length > 0 && !chosen.right ? 'chosen-answer is-wrong' : 'chosen-answer'
+          }
+        >
+          <LessonProse text={localize(chosen.say)} />
+          <SpokenFullStop after={localize(chosen.say)} />
+        </p>
+      )}
+      {step.answers !== undefined && given === null && !isOutcomeShown && !presenting && (
+        <small className="in-words">{words.skipped}</small>
+      )}
+      {judged.length > 0 && <AnswerFeedback judged={judged} chosen={chosen} />}
+      {step.answers !== undefined && isPictureLater && !hidesFeedback && (
+        <small>{words.pictureLater}</small>
+      )}
+      {step.points !== undefined && (
+        <FreeTextAnswer points={step.points} isUnanswered={given === undefined} />
+      )}
+    </>
+  );
+}
+
+/**
+ * The possible answers, each with its number as a shortcut. After a skipped question, they stay until the outcome
+ * is shown. In a test, the previous choice is marked. The answers are plain text, because only names that occur in
+ * the run can be styled, which would give the right answer away.
+ */
+function AnswerButtons({
+  answers,
+  isOpen,
+  labelledBy,
+  testStep,
+}: {
+  readonly answers: readonly LessonAnswer[];
+  readonly isOpen: boolean;
+  readonly labelledBy: string;
+  /** The number of the question in a test; null in a lesson. */
+  readonly testStep: number | null;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const { raftarium } = useApp();
+  const savedAnswer = useAppState(({ runDescription }) =>
+    runDescription === null || testStep === null
+      ? undefined
+      : questionsWithSavedAnswers(runDescription).find(({ step }) => step === testStep)?.answerId,
+  );
+  const idAt = (index: number | null) => (index === null ? null : (answers[index]?.id ?? index));
+  const buttonProps = (index: number | null) => ({
+    'aria-pressed': testStep === null ? undefined : idAt(index) === savedAnswer,
+    disabled: !isOpen,
+    onClick: ignoreDoubleClick(() => answerLessonQuestion(raftarium, index)),
+  });
+  return (
+    <>
+      {/* The list is unordered so that its numbers are not announced. Screen readers use the digit keys themselves. */}
+      <ul
+        className={isOpen ? 'answer-list answers' : 'answer-list'}
+        aria-labelledby={labelledBy}
+        tabIndex={isOpen ? -1 : undefined}
+        data-open-question={isOpen || undefined}
+      >
+        {answers.map((option, i) => (
+          <li key={localize(option.say)}>
+            <button className="text-button" type="button" {...buttonProps(i)}>
+              <i aria-hidden="true">{i + 1}</i>{' '}
+              <span>{withNonBreakingPhrases(localize(option.say))}</span>
+            </button>
+            <SpokenFullStop after={localize(option.say)} />
+          </li>
+        ))}
+        {testStep !== null && (
+          <li>
+            <button className="text-button" type="button" {...buttonProps(null)}>
+              <i aria-hidden="true">?</i> <span>{words.unknown}</span>
+            </button>
+            <SpokenFullStop after={words.unknown} />
+          </li>
+        )}
+      </ul>
+      {isOpen && <p className="in-words">{words.pressTab}</p>}
+    </>
+  );
+}
+
+/** The feedback for the chosen answer, and then the correct answer with its reason. */
+function AnswerFeedback({
+  judged,
+  chosen,
+}: {
+  readonly judged: readonly LessonAnswer[];
+  readonly chosen: LessonAnswer | undefined;
+}): Markup {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  return (
+    <ul className="answer-feedback">
+      {judged.map((option) => {
+        const Icon = option.right ? Check : X;
+        const verdict = option.right ? 'right' : 'wrong';
+        const say = localize(option.say);
+        return (
+          <li key={say} className={`with-icon ${verdict}`}>
+            <Icon size="1.1em" strokeWidth={3} aria-hidden="true" />
+            <p>
+              <b>
+                {option === chosen ? (
+                  words.verdicts[verdict]
+                ) : (
+                  <LessonProse
+                    text={words.correction + say + (lacksFullStop(say) ? words.fullStop : '')}
+                  />
+                )}
+              </b>{' '}
+              <LessonProse text={localize(option.reply)} />
+            </p>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+const lacksFullStop = (text: string): boolean => /[\p{L}\p{N}]$/u.test(text);
+
+/** Ends an answer with the language's full stop when it is read aloud, unless the answer has its own punctuation. */
+function SpokenFullStop({ after }: { readonly after: string }): Markup | null {
+  const { fullStop } = useLessonWords();
+  return lacksFullStop(after) ? <span className="in-words">{fullStop}</span> : null;
+}
+
+function PointCheckbox({ name }: { readonly name: string }): Markup {
+  const [isTicked = false, setTicked] = usePersistedDraft(checkboxDraftKey(`point.${name}`));
+  return <input type="checkbox" checked={isTicked} onChange={() => setTicked(!isTicked)} />;
+}
+
+/** A free-text answer. Afterwards, the learner compares it with the expected points. */
+function FreeTextAnswer({
+  points,
+  isUnanswered,
+}: {
+  readonly points: readonly LocalizedText[];
+  readonly isUnanswered: boolean;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const runDescription = useAppState((state) => state.runDescription);
+  const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
+  const attempt =
+    runDescription &&
+    `${progressKeyOf(runDescription)}.${loadLessonProgress(runDescription).restarts ?? 0}`;
+  const savedText = (): string =>
+    (runDescription && loadLessonProgress(runDescription).wrote?.[step]) ?? '';
+  const field = useRef<HTMLTextAreaElement>(null);
+  useOnSaveInOtherTab(() => {
+    if (field.current !== null) field.current.value = savedText();
+  });
+  return (
+    <>
+      <small className="in-words" tabIndex={-1} data-open-question={isUnanswered || undefined}>
+        {words.field}
+      </small>
+      <textarea
+        rows={3}
+        aria-label={words.inWords}
+        placeholder={words.inWords}
+        ref={field}
+        defaultValue={savedText()}
+        onChange={({ target }) => {
+          if (runDescription !== null) saveFreeTextAnswer(runDescription, step, target.value);
+        }}
+      />
+      {!isUnanswered && (
+        <div className="key-points stack">
+          <p>
+            <b>{words.didYouMention}</b>
+          </p>
+          <ul className="points">
+            {points.map((point, i) => (
+              <li key={localize(point)}>
+                <label className="with-icon">
+                  <PointCheckbox name={`${attempt}.${step}.${i}`} />{' '}
+                  <span>
+                    <LessonProse text={localize(point)} />
+                  </span>
+                </label>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,431 @@
+/*
+ * Plays a lesson. Each step covers a range of events on one branch of a saved run. A step can ask a question, wait for
+ * the learner's action, and then play to the end of its range.
+ *
+ * The lesson installs a `Tool` in the store. Its callbacks pause playback at these points, and handle the learner's
+ * keys and commands. The tool holds the step's index, the branch and the answers. The step's phase is computed from
+ * these and the playhead (`lessonStepPhase`).
+ */
+import { axisOf } from '../../../../core/history/run-axis.js';
+import { findServer } from '../../../../core/simulation/world.js';
+import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { documentForLesson } from '../../../../teaching/scenarios/scenario-document.js';
+import {
+  hiddenPagePartsAt,
+  pagePartsIntroducedAt,
+} from '../../../../teaching/scenarios/hidden-page-parts.js';
+import { findMode } from '../../../store/modes/mode-stack.js';
+import { openRunDocument } from '../../../store/runs/run-document.js';
+import {
+  lessonGoalOf,
+  lessonProgressOf,
+  type AppState,
+  type AwaitedAction,
+  type QuestionPauseTiming,
+  type LessonProgress,
+  type Tool,
+} from '../../../store/state/app-state.js';
+import type { Raftarium } from '../../../store/store.js';
+import { isAwaitingQuizAnswer } from '../../../store/modes/is-awaiting-quiz-answer.js';
+import {
+  answerEventOf,
+  lessonStepPhase,
+  locateLessonStep,
+  countLessonSteps,
+  type LessonStepPhase,
+  type LocatedLessonStep,
+} from '../progress/step-lookup.js';
+import { findAwaitedAction } from './awaited-action.js';
+import {
+  customLessonOf,
+  savedAnswerIndex,
+  saveLessonAnswer,
+  saveCurrentStep,
+} from '../progress/progress-storage.js';
+import { goalOfferedBy } from './offered-goal.js';
+import { forgetGoalAttempt } from './goal-storage.js';
+import { highlightTargetOfStep } from './step-highlight-target.js';
+import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
+import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
+import { isLectureItem, presentedLecture } from '../../../store/modes/class-item.js';
+
+export interface ActiveLessonStep extends LocatedLessonStep {
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  readonly phase: LessonStepPhase;
+  /** Number of events so far. */
+  readonly events: number;
+  /** True once the run has shown the step's outcome, so that the correct answer can be displayed. */
+  readonly isOutcomeShown: boolean;
+  /** True if the run has played on since the step began. */
+  readonly hasPlayedOn: boolean;
+}
+
+/** The current step, or null outside a lesson and during its goal. */
+export function activeLessonStep(state: AppState): ActiveLessonStep | null {
+  const lesson = state.runDescription?.lesson;
+  const progress = lessonProgressOf(state.tool);
+  if (lesson === undefined || progress === undefined || lessonGoalOf(state.tool)) return null;
+  const located = locateLessonStep(lesson, progress.step);
+  const { events } = state.moment.world;
+  if (located === null) return null;
+  const phase = lessonStepPhase(located, progress, state);
+  const isOutcomeShown =
+    phase === 'complete' || (phase === 'running' && events >= answerEventOf(lesson, located));
+  const hasPlayedOn = events > located.range.begins;
+  return { ...located, lesson, progress, events, phase, isOutcomeShown, hasPlayedOn };
+}
+
+/** Like `activeLessonStep`, but from the playhead, because the published state can be a few events behind. */
+export function activeStepAtPlayhead(
+  raftarium: Raftarium,
+  moment = raftarium.playhead().moment,
+): ActiveLessonStep | null {
+  return activeLessonStep({ ...raftarium.store.getState(), moment, branch: raftarium.branch() });
+}
+
+/** Opens a step, clears its answer, and lets the run continue until the step needs the learner. */
+export function openLessonStep(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  step: number,
+): void {
+  const { lesson } = runDescription;
+  const located = lesson && locateLessonStep(lesson, step);
+  if (lesson === undefined || located == null) return;
+  const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
+  const progress =
+    previousDescription?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
+  let path = lessonGoalOf(tool) === undefined ? progress?.path : undefined;
+  if (path === undefined || previousDescription?.lesson?.part !== located.part) {
+    const problems = openRunDocument(
+      raftarium,
+      documentForLesson(runDescription, { ...lesson, part: located.part }),
+    );
+    raftarium.showProblems(problems);
+    if (problems.length > 0) return;
+    path = raftarium.branch().id;
+    if (progress !== undefined && isLectureItem({ modeStack })) raftarium.markAsLectureItem();
+    // If an author is previewing the lesson, Exit must still return to the editor after another run opens.
+    const trial = progress && findMode(modeStack, 'demonstration');
+    if (trial !== undefined) raftarium.showDemonstration(trial.returnTo, trial.leftSheet);
+  }
+  seekOnBranch(raftarium, path, located.range.begins);
+  const { [step]: _, ...otherAnswers } = progress?.said ?? {};
+  setLessonTool(raftarium, { step, path, said: otherAnswers });
+  if (!raftarium.store.getState().isScratch) saveCurrentStep(runDescription, step);
+  forgetGoalAttempt();
+  raftarium.select(null);
+  raftarium.toggleSheet(null);
+  raftarium.hideControls();
+  const introduced = pagePartsIntroducedAt(lesson, step);
+  if (introduced.includes('details')) raftarium.showControls();
+  raftarium.setExperimentOpen(introduced.includes('acts') || introduced.includes('time'));
+  playIfStepNeedsIt(raftarium);
+}
+
+/**
+ * Resumes a lesson after a reload, if the learner had left its branch to experiment. The lesson's run must already be
+ * open.
+ */
+export function resumeLessonOnDetour(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  progress: LessonProgress,
+): void {
+  const { lesson } = runDescription;
+  const located = lesson && locateLessonStep(lesson, progress.step);
+  if (lesson === undefined || located == null) return;
+  raftarium.setRunDescription({
+    ...runDescription,
+    ...documentForLesson(runDescription, { ...lesson, part: located.part }).runDescription,
+  });
+  setLessonTool(raftarium, progress);
+  raftarium.selectTab('story');
+}
+
+/**
+ * Saves the answer to the current question, and continues. `answerIndex` counts from 0; pass null to reveal the correct
+ * answer without choosing.
+ */
+export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number | null): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current?.phase !== 'awaiting-answer') return;
+  const { progress, lesson } = current;
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription !== null) saveLessonAnswer(runDescription, progress.step, answerIndex);
+  setLessonTool(raftarium, {
+    ...progress,
+    said: { ...progress.said, [progress.step]: answerIndex },
+  });
+  // A test continues with the next question.
+  if (lesson.test && runDescription !== null)
+    openLessonStep(raftarium, runDescription, progress.step + 1);
+  else playIfStepNeedsIt(raftarium);
+}
+
+/** Returns the answer that the learner gave to a test's open question before going back to it, or undefined. */
+export function earlierTestAnswer(
+  { lesson, progress, phase }: Pick<ActiveLessonStep, 'lesson' | 'progress' | 'phase'>,
+  runDescription: RunDescription,
+): number | null | undefined {
+  const isOpen = lesson.test && phase === 'awaiting-answer';
+  return isOpen ? savedAnswerIndex(runDescription, progress.step) : undefined;
+}
+
+/**
+ * Answers the open question if a pressed server or entry is one of its answers, unless Experiment is open. Returns
+ * whether it did.
+ */
+export function answerByPress(raftarium: Raftarium, pressed: PressedObject): boolean {
+  const current = activeStepAtPlayhead(raftarium);
+  const { isExperimentOpen, moment } = raftarium.store.getState();
+  if (current?.phase !== 'awaiting-answer' || isExperimentOpen) return false;
+  const { lesson, step, progress } = current;
+  const showsLogs = !hiddenPagePartsAt(lesson, progress.step).includes('log');
+  const pressable = listPressableObjects(step.figure, moment.world, showsLogs);
+  const answer = findPressedAnswer(step.answers ?? [], pressed, pressable);
+  if (answer !== null) answerLessonQuestion(raftarium, answer);
+  return answer !== null;
+}
+
+/** Returns to the start of the current step, and plays it again. The answer stays. */
+export function replayLessonStep(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current === null) return;
+  seekOnBranch(raftarium, current.progress.path, current.range.begins);
+  playIfStepNeedsIt(raftarium);
+}
+
+/** Carries out the action that the step waits for. */
+export function performLessonAction(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current?.phase !== 'awaiting-action' || current.range.acts === null) return;
+  const origin = raftarium.playhead();
+  seekOnBranch(raftarium, current.progress.path, current.range.acts);
+  playIfStepNeedsIt(raftarium);
+  const isByHand = axisOf(raftarium.branch()).hasSlot(current.range.acts);
+  if (isByHand && !raftarium.store.getState().playing) raftarium.tryAnimateFrom(origin);
+}
+
+/**
+ * Opens the next step. If the learner would miss the current step's outcome or the lesson's result, it skips to the end
+ * of the current step instead.
+ */
+export function goToNextStep(raftarium: Raftarium, runDescription: RunDescription): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current === null) return;
+  const earlierAnswer = earlierTestAnswer(current, runDescription);
+  if (earlierAnswer !== undefined) answerLessonQuestion(raftarium, earlierAnswer);
+  if (current.phase !== 'running' && current.phase !== 'complete') return;
+  const { lesson, progress, range, isOutcomeShown } = current;
+  if (isOutcomeShown && progress.step + 1 < countLessonSteps(lesson))
+    openLessonStep(raftarium, runDescription, progress.step + 1);
+  else seekOnBranch(raftarium, progress.path, range.ends);
+}
+
+/** True if a sheet or a server's view hides the lesson, so that the learner would miss a step. */
+function isLessonHidden({ store }: Raftarium): boolean {
+  const { sheet, viewpoint, presenterWindow } = store.getState();
+  const isCoveredBySheet = sheet !== null && presenterWindow === null;
+  return isCoveredBySheet || viewpoint !== null;
+}
+
+/** Shows the lesson again, with the whole cluster. */
+function revealLesson(raftarium: Raftarium): void {
+  raftarium.toggleSheet(null);
+  raftarium.setViewpoint(null);
+}
+
+function playIfStepNeedsIt(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (hasEventsToPlay(current) && !raftarium.store.getState().playing) raftarium.play();
+}
+
+/** Lets Experiment's buttons move the run forward. Where the step would wait or end, the run goes on in a detour. */
+export function leaveStepIfItWaits(raftarium: Raftarium): void {
+  const current = activeStepAtPlayhead(raftarium);
+  if (current !== null && current.phase !== 'other-branch' && !hasEventsToPlay(current))
+    raftarium.startDetour();
+}
+
+/** Returns whether the step has events to play before it needs the learner again. */
+const hasEventsToPlay = (current: ActiveLessonStep | null): boolean =>
+  current?.phase === 'running' || (current?.phase === 'awaiting-action' && !isActionNext(current));
+
+const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
+  phase === 'awaiting-action' && events + 1 === range.acts;
+
+/** Returns whether the step has been answered or its action performed. Going back then restarts the step. */
+const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep) =>
+  progress.said[progress.step] !== undefined || (acts !== null && events >= acts);
+
+/** Returns whether the learner may go back, which is allowed everywhere except at the end of a test. */
+export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
+  !lesson.test || phase !== 'complete';
+
+/**
+ * Opens a step. An index past the last step opens the next lesson, and a negative index opens the end of the previous
+ * lesson.
+ */
+export async function openStepOrAdjacentLesson(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  step: number,
+): Promise<void> {
+  if (
+    runDescription.lesson !== undefined &&
+    locateLessonStep(runDescription.lesson, step) !== null
+  ) {
+    openLessonStep(raftarium, runDescription, step);
+    return;
+  }
+  const direction = step < 0 ? -1 : 1;
+  const lecture = presentedLecture(raftarium.store.getState());
+  if (lecture !== null) {
+    lecture.stepToItem(direction);
+    return;
+  }
+  const lesson = adjacentLesson(await loadCourseLessons(), runDescription, direction);
+  if (lesson?.lesson !== undefined)
+    openLessonStep(raftarium, lesson, direction === 1 ? 0 : countLessonSteps(lesson.lesson) - 1);
+  else if (direction === 1) raftarium.toggleSheet('lessons');
+}
+
+/** Goes to an event of a branch, and extends the run if necessary. */
+export function seekOnBranch(raftarium: Raftarium, branch: number, events: number): void {
+  const run = raftarium.run();
+  let { tip } = run.branch(branch);
+  while (tip.world.events < events) tip = run.next(branch, tip);
+  if (raftarium.branch().id !== branch) raftarium.goToBranch(branch);
+  if (raftarium.playhead().moment.world.events !== events) raftarium.seekEvent(events);
+}
+
+function focusAnswers(): void {
+  document.querySelector<HTMLElement>('.lesson-card .answers button')?.focus();
+}
+
+function setLessonTool(raftarium: Raftarium, progress: LessonProgress): void {
+  raftarium.highlightCauses(null);
+  raftarium.setTool(createLessonTool(raftarium, progress));
+}
+
+function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool {
+  const { runDescription: description } = raftarium.store.getState();
+  const lesson = description?.lesson;
+  const isByTeacher = description !== null && customLessonOf(description)?.test === false;
+  const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
+  const getCurrent = () => activeStepAtPlayhead(raftarium);
+  let cachedAction: AwaitedAction | null | undefined;
+  function actionAwaitedBy(current: ActiveLessonStep | null): AwaitedAction | null {
+    if (current?.phase !== 'awaiting-action' || current.range.acts === null) return null;
+    cachedAction ??= findAwaitedAction(raftarium.run(), progress.path, current.range.acts);
+    return cachedAction;
+  }
+  return {
+    name: 'lesson',
+    lessonProgress: progress,
+    shownTexts(state) {
+      const current = activeLessonStep(state);
+      if (current === null) return [];
+      const { say, ask, seen } = current.step;
+      return current.phase === 'complete' ? [say, ask, seen] : [say, ask];
+    },
+    ...(isByTeacher && {
+      isStepPlaying: (state: AppState) => hasEventsToPlay(activeLessonStep(state)),
+    }),
+    awaitedAction: (state) =>
+      state.isExperimentOpen ? null : actionAwaitedBy(activeLessonStep(state)),
+    actionForDigit(digit) {
+      const current = getCurrent();
+      if (current === null || current.phase === 'other-branch') return null;
+      if (digit > (current.step.answers?.length ?? 0)) return null;
+      // Consume number keys even after the question is answered, because they would otherwise select a server.
+      return () => {
+        if (current.phase === 'awaiting-answer') answerLessonQuestion(raftarium, digit - 1);
+      };
+    },
+    highlightTargetAt(moment) {
+      const current = activeStepAtPlayhead(raftarium, moment);
+      return current === null
+        ? undefined
+        : highlightTargetOfStep(current, current.phase, moment.world);
+    },
+    stopAt(moment): QuestionPauseTiming {
+      const current = activeStepAtPlayhead(raftarium, moment);
+      const { events } = moment.world;
+      if (current === null || current.phase === 'other-branch') return null;
+      const { acts, ends } = current.range;
+      if (current.phase === 'awaiting-answer' || events === ends || events + 1 === acts)
+        return 'before';
+      return events + 1 === ends ? 'after' : null;
+    },
+    onAdvance(how) {
+      const current = getCurrent();
+      const state = raftarium.store.getState();
+      const { runDescription, playing, tool } = state;
+      if (current === null || runDescription === null || current.phase === 'other-branch')
+        return false;
+      const resumesRun = current.phase === 'running' && !playing;
+      const skipsToAction = current.phase === 'awaiting-action' && playing;
+      const isLastStep = progress.step === countLessonSteps(current.lesson) - 1;
+      const goal = isLastStep ? goalOfferedBy(state) : undefined;
+      if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
+      else if (how === 'play' && isAwaitingQuizAnswer(state)) focusAnswers();
+      else if (current.phase === 'awaiting-answer')
+        answerLessonQuestion(raftarium, earlierTestAnswer(current, runDescription) ?? null);
+      else if (isActionNext(current) || skipsToAction) performLessonAction(raftarium);
+      else if (current.phase === 'complete' && goal && tool?.name === 'lesson')
+        raftarium.setTool({ ...tool, requestedGoal: goal });
+      else if (current.phase === 'complete')
+        void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
+      // Continuing early skips to the end of the step.
+      else if (current.phase === 'running' && playing)
+        seekOnBranch(raftarium, progress.path, current.range.ends);
+      else return false;
+      return true;
+    },
+    onStepBack() {
+      const current = getCurrent();
+      const { runDescription } = raftarium.store.getState();
+      if (current === null || runDescription === null || current.phase === 'other-branch')
+        return false;
+      if (isLessonHidden(raftarium)) {
+        revealLesson(raftarium);
+        return true;
+      }
+      const targetStep = hasStepStarted(current) ? progress.step : progress.step - 1;
+      if (canGoToPreviousStep(current))
+        void openStepOrAdjacentLesson(raftarium, runDescription, targetStep);
+      return true;
+    },
+    // A press on a server opens only its menu, because the panel would take room from the picture.
+    onNodePress(id) {
+      if (!answerByPress(raftarium, { server: id })) raftarium.select({ kind: 'node', id });
+      return true;
+    },
+    onEntryPress(server, index) {
+      const log = findServer(raftarium.playhead().moment.world, server)?.node.log;
+      const command = log?.has(index) ? log.at(index).command : undefined;
+      // The explanation of an entry says whether it is committed, which an open question may ask.
+      const isAsking = getCurrent()?.phase === 'awaiting-answer';
+      return answerByPress(raftarium, { server, index, command }) || isAsking;
+    },
+    // Messages and links open no details that the lesson has not explained yet.
+    ...(hidesDetails && { onMessagePress: () => {}, ignoresLinks: true }),
+    onCommand(command) {
+      if (actionAwaitedBy(getCurrent())?.hasSameEffectAs(command) !== true) return false;
+      performLessonAction(raftarium);
+      return true;
+    },
+    onDetourStart() {
+      const { presenting, tool } = raftarium.store.getState();
+      const goesStepByStep = presenting || tool?.name === 'by-hand';
+      if (!goesStepByStep) raftarium.play();
+    },
+    onDetourEnd() {
+      raftarium.hideControls();
+      playIfStepNeedsIt(raftarium);
+    },
+  };
+}

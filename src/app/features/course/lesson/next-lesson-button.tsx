@@ -1,0 +1,59 @@
+import { ArrowRight } from 'lucide-react';
+import { use } from 'react';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { isOnLectureDetour, presentedLecture } from '../../../store/modes/class-item.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { ignoreDoubleClick } from './ignore-double-click.js';
+import { openLessonStep } from './lesson-runner.js';
+import { continueOrRestartLesson } from './open-lesson.js';
+import { lessonIdOf } from '../progress/progress-storage.js';
+import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
+import { useLessonWords } from '../../../ui/use-lesson-words.js';
+
+/**
+ * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
+ * hidden in a custom lesson outside a lecture, so that students do not leave before they hand in their result.
+ */
+export function NextLessonButton({
+  runDescription,
+  isPrimary,
+}: {
+  readonly runDescription: RunDescription;
+  readonly isPrimary: boolean;
+}): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const lecture = useAppState(presentedLecture);
+  const course = use(loadCourseLessons());
+  const next = adjacentLesson(course, runDescription, 1);
+  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
+  if (isCustomLesson && lecture === null) return null;
+  function openNext(): void {
+    if (isOnLectureDetour(raftarium.store.getState())) raftarium.returnToLectureItem();
+    else if (lecture !== null) lecture.stepToItem(1);
+    else if (next === undefined) raftarium.toggleSheet('lessons');
+    else continueOrRestartLesson(raftarium, next);
+  }
+  const courseLabel = next === undefined ? words.toList : words.toNext;
+  const secondPart = lecture && omittedSplitLessonHalf(course, runDescription, lecture.items);
+  return (
+    <>
+      {secondPart && (
+        <button
+          type="button"
+          onClick={ignoreDoubleClick(() => openLessonStep(raftarium, secondPart, 0))}
+        >
+          {words.secondPart}
+        </button>
+      )}
+      <button
+        type="button"
+        className={isPrimary ? 'next-lesson primary' : 'next-lesson'}
+        onClick={ignoreDoubleClick(openNext)}
+      >
+        {lecture === null ? courseLabel : words.goOn} <ArrowRight size="1em" aria-hidden="true" />
+      </button>
+    </>
+  );
+}

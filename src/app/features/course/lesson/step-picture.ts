@@ -1,0 +1,21 @@
+import { hiddenPagePartsAt } from '../../../../teaching/scenarios/hidden-page-parts.js';
+import type { ActiveLessonStep } from './lesson-runner.js';
+
+/** What stands beside a step's text. */
+export type StepPicture = 'none' | 'figure' | 'only-cluster' | 'diagrams';
+
+export const showsRun = (picture: StepPicture): boolean =>
+  picture !== 'none' && picture !== 'figure';
+
+/** Chooses the picture of a step. The diagrams keep their sizes from the step's question to its outcome. */
+export function pictureOfStep(current: ActiveLessonStep | null): StepPicture {
+  if (current === null) return 'diagrams';
+  const { lesson, step, progress, phase, hasPlayedOn } = current;
+  if (phase !== 'other-branch') {
+    if (lesson.test) return 'none';
+    // The run could give the answer away, so it replaces the figure only when there is something to watch.
+    const isWatched = hasPlayedOn && (phase === 'running' || phase === 'complete');
+    if (step.figure !== undefined && !isWatched) return 'figure';
+  }
+  return hiddenPagePartsAt(lesson, progress.step).includes('log') ? 'only-cluster' : 'diagrams';
+}

@@ -1,0 +1,86 @@
+import { Check, X } from 'lucide-react';
+import { use } from 'react';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import reasons from '../../../../teaching/scenarios/reasons.json';
+import { useApp } from '../../../ui/app-context.js';
+import { QuestionLogsFigure } from './question-logs-figure.js';
+import { continueOrRestartLesson } from './open-lesson.js';
+import { questionsWithSavedAnswers, type AnsweredQuestion } from '../progress/progress-storage.js';
+import { loadCourseLessons } from '../progress/syllabus.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+
+/**
+ * Shown after a test: each question with a wrong answer, the correct answer and its reason, and the lesson that
+ * explains it.
+ */
+export function WrongAnswersReview({
+  runDescription,
+}: {
+  readonly runDescription: RunDescription;
+}) {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const wrong = questionsWithSavedAnswers(runDescription).filter(isAnsweredWrongly);
+  return (
+    <ol className="wrong-answers stack">
+      {wrong.map(({ id, ask, figure, answerId, answers }) => {
+        const given = answers.find((one) => one.id === answerId);
+        const right = answers.find((one) => one.right);
+        return (
+          <li className="stack" key={id}>
+            {figure.length > 0 && <QuestionLogsFigure rows={figure} />}
+            <p>{localize(ask)}</p>
+            <ul className="answer-feedback">
+              <li className="wrong with-icon">
+                <X size={17} strokeWidth={3} role="img" aria-label={words.yours} />
+                <span>{given === undefined ? words.unknown : localize(given.say)}</span>
+              </li>
+              {right !== undefined && (
+                <li className="right with-icon">
+                  <Check size={17} strokeWidth={3} role="img" aria-label={words.isRight} />
+                  <b>{localize(right.say)}</b>
+                </li>
+              )}
+            </ul>
+            {isBuiltInTest(runDescription) && <Reason question={id} />}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/**
+ * Returns whether the learner chose none of the correct answers. As in the score, a question without a correct answer
+ * is ignored.
+ */
+function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
+  const correct = answers.filter(({ right }) => right);
+  return correct.length > 0 && correct.every(({ id }) => id !== answerId);
+}
+
+/**
+ * Returns whether this is one of the two built-in tests. Their explanations are listed by question id in
+ * `reasons.json`. Custom tests have none.
+ */
+const isBuiltInTest = ({ lesson }: RunDescription) => lesson?.name?.startsWith('test-') === true;
+
+function Reason({ question }: { readonly question: number }) {
+  const { raftarium } = useApp();
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  const course = use(loadCourseLessons());
+  const reason = reasons.find((one) => one.questions.includes(question));
+  const number = LESSON_NAMES.findIndex((name) => name === reason?.lesson);
+  const lesson = course[number];
+  if (reason === undefined || lesson === undefined) return null;
+  return (
+    <>
+      <p>{localize(reason.why)}</p>
+      <button type="button" onClick={() => continueOrRestartLesson(raftarium, lesson)}>
+        {words.helps(number + 1, localize(lesson.title ?? ''))}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,293 @@
+import { tryValidate } from '../../../../core/history/json-validators.js';
+import { resultChecksum } from '../../../../formats/lesson-result.js';
+import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
+import {
+  listLessonQuestions,
+  type MultipleChoiceQuestion,
+} from '../../../../teaching/scenarios/lesson-questions.js';
+import {
+  isBuiltInLesson,
+  versionKeyCoversLesson,
+  lessonVersionKey,
+} from '../../../../teaching/scenarios/lesson-versions.js';
+import { readStoredFields, writeStored } from '../../../store/util/browser-storage.js';
+import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
+import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
+import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
+import { isSameWording } from './same-wording.js';
+import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
+import { countLessonSteps } from './step-lookup.js';
+import type { SavedAnswers, StoredProgress } from './stored-progress.js';
+
+const STORAGE_KEY = 'raftarium.lessons';
+
+/** The old format of saved progress. `first` maps a step's number to the index of the chosen answer. */
+interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
+  readonly first: SavedAnswers;
+}
+
+type ProgressByLesson = Readonly<Record<string, StoredProgress | LegacyProgress>>;
+
+/** The progress that the browser has refused to save. It lasts as long as the page. */
+let unsaved: ProgressByLesson = {};
+
+/** False if the browser refused to save the latest progress, as in a sandboxed frame. */
+export const isProgressSaved = (): boolean => Object.keys(unsaved).length === 0;
+
+/** Forgets the progress that could not be stored, as closing the page does. */
+export function discardUnsavedProgress(): void {
+  unsaved = {};
+}
+
+function loadAllProgress(): ProgressByLesson {
+  const stored = Object.entries(readStoredFields('local', STORAGE_KEY)).flatMap(([key, one]) =>
+    isValidProgress(one) ? [[key, one] as const] : [],
+  );
+  return { ...Object.fromEntries(stored), ...unsaved };
+}
+
+function isValidProgress(value: unknown): value is StoredProgress | LegacyProgress {
+  const { step, began, answers, first, steps } = (value ?? {}) as Partial<
+    StoredProgress & LegacyProgress
+  >;
+  const anyAnswers = answers ?? first;
+  return (
+    Number.isInteger(step) &&
+    Number.isFinite(began) &&
+    typeof anyAnswers === 'object' &&
+    anyAnswers !== null &&
+    (steps === undefined || tryValidate((ctx) => stepIdentitiesValidator(steps, '', ctx)).ok)
+  );
+}
+
+/** The stable name of a lesson or, if it has none, its title in its first language. */
+export function lessonIdOf({ title, lesson }: RunDescription): string {
+  if (lesson?.name != null) return lesson.name;
+  const name = stableLessonName(textInFirstLanguage(title ?? ''));
+  // Built-in lessons in old links have a translated title and no name. A plain title such as "Figure 8" is a teacher's.
+  return typeof title === 'string' && isBuiltInLesson(name) ? `${title} (custom)` : name;
+}
+
+/** Returns the lesson if a teacher wrote it. */
+export const customLessonOf = (runDescription: RunDescription): Lesson | undefined =>
+  isBuiltInLesson(lessonIdOf(runDescription)) ? undefined : runDescription.lesson;
+
+/** The key under which progress is saved. Each edition of a teacher's lesson has its own key. */
+export function progressKeyOf(runDescription: RunDescription): string {
+  const name = lessonIdOf(runDescription);
+  const lesson = customLessonOf(runDescription);
+  return lesson === undefined
+    ? lessonVersionKey(name, runDescription.version)
+    : `${name}#${resultChecksum(JSON.stringify(stepIdentitiesOf(lesson)))}`;
+}
+
+const emptyProgress = (): StoredProgress => ({
+  step: 0,
+  began: Date.now(),
+  done: false,
+  answers: {},
+});
+
+export function loadLessonProgress(runDescription: RunDescription): StoredProgress {
+  const lesson = customLessonOf(runDescription);
+  return lesson === undefined
+    ? loadBuiltInProgress(runDescription)
+    : loadCustomProgress(runDescription, lesson);
+}
+
+/** Loads the progress in a teacher's lesson, with the answers that the learner gave to its questions in any edition. */
+function loadCustomProgress(runDescription: RunDescription, lesson: Lesson): StoredProgress {
+  const name = lessonIdOf(runDescription);
+  const steps = stepIdentitiesOf(lesson);
+  const all = new Map(Object.entries(loadAllProgress()));
+  const isEditionKey = (key: string): boolean => {
+    const otherName = key.slice(0, key.lastIndexOf('#'));
+    // A title can have a typo too.
+    return lesson.name === null ? isSameWording(otherName, name) : otherName === name;
+  };
+  const editions = [...all].flatMap(([key, one]) =>
+    'steps' in one && isEditionKey(key) ? [one] : [],
+  );
+  const saved = all.get(progressKeyOf(runDescription));
+  const own = editions.find((one) => one === saved);
+  const progress = carryOverProgress(steps, own, editions);
+  if (progress !== undefined) return progress;
+  // Earlier releases saved progress under the name alone. Only the first lesson that it fits may take it.
+  const old = all.get(name);
+  if (old === undefined || editions.some(({ inherited }) => inherited !== undefined))
+    return emptyProgress();
+  const migrated = 'answers' in old ? old : migrateProgress(old, currentLayout(runDescription));
+  if (lesson.name !== null) return { ...migrated, inherited: 'confirmed' };
+  return couldBelongTo(migrated, steps)
+    ? { ...migrated, inherited: 'unconfirmed' }
+    : emptyProgress();
+}
+
+/** Records whether inherited answers belong to this lesson. If not, they are left for another lesson to take. */
+export function resolveInheritedAnswers(runDescription: RunDescription, areOwn: boolean): void {
+  const progress = loadLessonProgress(runDescription);
+  if (progress.inherited !== 'unconfirmed') return;
+  saveProgress(runDescription, areOwn ? { ...progress, inherited: 'confirmed' } : emptyProgress());
+}
+
+/**
+ * Loads the progress in a built-in lesson. A new version of the lesson starts at the first step. It still counts as
+ * finished if the learner finished an earlier version.
+ */
+function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
+  const name = lessonIdOf(runDescription);
+  const legacy = findLegacyLesson(name);
+  const all = loadAllProgress();
+  const inCurrentFormat = (stored: StoredProgress | LegacyProgress) =>
+    'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(runDescription));
+  const key = progressKeyOf(runDescription);
+  // Progress under an old title belongs to the lesson's first version.
+  const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
+  const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
+  if (stored !== undefined)
+    return adaptToStepOrder(inCurrentFormat(stored), name, questionsOf(runDescription));
+  const done = Object.entries(all).some(
+    ([otherKey, other]) =>
+      versionKeyCoversLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
+  );
+  return { ...emptyProgress(), done };
+}
+
+/** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
+export const questionsOf = ({ lesson }: RunDescription): readonly MultipleChoiceQuestion[] =>
+  lesson === undefined ? [] : listLessonQuestions(lesson);
+
+const currentLayout = (runDescription: RunDescription): LegacyLessonLayout => ({
+  steps: runDescription.lesson === undefined ? 0 : countLessonSteps(runDescription.lesson),
+  asked: questionsOf(runDescription).map(({ step }) => step),
+});
+
+/** Converts progress from the old format. The old positions of questions and answers become their ids. */
+function migrateProgress(
+  { step, began, first }: LegacyProgress,
+  { steps, asked }: LegacyLessonLayout,
+): StoredProgress {
+  const answers = asked.flatMap((at, id) => (at in first ? [[id, first[at] ?? null]] : []));
+  const done = steps > 0 && (step >= steps - 1 || steps - 1 in first);
+  return { step, began, done, answers: Object.fromEntries(answers) as SavedAnswers };
+}
+
+export function saveCurrentStep(runDescription: RunDescription, step: number): void {
+  const progress = loadLessonProgress(runDescription);
+  const { lesson } = runDescription;
+  const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
+  const reached = Math.max(furthestStepReached(runDescription), step);
+  saveProgress(runDescription, { ...progress, step, done, reached });
+}
+
+/** Returns the highest step that the learner has reached, even if they have gone back since. */
+export function furthestStepReached(runDescription: RunDescription): number {
+  const { step, reached = 0 } = loadLessonProgress(runDescription);
+  return Math.max(step, reached);
+}
+
+/** Saves a written answer. It is called as the learner types. */
+export function saveFreeTextAnswer(
+  runDescription: RunDescription,
+  step: number,
+  text: string,
+): void {
+  const progress = loadLessonProgress(runDescription);
+  saveProgress(runDescription, { ...progress, wrote: { ...progress.wrote, [step]: text } });
+}
+
+/**
+ * Saves an answer. A lesson grades the first answer to each question. A test grades the last answer given before the
+ * test ends.
+ */
+export function saveLessonAnswer(
+  runDescription: RunDescription,
+  step: number,
+  answerIndex: number | null,
+): void {
+  const questions = questionsOf(runDescription);
+  const question = questions.find((one) => one.step === step);
+  const progress = loadLessonProgress(runDescription);
+  if (question === undefined) {
+    saveProgress(runDescription, { ...progress, compared: { ...progress.compared, [step]: true } });
+    return;
+  }
+  const isLastAnswered = (questions.at(-1)?.id ?? -1) in progress.answers;
+  const canStillChange = runDescription.lesson?.test === true && !isLastAnswered;
+  if (question.id in progress.answers && !canStillChange) return;
+  const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
+  saveProgress(runDescription, {
+    ...progress,
+    answers: { ...progress.answers, [question.id]: answer },
+  });
+}
+
+/**
+ * A question with the id of the learner's graded answer. The id is null if the learner revealed the solution, and
+ * undefined if the question is unanswered.
+ */
+export interface AnsweredQuestion extends MultipleChoiceQuestion {
+  readonly answerId: number | null | undefined;
+}
+
+export function questionsWithSavedAnswers(
+  runDescription: RunDescription,
+): readonly AnsweredQuestion[] {
+  const { answers } = loadLessonProgress(runDescription);
+  return questionsOf(runDescription).map((question) => ({
+    ...question,
+    answerId: answers[question.id],
+  }));
+}
+
+/**
+ * Returns the index of the learner's graded answer among a step's options. Returns null if the learner continued
+ * without choosing, and undefined if the question is unanswered.
+ */
+export function savedAnswerIndex(
+  runDescription: RunDescription,
+  step: number,
+): number | null | undefined {
+  const question = questionsWithSavedAnswers(runDescription).find((one) => one.step === step);
+  if (question === undefined)
+    return loadLessonProgress(runDescription).compared?.[step] ? null : undefined;
+  if (question.answerId === null) return null;
+  const index = question.answers.findIndex(({ id }) => id === question.answerId);
+  return index === -1 ? undefined : index;
+}
+
+export function saveResultSeen(runDescription: RunDescription): void {
+  saveProgress(runDescription, { ...loadLessonProgress(runDescription), sawResult: true });
+}
+
+/**
+ * Clears the learner's progress. The restart is counted if there were any answers, because the learner now knows the
+ * correct ones.
+ */
+export function resetLessonProgress(runDescription: RunDescription): void {
+  const {
+    answers,
+    wrote = {},
+    restarts: before = 0,
+    inherited,
+  } = loadLessonProgress(runDescription);
+  const restarts = before + Number(Object.keys({ ...answers, ...wrote }).length > 0);
+  const cleared: StoredProgress = {
+    ...emptyProgress(),
+    ...(inherited && { inherited: 'confirmed' }),
+  };
+  saveProgress(runDescription, restarts > 0 ? { ...cleared, restarts } : cleared);
+}
+
+function saveProgress(runDescription: RunDescription, progress: StoredProgress): void {
+  const lesson = customLessonOf(runDescription);
+  const asked = questionStepsOf(lessonIdOf(runDescription), questionsOf(runDescription));
+  const record = {
+    ...progress,
+    ...(asked && { asked }),
+    ...(lesson && { steps: stepIdentitiesOf(lesson) }),
+  };
+  const changes = { ...unsaved, [progressKeyOf(runDescription)]: record };
+  unsaved = writeStored('local', STORAGE_KEY, { ...loadAllProgress(), ...changes }) ? {} : changes;
+}

@@ -1,0 +1,37 @@
+import type { MultipleChoiceQuestion } from '../../../../teaching/scenarios/lesson-questions.js';
+import { findLegacyLesson } from './legacy-progress.js';
+import type { StoredProgress } from './stored-progress.js';
+
+/** Built-in lessons whose steps were reordered. They kept their questions, their length and their last step. */
+const REORDERED_LESSONS = new Set(['majority', 'five-logs']);
+
+/**
+ * Returns the step of each question, in order of id, or undefined if the lesson was never reordered. Old links contain
+ * the lesson in its old order, so both orders stay in use.
+ */
+export function questionStepsOf(
+  name: string,
+  questions: readonly MultipleChoiceQuestion[],
+): readonly number[] | undefined {
+  if (!REORDERED_LESSONS.has(name)) return undefined;
+  return questions.toSorted((a, b) => a.id - b.id).map(({ step }) => step);
+}
+
+/**
+ * Adapts progress that was saved with the steps in another order. A learner who stopped among the moved steps continues
+ * with the steps that lead up to their first unanswered question, and so misses none.
+ */
+export function adaptToStepOrder(
+  progress: StoredProgress,
+  name: string,
+  questions: readonly MultipleChoiceQuestion[],
+): StoredProgress {
+  const now = questionStepsOf(name, questions);
+  const before = Array.isArray(progress.asked) ? progress.asked : findLegacyLesson(name)?.asked;
+  if (now === undefined || before === undefined) return progress;
+  const moved = now.flatMap((step, id) => (step === before[id] ? [] : [step, before[id] ?? step]));
+  if (progress.step < Math.min(...moved) || progress.step > Math.max(...moved)) return progress;
+  const open = questions.findIndex(({ id }) => !(id in progress.answers));
+  if (open === -1) return progress;
+  return { ...progress, step: (questions[open - 1]?.step ?? -1) + 1 };
+}

@@ -1,0 +1,84 @@
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
+import {
+  CORE_LESSON_NAMES,
+  LESSON_LOADERS,
+  COURSE_EXAM_LOADERS,
+} from '../../../../teaching/scenarios/lesson-loaders.js';
+import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
+
+export async function loadLessonFile(
+  load: () => Promise<{ readonly default: unknown }>,
+): Promise<RunDescription> {
+  const parsed = parseScenario((await load()).default);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return parsed.value.runDescription as RunDescription;
+}
+
+let coursePromise: Promise<readonly RunDescription[]> | null = null;
+
+/** All lessons in order, fetched once, because suspended components need the same promise each time. */
+export function loadCourseLessons(): Promise<readonly RunDescription[]> {
+  return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
+}
+
+let testsPromise: Promise<readonly RunDescription[]> | null = null;
+
+/** Both tests, fetched once. */
+export function loadCourseTests(): Promise<readonly RunDescription[]> {
+  return (testsPromise ??= Promise.all(Object.values(COURSE_EXAM_LOADERS).map(loadLessonFile)));
+}
+
+/** True if the learner has finished a lesson, even if it was started over since. */
+export const isLessonFinished = (runDescription: RunDescription): boolean =>
+  loadLessonProgress(runDescription).done;
+
+/** True for a lesson outside the core course, which the tests do not ask about. */
+export const isOptionalLesson = (runDescription: RunDescription): boolean =>
+  !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(runDescription));
+
+/** The first unfinished lesson of the course; undefined if all are finished. */
+export const firstUnfinishedLesson = (
+  course: readonly RunDescription[],
+): RunDescription | undefined =>
+  course.find(
+    (runDescription) => !isOptionalLesson(runDescription) && !isLessonFinished(runDescription),
+  );
+
+/** The test to take after all lessons are finished. */
+export function findEndOfCourseTest(
+  course: readonly RunDescription[],
+  courseTests: readonly RunDescription[],
+): RunDescription | undefined {
+  return firstUnfinishedLesson(course) === undefined
+    ? courseTests.find((test) => !isLessonFinished(test))
+    : undefined;
+}
+
+/** The next or previous lesson, in the course or among the optional ones; undefined if there is none. */
+export function adjacentLesson(
+  course: readonly RunDescription[],
+  runDescription: RunDescription,
+  direction: 1 | -1,
+): RunDescription | undefined {
+  const sameGroup = course.filter(
+    (one) => isOptionalLesson(one) === isOptionalLesson(runDescription),
+  );
+  const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(runDescription));
+  return index < 0 ? undefined : sameGroup[index + direction];
+}
+
+/**
+ * Some lessons were split in two, and older lectures list only the first half. Given a first half, this returns the
+ * second half, unless the lecture's `items` already include it.
+ */
+export function omittedSplitLessonHalf(
+  course: readonly RunDescription[],
+  runDescription: RunDescription,
+  items: readonly string[],
+): RunDescription | undefined {
+  const next = adjacentLesson(course, runDescription, 1);
+  if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
+  return versionKeyCoversLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
+}

@@ -1,0 +1,164 @@
+import { useEffect, useState } from 'react';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
+import { encodeRunLink } from '../../../../formats/run-link.js';
+import { toRunDocument } from '../../../store/runs/run-document.js';
+import {
+  resultChecksum,
+  type LessonResult,
+  type QuestionAndAnswer,
+} from '../../../../formats/lesson-result.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
+import { mayTakeFocus } from '../../../ui/is-embedded.js';
+import { CopyResultForm } from './copy-result-form.js';
+import {
+  questionsOf,
+  questionsWithSavedAnswers,
+  isProgressSaved,
+  lessonIdOf,
+  loadLessonProgress,
+} from '../progress/progress-storage.js';
+import { useLessonWords } from '../../../ui/use-lesson-words.js';
+
+/** Limits for the text of a question or an answer in a result line. */
+const MAX_TEXT_LENGTH = 100;
+const MAX_FREE_TEXT_LENGTH = 500;
+
+/**
+ * Builds the result that a student submits for a lesson or test. It has the ids of the student's answer and the correct
+ * answer for each question. A custom lesson's result also has the texts, because the teacher's page may not have that
+ * lesson.
+ */
+export function buildLessonResult(
+  runDescription: RunDescription,
+  localize: (wording: LocalizedText) => string,
+): Omit<LessonResult, 'studentName' | 'word' | 'run' | 'at'> {
+  const { began, wrote = {}, restarts } = loadLessonProgress(runDescription);
+  const firstAnswers: (number | null)[] = [];
+  const correctAnswers: (number | null)[] = [];
+  const texts: (QuestionAndAnswer | null)[] = [];
+  const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
+  for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(runDescription)) {
+    firstAnswers[id] = answerId;
+    // If several answers are marked as correct, each of them counts.
+    const correct = answers.filter((one) => one.right).map((one) => one.id);
+    correctAnswers[id] = correct.find((one) => one === answerId) ?? correct[0] ?? null;
+    texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
+  }
+  const about = lessonIdOf(runDescription);
+  return {
+    about,
+    // The arrays are indexed by question id, so fill the holes left by deleted questions with null.
+    firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
+    correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
+    minutes: Math.ceil((Date.now() - began) / 60_000),
+    ...(restarts !== undefined && { restarts }),
+    ...(runDescription.version !== undefined && { version: runDescription.version }),
+    ...(!isBuiltInLesson(about) && {
+      version: versionOf(runDescription),
+      answerTexts: Array.from(texts, (one) => one ?? null),
+      title: truncated(runDescription.title ?? questionsOf(runDescription)[0]?.ask ?? about),
+      wrote: (runDescription.lesson?.parts ?? [])
+        .flatMap(({ steps }) => steps)
+        .flatMap(({ points, ask = '' }, step) =>
+          points === undefined
+            ? []
+            : [[truncated(ask), wrote[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? ''] as const],
+        ),
+    }),
+  };
+}
+
+/**
+ * Returns the version name that the author gave the lesson. The default is a short checksum of the multiple-choice
+ * questions, or of the other questions if there are none.
+ */
+function versionOf(runDescription: RunDescription): string {
+  const choices = questionsOf(runDescription);
+  const all = runDescription.lesson?.parts.flatMap(({ steps }) => steps.map(({ ask }) => ask));
+  const questions = choices.length > 0 ? choices : (all ?? []);
+  return runDescription.version ?? resultChecksum(JSON.stringify(questions)).slice(0, 4);
+}
+
+/** Scrolls the open form into view whenever its panel changes size, as it does when a phone's keyboard opens. */
+function keepInView(section: HTMLDetailsElement): () => void {
+  const observer = new ResizeObserver(() => {
+    const isWritingAnswer = document.activeElement instanceof HTMLTextAreaElement;
+    if (!section.open || isWritingAnswer || !mayTakeFocus()) return;
+    for (const part of [section, section.querySelector('button')])
+      part?.scrollIntoView({ block: 'nearest' });
+  });
+  observer.observe(section.closest('.panel') ?? section);
+  return () => observer.disconnect();
+}
+
+/** The section in which a student copies a result for the teacher. */
+export function SubmitResultForm({
+  result,
+  student,
+  isFolded = false,
+}: {
+  readonly result: Omit<LessonResult, 'studentName' | 'word'>;
+  /** The student's name, if the result depends on it, as in a log exercise. The form then has no name field. */
+  readonly student?: string;
+  /** Keeps the form closed at first, even for a teacher's own lesson. */
+  readonly isFolded?: boolean;
+}) {
+  const words = useLessonWords().submit;
+  return (
+    <>
+      {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
+      {/*
+       * Start with the form expanded for a teacher's own lesson or challenge, because students are expected to submit
+       * those results.
+       */}
+      <details
+        className="submit-form"
+        ref={keepInView}
+        open={!isFolded && result.version !== undefined && !isBuiltInLesson(result.about)}
+      >
+        <summary>{words.title}</summary>
+        <CopyResultForm result={result} student={student} />
+      </details>
+    </>
+  );
+}
+
+/** Warns that a reload would erase the answers, because they could not be saved. It is hidden in presenter mode. */
+export function UnsavedProgressWarning() {
+  const { unsaved } = useLessonWords();
+  const presenting = useAppState((state) => state.presenting);
+  return isProgressSaved() || presenting ? null : <p className="note">{unsaved}</p>;
+}
+
+/** The form for submitting a solved challenge as a run. The teacher's page replays the run and checks the goal. */
+export function SubmitChallengeForm({
+  about,
+  steps,
+}: {
+  readonly about: string;
+  readonly steps: number;
+}) {
+  const { raftarium } = useApp();
+  const { submit: words, tooEasy } = useLessonWords();
+  const version = useAppState(({ runDescription }) => runDescription?.version);
+  const [run, setRun] = useState<string | null>();
+  useEffect(() => {
+    // Encode the run when the goal is reached, even if playback continues, and again whenever it pauses.
+    const updateRun = () => void encodeRunLink(toRunDocument(raftarium)).then(setRun);
+    updateRun();
+    return raftarium.store.subscribe(({ playing, moment }, before) => {
+      if (!playing && (before.playing || moment !== before.moment)) updateRun();
+    });
+  }, [raftarium]);
+  if (run === undefined) return null;
+  if (run === null) return <p className="note">{words.tooLong}</p>;
+  const result = { about, firstAnswers: [], correctAnswers: [], minutes: 0, run };
+  return (
+    <>
+      {steps === 0 && <p className="note">{tooEasy}</p>}
+      <SubmitResultForm result={version === undefined ? result : { ...result, version }} />
+    </>
+  );
+}

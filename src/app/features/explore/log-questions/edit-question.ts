@@ -1,0 +1,160 @@
+import type {
+  LogCell,
+  LogQuestion,
+  ParsedLogs,
+  TermLog,
+} from '../../../../teaching/log-questions/log-question.js';
+import { parseLogs } from '../../../../teaching/log-questions/reader/parse-logs.js';
+import {
+  areSameEntry,
+  commonPrefixLength,
+  logOf,
+  userEnteredServerName,
+} from '../../../../teaching/log-questions/term-logs.js';
+import {
+  findCommandConflict,
+  typedCommandAt,
+} from '../../../../teaching/log-questions/typed-commands.js';
+
+/**
+ * Each click on an entry increments the entry's term. The term wraps around to 1 after this value, or later if other
+ * entries have high terms.
+ */
+const HIGHEST_DIGIT = 9;
+
+/** Keeps the commands of the entries before and after those that an edit has added or removed. */
+function commandsAfterEdit(question: LogQuestion, server: number, log: TermLog): readonly string[] {
+  const old = logOf(question.logs, server);
+  const commands = old.map((_, i) => typedCommandAt(question, { server, index: i + 1 }));
+  if (log.length === old.length) return commands;
+  const before = commonPrefixLength(old, log);
+  const after = commonPrefixLength(old.slice(before).toReversed(), log.slice(before).toReversed());
+  const added = log.slice(before + after).map(() => '');
+  return commands.toSpliced(before, old.length - before - after, ...added);
+}
+
+export const withServerLog = (
+  question: LogQuestion,
+  server: number,
+  log: TermLog,
+  commands = commandsAfterEdit(question, server, log),
+): LogQuestion => {
+  const logs = question.logs.with(server, log);
+  const { differentCommands } = question;
+  // If the commands are known, `questionOf` compares them again.
+  const stillDiffer =
+    question.commands === undefined &&
+    differentCommands !== undefined &&
+    areSameEntry(logs, differentCommands);
+  return questionOf({
+    ...question,
+    logs,
+    commands: logs.map((_, other) =>
+      other === server ? commands : (question.commands?.[other] ?? []),
+    ),
+    differentCommands: stillDiffer ? differentCommands : undefined,
+  });
+};
+
+export function withEntryTermRaised(
+  question: LogQuestion,
+  { server, index }: LogCell,
+): LogQuestion {
+  const log = logOf(question.logs, server);
+  const term = log[index - 1] ?? 0;
+  const otherTerms = question.logs.with(server, log.toSpliced(index - 1, 1)).flat();
+  const highest = Math.max(HIGHEST_DIGIT, ...otherTerms.map((other) => other + 1));
+  return withServerLog(question, server, log.with(index - 1, term < highest ? term + 1 : 1));
+}
+
+export const isSingleLogText = (text: string): boolean =>
+  !/[\n\r\v\u2028\u2029|;/]/.test(text.trim());
+
+/**
+ * Applies pasted text to a question. A single log pasted into a server's row replaces that row, and any other text
+ * replaces the whole question.
+ */
+export function withPastedText(
+  question: LogQuestion,
+  text: string,
+  server: number | null,
+): ParsedLogs {
+  const parsed = parseLogs(text);
+  if (server === null) return parsed;
+  if ('problem' in parsed)
+    return isSingleLogText(text)
+      ? { problem: { ...parsed.problem, name: userEnteredServerName(question, server) } }
+      : parsed;
+  const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
+  if (!isSingleLog) return parsed;
+  return {
+    question: withServerLog(
+      question,
+      server,
+      logOf(parsed.question.logs, 0),
+      parsed.question.commands?.[0] ?? [],
+    ),
+    notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),
+  };
+}
+
+/** Removes a server from a question. Later servers are renumbered, and keep their terms and roles. */
+export function withoutServer(question: LogQuestion, server: number): LogQuestion {
+  const { logs, currentTerms, leader, crashed = [], names, differentCommands } = question;
+  const renumber = (other: number) => (other > server ? other - 1 : other);
+  return questionOf({
+    logs: logs.toSpliced(server, 1),
+    currentTerms:
+      typeof currentTerms === 'object' ? currentTerms.toSpliced(server, 1) : currentTerms,
+    leader: leader === undefined || leader === server ? undefined : renumber(leader),
+    crashed: crashed.filter((other) => other !== server).map(renumber),
+    names: names?.toSpliced(server, 1),
+    commands: question.commands?.toSpliced(server, 1),
+    differentCommands:
+      differentCommands?.servers.includes(server) === false
+        ? { ...differentCommands, servers: differentCommands.servers.map(renumber) }
+        : undefined,
+  });
+}
+
+interface QuestionFields {
+  readonly logs: LogQuestion['logs'];
+  readonly currentTerms?: LogQuestion['currentTerms'] | undefined;
+  readonly leader?: number | undefined;
+  readonly crashed?: readonly number[];
+  readonly names?: readonly string[] | undefined;
+  readonly commands?: LogQuestion['commands'] | undefined;
+  readonly differentCommands?: LogQuestion['differentCommands'] | undefined;
+}
+
+/** Builds a `LogQuestion` without undefined or empty fields, and notes any conflict between its commands. */
+export function questionOf({
+  logs,
+  currentTerms,
+  leader,
+  crashed = [],
+  names,
+  commands: typed = [],
+  differentCommands: stated,
+}: QuestionFields): LogQuestion {
+  const commands = logs.map((log, server) => log.map((_, i) => typed[server]?.[i] ?? ''));
+  const hasCommands = commands.flat().some(Boolean);
+  const differentCommands =
+    stated ?? (hasCommands ? findCommandConflict({ logs, commands }) : undefined);
+  return {
+    logs,
+    ...(currentTerms !== undefined && { currentTerms }),
+    ...(leader !== undefined && { leader }),
+    ...(crashed.length > 0 && { crashed }),
+    ...(names !== undefined && { names }),
+    ...(hasCommands && { commands }),
+    ...(differentCommands !== undefined && { differentCommands }),
+  };
+}
+
+/**
+ * Converts typed numbers to `currentTerms`: a single term for all servers, a term for each server, or undefined if the
+ * list is empty.
+ */
+export const numbersToCurrentTerms = (terms: readonly number[]): LogQuestion['currentTerms'] =>
+  terms.length > 1 ? terms : terms[0];

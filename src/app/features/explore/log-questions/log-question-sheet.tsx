@@ -1,0 +1,200 @@
+import { useEffect } from 'react';
+import {
+  electablePhrases,
+  entryVerdictPhrases,
+  logHeadlinePhrases,
+  possibilityPhrases,
+} from '../../../../i18n/describe/log-answers.js';
+import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
+import type { LogCell, LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
+import { logOf, userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogAnswerName,
+  type LogSheet,
+} from '../../../store/state/log-sheet.js';
+import { showsPlannedLogs } from '../../../store/modes/class-item.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
+import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
+import { ToggleSwitch } from '../../../ui/toggle-switch.js';
+import { AnswerSection } from './answer-section.js';
+import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
+import { ExerciseButtons } from './exercise-buttons.js';
+import { safetyClass } from './safety-class.js';
+import { LogEditor } from './log-editor.js';
+import { findInputProblem } from './log-input.js';
+import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
+import { CanLogsOccurAnswer } from './occur-answer.js';
+import { continueFromLogs } from './open-witness.js';
+import { SafeEntriesAnswer } from './safe-answer.js';
+import type { QuestionWithPossibleLogs } from './show-how-button.js';
+import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
+import { settingsLostOnContinue, freePlayWorldOf } from './continued-setup.js';
+import './log-question-sheet.css';
+
+/** The sheet "Ask about any logs". */
+export function LogQuestionSheet() {
+  const sheet = useAppState(({ logSheet }) => logSheet);
+  return sheet && <QuestionAndAnswers sheet={sheet} />;
+}
+
+function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
+  const { question, hidden } = sheet;
+  const words = useLogSheetWords();
+  const say = useLogAnswerFormatter();
+  const { raftarium } = useApp();
+  const isPlanned = useAppState(showsPlannedLogs);
+  const [input, setInput] = useLogEditorState(sheet);
+  const problem = findInputProblem(input);
+  const latest = useLogAnswer(question);
+  const answered = problem === null ? latest : null;
+  const possible: QuestionWithPossibleLogs | null =
+    answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
+  const pending = problem === null ? words.working : words.correctFirst;
+  const noAnswer = answered === null ? pending : words.withheld;
+  const withheld = <p>{noAnswer}</p>;
+  const section = (name: LogAnswerName) => ({
+    name,
+    isHidden: hidden.includes(name),
+    onReveal: () =>
+      raftarium.showLogSheet({ question, hidden: hidden.filter((one) => one !== name) }),
+  });
+  return (
+    <div
+      className="log-sheet"
+      style={{ '--servers': question.logs.length }}
+      data-planned={isPlanned || undefined}
+      data-impossible={answered?.answer.possible === false || undefined}
+      aria-busy={latest?.question !== question}
+    >
+      <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
+      <LogEditor
+        input={input}
+        markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
+        onChange={setInput}
+      />
+      <AnswerSection
+        {...section('occur')}
+        summary={
+          answered ? say(...possibilityPhrases(answered.question, answered.answer)) : noAnswer
+        }
+      >
+        {answered ? <CanLogsOccurAnswer {...answered} /> : withheld}
+      </AnswerSection>
+      <AnswerSection
+        {...section('elect')}
+        summary={possible ? say(...electablePhrases(possible.question, possible.answer)) : noAnswer}
+        placeholder={<BlankVoteTable question={question} />}
+      >
+        {possible ? <ElectableServersAnswer {...possible} /> : withheld}
+      </AnswerSection>
+      <AnswerSection
+        {...section('safe')}
+        summary={possible ? say(...safetyPhrases(possible)) : noAnswer}
+      >
+        {possible ? <SafeEntriesAnswer {...possible} /> : withheld}
+      </AnswerSection>
+      {/*
+       * Do not offer "Continue from here" while "Can these logs occur?" is unrevealed, because the button would give
+       * away the answer.
+       */}
+      <SheetFooter sheet={sheet} possible={hidden.includes('occur') ? null : possible} />
+    </div>
+  );
+}
+
+const safetyPhrases = ({ question, answer }: QuestionWithPossibleLogs) =>
+  entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
+
+/**
+ * Returns an entry's CSS class. If the logs can occur, the class shows whether the entry is safe. Otherwise, the
+ * entries that make the logs impossible get `at-fault`. Returns an empty string while the corresponding answer is
+ * hidden.
+ */
+function markOf(
+  { server, index }: LogCell,
+  { question, hidden }: LogSheet,
+  { answer }: AnsweredQuestion,
+): string {
+  if (hidden.includes(answer.possible ? 'safe' : 'occur')) return '';
+  if (!answer.possible) {
+    const { cells } = answer.reason;
+    return cells.some((cell) => cell.server === server && cell.index === index) ? 'at-fault' : '';
+  }
+  const term = logOf(question.logs, server)[index - 1];
+  const entry = answer.entries.find((one) => one.index === index && one.term === term);
+  return entry === undefined ? '' : safetyClass(entry.safety);
+}
+
+function SheetHeadline({
+  sheet,
+  answered,
+  problem,
+}: {
+  readonly sheet: LogSheet;
+  readonly answered: AnsweredQuestion | null;
+  readonly problem: LogInputProblem | null;
+}) {
+  const words = useLogSheetWords();
+  const say = useLogAnswerFormatter();
+  const { announcer } = useApp();
+  const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
+  const verdict = problem === null ? say(...phrases.slice(0, 1)) : words.refused;
+  const hidesAnswers = sheet.hidden.length > 0;
+  const title = hidesAnswers ? words.task(sheet.question.logs.length) : verdict;
+  const why = hidesAnswers ? words.taskHint : say(...phrases.slice(1));
+  useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
+  return (
+    <header>
+      {title !== '' && <h1 className="section-title">{withNonBreakingPhrases(title)}</h1>}
+      <p className="muted">{withNonBreakingPhrases(why)}</p>
+    </header>
+  );
+}
+
+function SheetFooter({
+  sheet,
+  possible,
+}: {
+  readonly sheet: LogSheet;
+  readonly possible: QuestionWithPossibleLogs | null;
+}) {
+  const words = useLogSheetWords();
+  const { raftarium } = useApp();
+  const presenting = useAppState((state) => state.presenting);
+  const { leader, crashed = [] } = sheet.question;
+  const dropped = settingsLostOnContinue(freePlayWorldOf(raftarium)).map(
+    (part) => words.setupParts[part],
+  );
+  return (
+    <footer className="row">
+      {!presenting && <ExerciseButtons />}
+      <ToggleSwitch
+        checked={sheet.hidden.length > 0}
+        onChange={(hides) =>
+          raftarium.showLogSheet({ ...sheet, hidden: hides ? LOG_ANSWER_NAMES : [] })
+        }
+      >
+        {words.hideAnswers}
+      </ToggleSwitch>
+      <p className="note">{words.shareHint}</p>
+      <DiscardLogsButton sheet={sheet} />
+      <button
+        type="button"
+        aria-disabled={possible === null}
+        onClick={() =>
+          possible && void continueFromLogs(raftarium, possible.question, possible.answer)
+        }
+      >
+        {words.continueFromHere}
+      </button>
+      {possible && leader !== undefined && crashed.includes(leader) && (
+        <p className="muted">
+          {words.leaderCrashed(userEnteredServerName(sheet.question, leader))}
+        </p>
+      )}
+      {possible && dropped.length > 0 && <p className="muted">{words.notKept(dropped)}</p>}
+    </footer>
+  );
+}

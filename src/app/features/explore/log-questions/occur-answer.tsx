@@ -1,0 +1,67 @@
+import {
+  logPairPhrases,
+  possibilityPhrases,
+  roundPhrases,
+} from '../../../../i18n/describe/log-answers.js';
+import {
+  userEnteredServerName,
+  pairRoundsWithPriorLogs,
+} from '../../../../teaching/log-questions/term-logs.js';
+import { termColorClass } from '../../../ui/formatting.js';
+import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
+import { PlayExampleRunButton, type QuestionWithPossibleLogs } from './show-how-button.js';
+import type { AnsweredQuestion } from './use-log-answer.js';
+import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
+
+/**
+ * Answers "Can these logs occur?" with the elections that produce the logs, or with the reason why the logs are
+ * impossible.
+ */
+export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
+  const say = useLogAnswerFormatter();
+  const phrases = possibilityPhrases(question, answer);
+  const verdict = say(...phrases.slice(0, 1));
+  return (
+    <>
+      <div className="spread">
+        <p>
+          <b className={answer.possible ? undefined : 'no'}>{verdict}</b> {say(...phrases.slice(1))}
+        </p>
+        {answer.possible && answer.rounds.length > 0 && (
+          <PlayExampleRunButton question={question} answer={answer} about={verdict} />
+        )}
+      </div>
+      {answer.possible ? (
+        <Rounds question={question} answer={answer} />
+      ) : (
+        answer.pairs.map((pair) => {
+          const pairPhrases = logPairPhrases(question, pair);
+          return (
+            <p key={pair.servers.join()} className="log-pair">
+              <b className={pair.reason ? 'no' : undefined}>{say(...pairPhrases.slice(0, 1))}</b>{' '}
+              {say(...pairPhrases.slice(1))}
+            </p>
+          );
+        })
+      )}
+    </>
+  );
+}
+
+function Rounds({ question, answer: { rounds } }: QuestionWithPossibleLogs) {
+  const words = useLogSheetWords();
+  const say = useLogAnswerFormatter();
+  const phrases = pairRoundsWithPriorLogs(question.logs.length, rounds).map(([before, round]) =>
+    roundPhrases(before, round, question),
+  );
+  return (
+    <ol className="log-rounds">
+      {rounds.map(({ term, leader }, i) => (
+        <li key={term} className={`grid-row ${termColorClass(term)}`}>
+          <b>{words.leads(userEnteredServerName(question, leader), term)}</b>
+          <p>{withNonBreakingPhrases(say(...(phrases[i] ?? [])))}</p>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,123 @@
+import type { ValidationProblem } from '../../../../core/history/validation-problem.js';
+import type { World } from '../../../../core/simulation/world.js';
+import { EXAMPLE_LOGS } from '../../../../teaching/log-questions/example-logs.js';
+import {
+  LOG_QUESTION_LIMITS,
+  type LogInputProblem,
+  type LogQuestion,
+} from '../../../../teaching/log-questions/log-question.js';
+import { findLogLimitViolation } from '../../../../teaching/log-questions/reader/log-limits.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../store/state/log-sheet.js';
+import type { Raftarium } from '../../../store/store.js';
+import type { DraftKey } from '../../../store/state/drafts.js';
+import {
+  boundedStringValidator,
+  listValidator,
+  nullableValidator,
+  objectValidator,
+  throwUnexpectedValue,
+  validatorWithDefault,
+} from '../../../../core/history/json-validators.js';
+import { numbersToCurrentTerms, questionOf } from './edit-question.js';
+import { tidyCommand } from '../../../../teaching/log-questions/typed-commands.js';
+
+export interface LogsDraft {
+  /** The question, encoded as a URL hash. */
+  readonly hash: string;
+  /** Each server's raw text if its row cannot be drawn as entries, or else null. */
+  readonly rows: readonly (string | null)[];
+  /** The pasted text that is being corrected. */
+  readonly text?: string | undefined;
+}
+
+export const LOGS_DRAFT_KEY: DraftKey<LogsDraft> = {
+  name: 'logs',
+  validate: objectValidator<LogsDraft>({
+    hash: (hash, path) =>
+      typeof hash === 'string' && findLogLimitViolation(parseLogSheetHash(hash).question) === null
+        ? hash
+        : throwUnexpectedValue(path, 'text'),
+    rows: listValidator(
+      LOG_QUESTION_LIMITS.maxServers,
+      nullableValidator(boundedStringValidator(Infinity)),
+    ),
+    text: validatorWithDefault(undefined, boundedStringValidator(Infinity)),
+  }),
+};
+
+/**
+ * Opens "Ask about any logs" with the logs that the user last typed, or else with the run's logs. If
+ * `logQuestionFromWorld` rejects the run's logs, the sheet shows its previous logs or an example.
+ */
+export function openLogSheetForRun(raftarium: Raftarium): void {
+  const { logSheet } = raftarium.store.getState();
+  const { question = EXAMPLE_LOGS['figure-8'], hidden = [] } = logSheet ?? {};
+  const draft = raftarium.drafts.read(LOGS_DRAFT_KEY);
+  const own =
+    draft === undefined
+      ? logQuestionFromWorld(raftarium.playhead().moment.world)
+      : parseLogSheetHash(draft.hash).question;
+  raftarium.showLogSheet({ question: own ?? question, hidden });
+}
+
+/**
+ * Builds a question from the servers' logs. Returns null if all logs are equal, involve snapshots or membership
+ * changes, or exceed the size limits.
+ */
+export function logQuestionFromWorld({ servers }: World): LogQuestion | null {
+  const isPlain = servers.every(
+    ({ node: { log, firstConfiguration } }) =>
+      log.snapshot === null && log.configured === null && firstConfiguration === null,
+  );
+  if (!isPlain) return null;
+  const question = questionOf({
+    logs: servers.map(({ node }) => node.log.slice(1).map(({ term }) => term)),
+    crashed: servers.flatMap(({ status }, server) => (status === 'down' ? [server] : [])),
+  });
+  const allAgree = new Set(question.logs.map(String)).size === 1;
+  return allAgree || findLogLimitViolation(question) !== null ? null : question;
+}
+
+/** Opens the question in a URL hash, or shows an error. Returns whether the hash was valid. */
+export function openLogSheetFromHash(raftarium: Raftarium, hash: string): boolean {
+  const logSheet = parseLogSheetHash(hash);
+  const problem = findLogLimitViolation(logSheet.question);
+  if (problem === null) raftarium.showLogSheet(logSheet);
+  else raftarium.showProblems([addressProblemOf(problem)]);
+  return problem === null;
+}
+
+function addressProblemOf({ kind, name = 'logs', count = 0 }: LogInputProblem): ValidationProblem {
+  const { maxServers, maxEntries } = LOG_QUESTION_LIMITS;
+  if (kind !== 'too-many-servers' && kind !== 'too-many-entries') return { kind: 'damaged' };
+  const most = kind === 'too-many-servers' ? maxServers : maxEntries;
+  return { kind: 'too-many', path: name, of: 'items', count, most };
+}
+
+const numbersIn = (text: string | null) =>
+  text === null || text === '-' ? [] : text.split(',').map(Number);
+
+const decodeCommand = (text: string): string =>
+  tidyCommand(text.replaceAll(/%2[5CF]/g, (sign) => decodeURIComponent(sign)));
+
+/** The inverse of `formatLogSheetHash`. The question can be damaged or beyond the limits. */
+export function parseLogSheetHash(hash: string): LogSheet {
+  const params = new URLSearchParams(hash.slice(1));
+  const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
+  const [index] = numbersIn(params.get('differ'));
+  const question = questionOf({
+    logs: (params.get('logs') ?? '').split('/').map(numbersIn),
+    currentTerms: numbersToCurrentTerms(numbersIn(params.get('terms'))),
+    leader: serversIn('leader')[0],
+    crashed: [...new Set(serversIn('crashed'))],
+    names: params.get('names')?.split(','),
+    commands: params
+      .get('commands')
+      ?.split('/')
+      .map((log) => log.split(',').map(decodeCommand)),
+    differentCommands:
+      index === undefined ? undefined : { index, servers: serversIn('differ').slice(1) },
+  });
+  const hidden = LOG_ANSWER_NAMES.filter((name) => params.get('hide')?.split(',').includes(name));
+  return { question, hidden };
+}

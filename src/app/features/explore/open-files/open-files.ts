@@ -1,0 +1,186 @@
+import type { ValidationResult } from '../../../../core/history/json-validators.js';
+import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
+import { decodeTextFile } from '../../../../formats/decode-text-file.js';
+import { parseRunFile, looksLikeRunFile } from '../../../../formats/run-file.js';
+import { findUndecodableCharacter } from '../../../../formats/diagnose-json-errors.js';
+import { decodeRunLink } from '../../../../formats/run-link.js';
+import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
+import type { Raftarium } from '../../../store/store.js';
+import { loadTraceReport } from '../../real-systems/recordings/lazy.js';
+import type { TraceInputFile } from '../../../../external/traces/parse-trace.js';
+import { precompressTraceFiles } from '../../../store/runs/stored-trace-files.js';
+import { decodeIfEncoded } from '../../../urls/decode-if-encoded.js';
+import { rememberRemoteLessonUrl } from '../../../urls/remote-lesson-link.js';
+import { loadLesson } from '../../course/lesson/lazy.js';
+import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
+
+/**
+ * Returns whether a document has edited rules, but nothing to watch or read. Such a document opens in Break it. The
+ * links from "Ask your class" are of this kind.
+ */
+function hasOnlyEdits({ run, runDescription, says }: ScenarioDocument): boolean {
+  const { edits = {}, agenda = [] } = run.origin;
+  const hasEvents =
+    agenda.length > 0 ||
+    run.branches.some(({ events, actions }) => events > 0 || actions.length > 0);
+  return Object.keys(edits).length > 0 && !hasEvents && (runDescription ?? says) === undefined;
+}
+
+/**
+ * Opens a parsed run, and returns whether that succeeded. If the run is invalid, its problems are shown and the current
+ * run stays open. `text` is the file's content, or null for a link. Warnings are listed only for a file, because its
+ * author can correct it.
+ */
+async function openParsedRun(
+  raftarium: Raftarium,
+  result: ValidationResult<ScenarioDocument>,
+  text: string | null,
+): Promise<boolean> {
+  raftarium.showProblems(result.ok ? [] : result.problems);
+  if (!result.ok) return false;
+  const problems = await openRunDocumentWithProgress(raftarium, result.value);
+  raftarium.showProblems(problems ?? []);
+  if (problems?.length !== 0) return false;
+  const { runDescription } = result.value;
+  const isLesson = await resumeIfLesson(raftarium);
+  // Shows the file's description if there is a side panel for it, or if it states a challenge's goal.
+  if (!isLesson && runDescription !== undefined) raftarium.selectTab('story');
+  if (hasOnlyEdits(result.value)) {
+    raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, undefined);
+    raftarium.toggleSheet('break-it');
+  }
+  const { ignored = [] } = result;
+  const garbled = text === null ? null : findUndecodableCharacter(text);
+  const lessonProblems =
+    isLesson && text !== null && runDescription !== undefined
+      ? (await loadLesson()).findCustomLessonProblems(runDescription)
+      : [];
+  if (ignored.length > 0 || garbled !== null || lessonProblems.length > 0) {
+    const { difference = null, disks = [] } = raftarium.store.getState().loadNotes ?? {};
+    raftarium.setLoadNotes({ ignored, difference, disks, garbled, faults: lessonProblems });
+  }
+  return true;
+}
+
+/** Opens the run after `#run=` in a link. */
+export async function openRunLink(raftarium: Raftarium, text: string): Promise<boolean> {
+  const isOpen = await openParsedRun(raftarium, await decodeRunLink(text), null);
+  if (isOpen) raftarium.offerToWatchFromStart();
+  return isOpen;
+}
+
+/** A file from the user, or something that can be read like one. */
+interface InputFile {
+  readonly name: string;
+  readonly size: number;
+  readonly arrayBuffer: () => Promise<ArrayBuffer>;
+}
+
+/** The size limit for all opened files together. Their parsed content needs several times as much memory. */
+export const MAX_OPENED_BYTES = 100_000_000;
+
+/**
+ * Opens any files from the user: a saved run, or one or several files recorded by another Raft. Their content
+ * decides which it is. Returns whether they were opened.
+ */
+export async function openUserFiles(
+  raftarium: Raftarium,
+  inputs: readonly InputFile[],
+): Promise<boolean> {
+  const size = inputs.reduce((sum, file) => sum + file.size, 0);
+  if (size > MAX_OPENED_BYTES) {
+    raftarium.showProblems([{ kind: 'too-large', most: MAX_OPENED_BYTES }]);
+    return false;
+  }
+  const files: TraceInputFile[] = [];
+  for (const file of inputs) {
+    const decoded = await decodeTextFile(
+      new Uint8Array(await file.arrayBuffer()),
+      MAX_OPENED_BYTES,
+    );
+    if ('why' in decoded) {
+      const { why } = decoded;
+      raftarium.showProblems([
+        why === 'packed'
+          ? { kind: 'no-trace', file: file.name, why }
+          : { kind: 'too-large', most: MAX_OPENED_BYTES },
+      ]);
+      return false;
+    }
+    files.push({ name: file.name, text: decoded.text });
+  }
+  const [first] = files;
+  if (first === undefined) return false;
+  const { looksLikeTrace } = await import('../../../../external/traces/parse-trace.js');
+  // Parse anything that resembles a run file as one, so that the author of a handwritten file sees its JSON errors.
+  if (files.length === 1 && looksLikeRunFile(first.text) && !looksLikeTrace(first.text)) {
+    return openParsedRun(raftarium, parseRunFile(first.text, size), first.text);
+  }
+  // The code that shows a recorded run is fetched while the files are read.
+  void loadTraceReport();
+  const { openTraceFiles } = await import('../../../store/runs/open-traces.js');
+  raftarium.showProblems([]);
+  const problems = await openTraceFiles(raftarium, files);
+  raftarium.showProblems(problems);
+  if (problems.length > 0) return false;
+  void precompressTraceFiles(raftarium, files);
+  return true;
+}
+
+const PASTED_FILE_NAME = '📋';
+
+export const openPastedText = (raftarium: Raftarium, text: string): Promise<boolean> =>
+  openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
+
+export async function openFilesFromUrls(
+  raftarium: Raftarium,
+  urls: readonly string[],
+): Promise<boolean> {
+  const inputs = await Promise.all(urls.map(fetchFile));
+  const missing = urls.filter((_, i) => inputs[i] === null);
+  if (missing.length > 0) {
+    raftarium.showProblems(missing.map((address) => ({ kind: 'not-fetched', address })));
+    return false;
+  }
+  return openUserFiles(
+    raftarium,
+    inputs.filter((one) => one !== null),
+  );
+}
+
+/** Opens the file after `?lesson=`. */
+export async function openRemoteLesson(raftarium: Raftarium, file: string): Promise<boolean> {
+  const isOpen = await openFilesFromUrls(raftarium, [file]);
+  const lesson = raftarium.store.getState().runDescription?.lesson;
+  if (isOpen && lesson !== undefined) rememberRemoteLessonUrl(lesson, file);
+  return isOpen;
+}
+
+/** Fetches a file without credentials or a referrer. Returns null if the request fails. */
+async function fetchFile(url: string): Promise<InputFile | null> {
+  try {
+    const response = await fetch(url, {
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      // Revalidate the cache, so that an author's corrections take effect at once.
+      cache: 'no-cache',
+    });
+    if (!response.ok) return null;
+    const blob = await response.blob();
+    const name = decodeIfEncoded(url.split(/[?#]/)[0]?.split('/').at(-1) ?? url);
+    return { name, size: blob.size, arrayBuffer: () => blob.arrayBuffer() };
+  } catch {
+    return null;
+  }
+}
+
+/** Continues a lesson where the learner stopped. Returns whether there was one. */
+async function resumeIfLesson(raftarium: Raftarium): Promise<boolean> {
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription?.lesson === undefined) return false;
+  const run = raftarium.run();
+  const { resumeLesson } = await loadLesson();
+  // Resume only if the user has not opened another run while the lesson code was loading.
+  if (raftarium.run() === run) resumeLesson(raftarium, runDescription);
+  return true;
+}

@@ -1,5 +1,0 @@
-import { lazyComponent } from '../../ui/lazy-component.js';
-
-export const PrintRunTab = lazyComponent(
-  async () => (await import('./print-run-tab.js')).PrintRunTab,
-);

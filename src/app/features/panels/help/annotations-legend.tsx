@@ -1,0 +1,94 @@
+import type { ReactNode } from 'react';
+import type { HelpWords } from '../../../../i18n/en/help.js';
+import type { CheckSymbolBadge } from '../../../diagrams/log/annotation-geometry.js';
+import { CheckSymbolBadgeShape } from '../../../diagrams/log/annotation-layers.js';
+
+type AnnotationWords = HelpWords['legend']['annotations'];
+
+/** The middles of three rows in a figure, and the right edge of their cells. */
+const [ROWS, EDGE] = [[12, 36, 60], 62] as const;
+
+function Cell({ y, isCommitted = false }: { readonly y: number; readonly isCommitted?: boolean }) {
+  const className = isCommitted ? 'sample-cell committed' : 'sample-cell';
+  return <rect className={className} x={8} y={y - 9} width={EDGE - 11} height={18} rx={4} />;
+}
+
+/** Three copies of an entry, with a sign beside some of them. */
+function Rows({ signs }: { readonly signs: readonly (CheckSymbolBadge['sign'] | null)[] }) {
+  const signed = ROWS.filter((_, i) => signs[i] !== null);
+  return (
+    <>
+      {ROWS.map((y) => (
+        <Cell key={y} y={y} />
+      ))}
+      <path className="sample-line" d={`M${EDGE},${signed[0]}V${signed.at(-1)}`} />
+      {ROWS.map((y, i) => {
+        const sign = signs[i];
+        return (
+          sign && (
+            <CheckSymbolBadgeShape
+              key={y}
+              x={EDGE}
+              y={y}
+              sign={sign}
+              radius={sign === 'dot' ? 3 : 8}
+            />
+          )
+        );
+      })}
+    </>
+  );
+}
+
+const FIGURES: Readonly<Record<keyof AnnotationWords['items'], ReactNode>> = {
+  spot: (
+    <>
+      <rect className="sample-spot" x={3} y={22} width={EDGE - 1} height={28} rx={8} />
+      <Cell y={36} />
+    </>
+  ),
+  compare: <Rows signs={['tick', 'cross', 'dot']} />,
+  count: <Rows signs={['tick', null, 'tick']} />,
+  hollow: <Rows signs={['hollow', 'hollow', null]} />,
+  fill: (
+    <>
+      <Cell y={24} />
+      <Cell y={48} isCommitted />
+    </>
+  ),
+  strike: (
+    <>
+      <g className="t2">
+        <Cell y={26} />
+      </g>
+      <Cell y={46} />
+      <path className="sample-line struck-line" d={`M10,53L${EDGE - 5},39`} />
+    </>
+  ),
+};
+
+/** The legend's section for the annotations on the logs. */
+export function AnnotationsLegend({ words }: { readonly words: AnnotationWords }) {
+  return (
+    <section className="wide">
+      <h3>{words.title}</h3>
+      <ul className="legend-row muted legend-roles">
+        {Object.entries(FIGURES).map(([name, figure]) => (
+          <li key={name}>
+            <svg
+              className="t1"
+              viewBox="0 0 74 72"
+              width="5.3rem"
+              height="5.1rem"
+              aria-hidden="true"
+            >
+              {figure}
+            </svg>
+            {words.items[name as keyof typeof FIGURES]}
+          </li>
+        ))}
+      </ul>
+      <p className="note">{words.note}</p>
+    </section>
+  );
+}

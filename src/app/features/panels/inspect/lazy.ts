@@ -1,0 +1,3 @@
+import { lazyComponent } from '../../../ui/lazy-component.js';
+
+export const Inspector = lazyComponent(async () => (await import('./inspector.js')).Inspector);

@@ -1,0 +1,111 @@
+import { useCallback, useEffect, useId, useRef, useState } from 'react';
+import type { NodeId } from '../../../../core/raft/node.js';
+import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
+import type { World } from '../../../../core/simulation/world.js';
+import { nodeInspectorWords } from '../../../../i18n/catalogs/node-inspector.js';
+import type { DiagramSelection } from '../../../store/state/app-state.js';
+import {
+  useApp,
+  useAppState,
+  useLocalizedCatalog,
+  useNodeIds,
+  useWords,
+} from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { MsInput } from '../../../ui/ms-input.js';
+import { PlayheadText } from '../../../ui/playhead-text.js';
+import { canSetTimer } from '../../controls/timers/can-set-timer.js';
+import { electionTimerText } from './election-timer-text.js';
+
+/** The table row with the time left on every server's election timer. A timer that can be set is a field. */
+export function TimerRow(): Markup {
+  const { raftarium } = useApp();
+  const { table } = useLocalizedCatalog(nodeInspectorWords);
+  const { invalidMs } = useWords();
+  const ids = useNodeIds();
+  const errorId = useId();
+  // An error is shown only until the run moves on.
+  const [error, setError] = useState<{ readonly id: NodeId; readonly world: World } | null>(null);
+  const invalidId = useAppState(({ moment }) => (moment.world === error?.world ? error.id : null));
+  return (
+    <tbody className="timer-row">
+      <tr>
+        <th scope="row" colSpan={2}>
+          {table.timer}
+        </th>
+        {ids.map((id) => (
+          <TimerCell
+            key={id}
+            id={id}
+            errorId={id === invalidId ? errorId : undefined}
+            onValidityChange={(isValid) =>
+              setError(isValid ? null : { id, world: raftarium.store.getState().moment.world })
+            }
+          />
+        ))}
+      </tr>
+      {invalidId !== null && (
+        <tr>
+          <td colSpan={ids.length + 2}>
+            <p id={errorId} role="alert" className="error-text">
+              {invalidMs(...SETTING_LIMITS.timeLeft)}
+            </p>
+          </td>
+        </tr>
+      )}
+    </tbody>
+  );
+}
+
+/** Each press of Set timer moves the focus once, and not again when the user returns to Inspect. */
+const handledFocusRequests = new WeakSet<DiagramSelection>();
+
+interface CellProps {
+  readonly id: NodeId;
+  readonly errorId: string | undefined;
+  readonly onValidityChange: (isValid: boolean) => void;
+}
+
+function TimerCell({ id, errorId, onValidityChange }: CellProps): Markup {
+  const { raftarium } = useApp();
+  const { table } = useLocalizedCatalog(nodeInspectorWords);
+  const cell = useRef<HTMLTableCellElement>(null);
+  const viewer = useAppState(({ viewpoint }) => viewpoint?.node);
+  const isEditable = useAppState((state) => canSetTimer(state, id)) && viewer === undefined;
+  const focusRequest = useAppState(({ selection }) =>
+    selection?.kind === 'node' && selection.id === id && selection.by === 'set-timer'
+      ? selection
+      : null,
+  );
+  useEffect(() => {
+    if (focusRequest === null || handledFocusRequests.has(focusRequest)) return;
+    handledFocusRequests.add(focusRequest);
+    cell.current?.querySelector('input')?.focus();
+  }, [focusRequest]);
+  const text = useCallback(
+    (time: number): string =>
+      electionTimerText(raftarium.visiblePlayhead().moment.world, id, time, viewer),
+    [raftarium, id, viewer],
+  );
+  return (
+    <td ref={cell}>
+      {isEditable ? (
+        <MsInput
+          aria-label={table.timerOf(id)}
+          aria-describedby={errorId}
+          textAt={({ time }) => text(time)}
+          limits={SETTING_LIMITS.timeLeft}
+          onFocus={() => {
+            if (raftarium.store.getState().playing) raftarium.pause();
+          }}
+          onValidityChange={onValidityChange}
+          onCommit={(ms) => raftarium.dispatch({ do: 'set-timer', node: id, ms })}
+        />
+      ) : (
+        <div translate="no">
+          <PlayheadText text={text} />
+        </div>
+      )}
+    </td>
+  );
+}

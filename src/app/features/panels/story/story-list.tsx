@@ -1,0 +1,153 @@
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { storyWords } from '../../../../i18n/catalogs/story.js';
+import { newestFeedLines, type FeedFilter } from '../../../../teaching/explain/feed-filter.js';
+import type { StoryFilter } from '../../../../teaching/story/story-filter.js';
+import { withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
+import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import {
+  hidesFutureStoryItems,
+  useMainEvents,
+  useScenarioStops,
+} from '../../../ui/use-story-items.js';
+import { FactRow, StoryItemRow, rowPlayheadPosition } from './story-row.js';
+import { useReachedItemCount, type RowItem } from './use-reached-item-count.js';
+import './story.css';
+
+const ROWS_PER_PAGE = 60;
+/** The most facts that are scanned for one page of rows. A long run has too many to scan during playback. */
+const MAX_FACTS_SCANNED = 5000;
+
+interface Props {
+  /** True if the panel scrolls to keep the current row in view. */
+  readonly follows: boolean;
+}
+
+/** The run in rows, oldest first. Clicking a row goes to its moment. */
+export function StoryList({ filter, follows }: Props & { readonly filter: StoryFilter }) {
+  const { scope, node, topic } = filter;
+  if (scope === 'all')
+    return <AllEvents key={`${node} ${topic}`} filter={filter} follows={follows} />;
+  return scope === 'stops' ? <Stops follows={follows} /> : <MainEvents follows={follows} />;
+}
+
+function Stops({ follows }: Props) {
+  return <Items items={useScenarioStops()} follows={follows} />;
+}
+
+function MainEvents({ follows }: Props) {
+  const events = useMainEvents();
+  const outcomes = useAppState(
+    (state) => (hidesFutureStoryItems(state) ? state.moment : state.branch.tip).outcomes.list,
+  );
+  const rows = useMemo(() => withOutcomeRows(events, outcomes), [events, outcomes]);
+  return <Items items={rows} follows={follows} />;
+}
+
+function Items({ items, follows }: Props & { readonly items: readonly RowItem[] }) {
+  const words = useLocalizedCatalog(storyWords);
+  const [pages, setPages] = useState(1);
+  const reached = useReachedItemCount(items);
+  const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
+  return (
+    <Rows
+      followedRow={follows ? items[reached - 1] : undefined}
+      emptyText={items.length === 0 ? words.empty : null}
+      onEarlier={start > 0 ? () => setPages(pages + 1) : null}
+    >
+      {items.slice(start, reached + ROWS_PER_PAGE).map((item, i, shown) => (
+        // Rows are only added or merged at the end, so their positions are stable keys.
+        <StoryItemRow
+          key={start + i}
+          item={item}
+          position={rowPlayheadPosition(start + i, reached)}
+          previousTime={shown[i - 1]?.at}
+        />
+      ))}
+    </Rows>
+  );
+}
+
+function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
+  const words = useLocalizedCatalog(storyWords);
+  const [pages, setPages] = useState(1);
+  const feed = useAppState((state) => state.moment.feed);
+  const whole = useAppState((state) =>
+    hidesFutureStoryItems(state) ? feed : state.branch.tip.feed,
+  );
+  const past = newestFeedLines(feed, filter, pages * ROWS_PER_PAGE, pages * MAX_FACTS_SCANNED);
+  const ahead = whole.truncate(feed.length + ROWS_PER_PAGE);
+  const coming = newestFeedLines(ahead, filter, ROWS_PER_PAGE, ahead.length - feed.length);
+  const lines = [...coming.lines, ...past.lines].toReversed();
+  const emptyText = feed.length === 0 ? words.empty : words.none(feed.length - past.rest);
+  return (
+    <Rows
+      followedRow={follows ? past.lines[0]?.timedFact : undefined}
+      emptyText={lines.length === 0 ? emptyText : null}
+      onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
+    >
+      {lines.map(({ position: key, ...line }, i) => (
+        <FactRow
+          key={key}
+          {...line}
+          position={rowPlayheadPosition(i, past.lines.length)}
+          previousTime={lines[i - 1]?.timedFact.at}
+        />
+      ))}
+    </Rows>
+  );
+}
+
+function Rows({
+  followedRow,
+  emptyText,
+  onEarlier,
+  children,
+}: {
+  /** The panel scrolls to the current row whenever this changes. */
+  readonly followedRow: object | undefined;
+  readonly emptyText: string | null;
+  readonly onEarlier: (() => void) | null;
+  readonly children: ReactNode;
+}) {
+  const words = useLocalizedCatalog(storyWords);
+  const list = useRef<HTMLDivElement>(null);
+  const playing = useAppState((state) => state.playing);
+  // A layout effect stops observing before the next layout, in which a tool that has just opened may resize the panel.
+  useLayoutEffect(() => {
+    const panel = list.current?.closest('.panel');
+    if (followedRow === undefined || panel == null) return undefined;
+    // Scroll from a ResizeObserver, because it fires after the next layout, and again when a collapsed panel opens.
+    const observer = new ResizeObserver(() => scrollToCurrentRow(panel, playing));
+    observer.observe(panel);
+    return () => observer.disconnect();
+  }, [followedRow, playing]);
+  return (
+    // `aria-live` is off, because each event is already announced with the headline.
+    <div className="story" ref={list} role="log" aria-live="off" aria-label={words.title}>
+      {onEarlier !== null && (
+        <button type="button" className="earlier" onClick={onEarlier}>
+          {words.older}
+        </button>
+      )}
+      {emptyText !== null && <p className="empty">{emptyText}</p>}
+      <ol>{children}</ol>
+    </div>
+  );
+}
+
+/**
+ * Scrolls the panel to the current row, without scrolling the page. During playback, it does nothing while the user has
+ * scrolled up and is pointing at the panel.
+ */
+function scrollToCurrentRow(panel: Element, playing: boolean): void {
+  const item = panel.querySelector('.story li:has([aria-current])');
+  const row = item?.getBoundingClientRect();
+  if (row === undefined) return;
+  const { top, bottom } = panel.getBoundingClientRect();
+  const isReadingAbove = playing && row.top > bottom + row.height && panel.matches(':hover');
+  if (isReadingAbove) return;
+  // Keep the following row in view too.
+  const end = item?.nextElementSibling?.getBoundingClientRect().bottom ?? row.bottom;
+  if (row.top < top) panel.scrollTop += row.top - top;
+  else if (end > bottom) panel.scrollTop += Math.ceil(Math.min(end - bottom, row.top - top));
+}

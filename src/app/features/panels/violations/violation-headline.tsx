@@ -1,0 +1,63 @@
+import { Suspense, useEffect } from 'react';
+import { PAPER_SECTION_BY_PROPERTY } from '../../../../teaching/explain/violations/violation-proof.js';
+import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
+import { PAPER_SAFETY_PROPERTIES } from '../../../../core/safety/check-safety.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
+import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
+import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
+import { WhyButton } from '../../../diagrams/headline/why-button.js';
+import { usePrimaryViolation } from './use-primary-violation.js';
+import { RerunWithoutBugButton } from './rerun-button.js';
+import { ChallengeGoalButton } from '../../course/scenarios/challenge-goal-button.js';
+import { PanicHeadline } from './panic-headline.js';
+
+/**
+ * Reports a violated safety property. At the violating event, the headline explains the violation. At later events, a
+ * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation. If no
+ * property is violated, the run is broken because a bug has crashed a server.
+ */
+export function ViolationHeadline() {
+  const words = useWords();
+  const moment = useAppState((state) => state.moment);
+  const headline = useHeadlineContent();
+  const isInChallenge = useAppState(
+    ({ runDescription }) =>
+      runDescription !== null &&
+      (isBuiltInChallenge(runDescription.name) || runDescription.challenge !== undefined),
+  );
+  const { violations } = moment.safety;
+  const [first] = violations;
+  const primary = usePrimaryViolation(violations);
+  const current = violations.findLast(({ event }) => event === moment.world.events);
+  const violation = current ?? primary;
+  const name = violation && words.safety.violatedAt(words.safety.properties[violation.property]);
+  const { announcer } = useApp();
+  // Announce the violated property, because the event's own announcement has only the headline.
+  useEffect(() => {
+    if (current !== undefined) announcer.announceNow(name ?? '');
+  }, [announcer, current, name]);
+  if (first === undefined || violation === undefined || name === undefined)
+    return <PanicHeadline event={moment.world.events} />;
+  const rerunButton = <RerunWithoutBugButton event={first.event} />;
+  const { why = '' } = current ? headline : formatViolationHeadline(words.facts, violation);
+  const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
+  const isInFigure3 = PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property);
+  return (
+    <>
+      <HeadlineText
+        title={headline.title}
+        why={words.headline.broken(name, why)}
+        cite={isInFigure3 ? `${section}, Figure 3` : section}
+      >
+        <WhyButton />
+      </HeadlineText>
+      <div className="headline-actions">
+        <Suspense>
+          {' '}
+          {isInChallenge ? <ChallengeGoalButton>{rerunButton}</ChallengeGoalButton> : rerunButton}
+        </Suspense>
+      </div>
+    </>
+  );
+}

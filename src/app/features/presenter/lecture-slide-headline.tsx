@@ -1,8 +1,0 @@
-import { presenterWords } from '../../../i18n/catalogs/presenter.js';
-import { useLocalizedCatalog } from '../../ui/app-context.js';
-import { HeadlineText } from '../../diagrams/headline/headline-text.js';
-
-/** The end of the lecture. */
-export function LectureSlideHeadline() {
-  return <HeadlineText title={useLocalizedCatalog(presenterWords).end} isAnnounced />;
-}

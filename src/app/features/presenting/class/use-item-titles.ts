@@ -1,0 +1,26 @@
+import { use } from 'react';
+import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import { scenarioTitle } from '../../../../i18n/catalogs/scenarios.js';
+import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { capitalizeName } from '../../../ui/formatting.js';
+import { loadCourseLessons } from '../../course/progress/syllabus.js';
+import { useLocalizer } from '../../../ui/use-lesson-words.js';
+import { useScenarioWords } from '../../course/scenarios/words.js';
+import type { PlaylistItem } from './class-items.js';
+
+/** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
+export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
+  const words = useScenarioWords();
+  const capabilities = useLocalizedCatalog(capabilityWords);
+  const localize = useLocalizer();
+  const course = use(loadCourseLessons());
+  return (item) => {
+    if ('kind' in item) return item.title;
+    if (item.title !== undefined) return item.title;
+    if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
+    return 'lesson' in item
+      ? localize(course[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')
+      : scenarioTitle(item.scenario, words);
+  };
+}

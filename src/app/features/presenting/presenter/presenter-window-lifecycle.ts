@@ -1,0 +1,60 @@
+import type { Raftarium } from '../../../store/store.js';
+
+const WINDOW_NAME = 'raftarium-desk';
+
+/**
+ * Opens the lecturer's popup. Browsers only allow a popup right after a click, so nothing may be fetched before this
+ * call.
+ */
+export function openPresenterWindow(raftarium: Raftarium): void {
+  const popup = window.open('', WINDOW_NAME, 'popup,width=1100,height=700');
+  if (popup === null) return;
+  raftarium.setPresenting(true);
+  raftarium.setPresenterWindow(popup);
+}
+
+/** Leaves the popup open while the page reloads, because the new page could not open it without a click. */
+export function keepPresenterWindowForReload({ document: page }: Window, note: string): void {
+  page.body.replaceChildren(
+    Object.assign(page.createElement('p'), { className: 'presenter-note', textContent: note }),
+  );
+  try {
+    sessionStorage.setItem(WINDOW_NAME, 'open');
+  } catch {
+    // Without storage, the user reconnects the window with the button in the top bar.
+  }
+}
+
+/** Takes over the window that this tab had before a reload. */
+export function reconnectPresenterWindow(raftarium: Raftarium): void {
+  try {
+    if (sessionStorage.getItem(WINDOW_NAME) === null) return;
+    sessionStorage.removeItem(WINDOW_NAME);
+    openPresenterWindow(raftarium);
+  } catch {
+    // The browser forbids storage.
+  }
+}
+
+/**
+ * Copies this page's style sheets to another document, including those that load later. Returns a function that stops
+ * this.
+ */
+export function mirrorStyleSheets({ head }: Document): () => void {
+  const copy = (nodes: Iterable<Node>) => {
+    for (const node of nodes) {
+      if (!(node instanceof HTMLStyleElement || node instanceof HTMLLinkElement)) continue;
+      if (node instanceof HTMLLinkElement && node.rel !== 'stylesheet') continue;
+      const clone = node.cloneNode(true) as HTMLStyleElement | HTMLLinkElement;
+      if (clone instanceof HTMLLinkElement) clone.href = (node as HTMLLinkElement).href;
+      head.append(clone);
+    }
+  };
+  head.replaceChildren();
+  copy(document.querySelectorAll('style, link'));
+  const observer = new MutationObserver((changes) => {
+    for (const { addedNodes } of changes) copy(addedNodes);
+  });
+  observer.observe(document.head, { childList: true });
+  return () => observer.disconnect();
+}

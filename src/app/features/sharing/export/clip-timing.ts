@@ -1,0 +1,205 @@
+import type { Moment } from '../../../../core/history/moment.js';
+import { isNextEventPast } from '../../../../core/history/run-point.js';
+import type { AppState } from '../../../store/state/app-state.js';
+import { pausesForAnimations } from '../../../store/playback/visible-highlight.js';
+import { HighlightFinder } from '../../../store/playback/highlight-finder.js';
+import { PlaybackPacer } from '../../../store/playback/playback-pacer.js';
+import {
+  advancePlayhead,
+  playheadPositionOn,
+  type BranchHistory,
+  type PlayedEvent,
+  type Playhead,
+} from '../../../store/state/playhead.js';
+import {
+  activeStops,
+  isFollowingScenarioStops,
+  nextStop,
+  playheadPositionAmongStops,
+} from '../../../store/playback/scenario-stops.js';
+import { stopReadingTimeMs } from '../../../store/playback/stop-reading-time.js';
+import type { Raftarium } from '../../../store/store.js';
+import type { Language } from '../../../../i18n/languages.js';
+import type { PictureView } from './picture-content.js';
+import { axisOf, CLOCK_AXIS, type RunAxis } from '../../../../core/history/run-axis.js';
+import { storyItemPosition } from '../../../../teaching/scenarios/story-items.js';
+import { foldsOf, type Fold } from '../../../store/playback/folds.js';
+
+/** A range of the run's axis, and its speed in simulated ms per ms of the clip. */
+export interface ClipTimeRange {
+  readonly from: number;
+  readonly to: number;
+  readonly speed: number;
+}
+
+export interface ClipFrame extends Omit<Playhead, 'moment'> {
+  readonly speed: number;
+  /** The number of the event whose highlight is being animated, while playback pauses for it. */
+  readonly highlightEvent?: number;
+  /** The number of events that have happened, where the clock stood still and the time does not tell. */
+  readonly events?: number;
+}
+
+export const MAX_CLIP_SECONDS = 180;
+/** A clip that ends at an event chosen by hand shows the result for this long. */
+const LAST_EVENT_MS = 1000;
+
+/**
+ * Lists the frames of a clip, as the page would play them at its speed. During the pause at a scenario stop, one frame
+ * repeats.
+ */
+export function clipFrames(
+  raftarium: Raftarium,
+  range: ClipTimeRange,
+  framesPerSecond: number,
+  { subject: view, language }: { readonly subject: PictureView; readonly language: Language },
+): readonly ClipFrame[] {
+  const { from, to, speed } = range;
+  const frameMs = 1000 / framesPerSecond;
+  const page = raftarium.store.getState();
+  // Pause at stops and speed up between messages only if the clip includes the headline, which explains both.
+  const hasStops = view === 'all' && isFollowingScenarioStops({ ...page, tool: null });
+  const skipQuiet = hasStops && page.preferences.skipQuiet;
+  const state: AppState = {
+    ...page,
+    speed,
+    playing: true,
+    tool: null,
+    runDescription: hasStops ? page.runDescription : null,
+    preferences: { ...page.preferences, language, skipQuiet },
+  };
+  const folds = foldsOf(page);
+  const followsClock = folds.length === 0 && axisOf(page.branch) === CLOCK_AXIS;
+  if (!pausesForAnimations(state) && !hasStops && followsClock) {
+    const length = Math.floor((to - from) / (frameMs * speed)) + 1;
+    return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
+  }
+  const frames: ClipFrame[] = [];
+  for (const frame of playFrames(raftarium, state, folds, range, frameMs)) {
+    frames.push(frame);
+    if (frames.length > MAX_CLIP_SECONDS * framesPerSecond) break;
+  }
+  return frames;
+}
+
+function* playFrames(
+  raftarium: Raftarium,
+  initial: AppState,
+  folds: readonly Fold[],
+  { from, to, speed }: ClipTimeRange,
+  frameMs: number,
+): Generator<ClipFrame> {
+  const [run, { id }] = [raftarium.run(), raftarium.branch()];
+  const peek = (moment: Moment) => run.peek(id, moment);
+  const nextAt = (moment: Moment) => run.nextAt(id, moment);
+  const past: BranchHistory = {
+    first: () => run.at(id, 0),
+    at: (events) => run.at(id, events),
+    atTime: (ms) => run.atTime(id, ms),
+    peek,
+  };
+  const highlightFinder = new HighlightFinder(past);
+  const pacer = new PlaybackPacer(
+    { ...past, nextAt },
+    highlightFinder,
+    nextStop,
+    () => folds,
+    () => true,
+  );
+  const stateAt = (at: Playhead): AppState => ({
+    ...initial,
+    ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
+    ...highlightFinder.highlightStateAt(at, undefined, initial),
+  });
+
+  const axis = axisOf(initial.branch);
+  const positionOf = (at: Playhead): number => playheadPositionOn(axis, at);
+  const playheadAt = (position: number): Playhead => {
+    const { at: time, events } = axis.pointAt(position);
+    return { moment: events === undefined ? past.atTime(time) : run.at(id, events), time };
+  };
+
+  let playhead = playheadAt(from);
+  const endsByHand = axis.pointAt(to).events !== undefined;
+  const [start, end] = [positionOf(playhead), endsByHand ? positionOf(playheadAt(to)) : to];
+  while (positionOf(playhead) <= end) {
+    const state = stateAt(playhead);
+    if (state.isAtStop && state.lastStop !== null) {
+      // As with the Play button, there is no pause at the stop where the clip starts.
+      const lingerMs =
+        positionOf(playhead) > start
+          ? stopReadingTimeMs(state.lastStop, state.preferences.language)
+          : 0;
+      const still = frameAt(playhead, speed, axis);
+      for (let ms = 0; ms < lingerMs; ms += frameMs) yield still;
+      if (lingerMs > 0 && positionOf(playhead) === end) return;
+      playhead = pacer.leaveStop(state, playhead);
+    }
+    yield frameAt(playhead, speed, axis);
+    const stop = nextStop(state);
+    const stopAt = stop?.at ?? Infinity;
+    const stopsAfter = (moment: Moment): boolean =>
+      stop !== null && isNextEventPast(stop, moment.world, nextAt(moment));
+    const playEvent = (before: Moment): PlayedEvent => {
+      if (stopsAfter(before)) return { moment: before, interruptedBy: 'scenario-stop' };
+      const moment = peek(before);
+      highlightFinder.addEvent(before, moment);
+      return { moment };
+    };
+    const speeds = pacer.speedsAt(state, playhead.time);
+    playhead = advancePlayhead(
+      playhead,
+      frameMs,
+      speeds,
+      { nextAt, next: peek },
+      playEvent,
+      stopsAfter,
+    );
+    if (playhead.time > stopAt) playhead = { moment: playhead.moment, time: stopAt };
+  }
+  if (!endsByHand) return;
+  const result = frameAt(playheadAt(to), speed, axis);
+  for (let ms = 0; ms < LAST_EVENT_MS; ms += frameMs) yield result;
+}
+
+function frameAt({ moment, ...position }: Playhead, speed: number, axis: RunAxis): ClipFrame {
+  const { events } = moment.world;
+  const isAnimatingHighlight = position.highlightProgress !== undefined;
+  return {
+    ...position,
+    speed,
+    ...(isAnimatingHighlight && { highlightEvent: events }),
+    ...((axis.hasSlot(events) || axis.hasSlot(events + 1)) && { events }),
+  };
+}
+
+/**
+ * Returns a scenario's default clip range: from the last stop before a position to the first stop at or after it.
+ * Returns null if either stop is missing.
+ */
+export function rangeBetweenStops(
+  state: AppState,
+  position: number,
+): readonly [number, number] | null {
+  const stops = isFollowingScenarioStops(state) ? activeStops(state) : [];
+  const positions = stops.map((stop) => storyItemPosition(stop, axisOf(state.branch)));
+  const [from, to] = [
+    positions.findLast((at) => at < position),
+    positions.find((at) => at >= position),
+  ];
+  return from === undefined || to === undefined ? null : [from, to];
+}
+
+/** The default duration of a clip, not counting pauses for highlight animations. */
+const DEFAULT_CLIP_MS = 10_000;
+
+/** The default range of a clip at a given speed. `end` is the position at which the run ends. */
+export function clipRangeAround(
+  position: number,
+  end: number,
+  speed: number,
+): readonly [number, number] {
+  const length = DEFAULT_CLIP_MS * speed;
+  const from = Math.max(0, Math.min(position - length / 2, end - length));
+  return [Math.round(from), Math.round(Math.min(end, from + length))];
+}

@@ -1,0 +1,267 @@
+import { createRoot } from 'react-dom/client';
+import { loadLanguage } from '../../../../i18n/languages.js';
+import { visibleLogSheet } from '../../../store/actions/log-sheet-actions.js';
+import type { Preferences } from '../../../store/state/preferences.js';
+import { createRaftarium, type Raftarium } from '../../../store/store.js';
+import { createAnnouncer } from '../../../ui/screen-reader-announcer.js';
+import { AppProvider } from '../../../ui/app-context.js';
+import type { FrameCallback, FrameLoop } from '../../../ui/frame-loop.js';
+import { DiagramLayersContext, type DiagramLayers } from '../../../diagrams/diagram-layers.js';
+import type { ClipFrame } from './clip-timing.js';
+import { paintOnCanvas } from './paint-canvas.js';
+import { loadLogQuestions } from '../../explore/log-questions/lazy.js';
+import { loadCapabilities, loadComparison } from '../../controls/capabilities/lazy.js';
+import { expandSvgMarkers } from './capture-svg.js';
+import type { Drawable } from './drawable.js';
+import { captureDrawables } from './capture-element.js';
+import { PictureContent, type PictureView } from './picture-content.js';
+import { axisOf, SLOT_LENGTH } from '../../../../core/history/run-axis.js';
+import { playheadPosition } from '../../../diagrams/timeline/time-window.js';
+import {
+  clientIntervalsOf,
+  isAnsweredAtOnce,
+} from '../../../../teaching/explain/client-intervals.js';
+import { PAST_FRACTION_BEFORE_TEXT } from '../../../diagrams/space-time/visible-window.js';
+import { rangeMadeByHand } from './range-by-hand.js';
+
+export interface PictureOptions {
+  readonly subject: PictureView;
+  readonly theme: Preferences['theme'];
+  readonly language: Preferences['language'];
+  /** A note on the moment that the picture shows. */
+  readonly note?: string;
+  /**
+   * The page's diagram layers. They are passed explicitly, because React context does not reach the offscreen copy's
+   * root.
+   */
+  readonly layers: DiagramLayers;
+}
+
+export const PICTURE_SIZE_PX = { width: 1920, height: 1080 };
+
+/** A hidden copy of the page's views, with its own size and its own playhead. */
+export interface OffscreenPage {
+  /** The copy's own store. */
+  readonly raftarium: Raftarium;
+  /**
+   * Captures the given clip frame as drawables, from back to front. Without a frame, it captures the current playhead.
+   */
+  readonly capture: (frame?: ClipFrame) => Promise<readonly Drawable[]>;
+  /** A canvas with the page's fonts and a given width in px, and a function to paint on it. */
+  readonly createCanvas: (width: number) => {
+    canvas: HTMLCanvasElement;
+    draw: (drawables: readonly Drawable[]) => void;
+  };
+  readonly close: () => void;
+}
+
+export async function openOffscreenPage(
+  raftarium: Raftarium,
+  options: PictureOptions,
+): Promise<OffscreenPage> {
+  // Load the capabilities' styles before the page's styles are copied. A clip can reach a cluster with capabilities
+  // that the page has not drawn yet.
+  await Promise.all([loadLanguage(options.language), loadCapabilities()]);
+  await loadOverlayStyles(raftarium);
+  const frame = document.createElement('iframe');
+  Object.assign(frame.style, {
+    position: 'fixed',
+    top: '0',
+    left: '0',
+    width: `${PICTURE_SIZE_PX.width}px`,
+    height: `${PICTURE_SIZE_PX.height}px`,
+    border: '0',
+    visibility: 'hidden',
+  });
+  frame.tabIndex = -1;
+  frame.ariaHidden = 'true';
+  frame.srcdoc = '<!doctype html>';
+  const loaded = new Promise((resolve) => frame.addEventListener('load', resolve, { once: true }));
+  document.body.append(frame);
+  await loaded;
+  const frameDocument = frame.contentDocument as Document;
+  copyStyles(frameDocument);
+  const root = frameDocument.documentElement;
+  root.dataset['theme'] = options.theme;
+  root.lang = options.language === 'zh' ? 'zh-CN' : 'en';
+
+  const copy = copyRun(raftarium, options);
+  const drawCallbacks = new Set<FrameCallback>();
+  const frames: FrameLoop = {
+    add(draw) {
+      drawCallbacks.add(draw);
+      draw(copy.playhead());
+      return () => drawCallbacks.delete(draw);
+    },
+  };
+  const reactRoot = createRoot(frameDocument.body);
+  reactRoot.render(
+    <AppProvider value={{ raftarium: copy, frames, announcer: createAnnouncer(), root }}>
+      <DiagramLayersContext value={options.layers}>
+        <PictureContent view={options.subject} note={options.note ?? ''} />
+      </DiagramLayersContext>
+    </AppProvider>,
+  );
+  await waitUntilDrawn();
+  await frameDocument.fonts.ready;
+  const measurer = frameDocument
+    .createElement('canvas')
+    .getContext('2d') as CanvasRenderingContext2D;
+  return {
+    raftarium: copy,
+    createCanvas(width) {
+      const scale = width / PICTURE_SIZE_PX.width;
+      // Two canvases are needed: only the iframe has the fonts, and encoders do not accept a canvas from another
+      // window.
+      const [frameCanvas, canvas] = [frameDocument, document].map((owner) =>
+        Object.assign(owner.createElement('canvas'), {
+          width,
+          height: PICTURE_SIZE_PX.height * scale,
+        }),
+      ) as [HTMLCanvasElement, HTMLCanvasElement];
+      const [frameContext, outputContext] = [frameCanvas, canvas].map((one) =>
+        one.getContext('2d', { willReadFrequently: true }),
+      ) as [CanvasRenderingContext2D, CanvasRenderingContext2D];
+      const draw = (drawables: readonly Drawable[]) => {
+        paintOnCanvas(frameContext, drawables, scale);
+        outputContext.drawImage(frameCanvas, 0, 0);
+      };
+      return { canvas, draw };
+    },
+    async capture(clipFrame) {
+      if (clipFrame !== undefined) showClipFrame(copy, clipFrame);
+      else if (options.subject === 'space-time') choosePartOfSpaceTime(raftarium, copy, root);
+      do await waitUntilDrawn();
+      while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
+      shrinkSheetToFit(root);
+      for (const draw of drawCallbacks) draw(copy.playhead());
+      // Let React render first, because the log rows change when a highlight animation ends.
+      await Promise.resolve();
+      const restoreMarkers = expandSvgMarkers(frameDocument.body);
+      const drawables = captureDrawables(frameDocument.body, measurer);
+      restoreMarkers();
+      return drawables;
+    },
+    close() {
+      reactRoot.unmount();
+      frame.remove();
+    },
+  };
+}
+
+/** Loads the code and the styles of an open comparison or logs sheet, which the page itself may never have shown. */
+async function loadOverlayStyles({ store }: Raftarium): Promise<void> {
+  const { comparison, sheet } = store.getState();
+  if (comparison !== null) await loadComparison();
+  if (sheet === 'logs') await loadLogQuestions();
+}
+
+/** A copy of the run with its own playhead. */
+function copyRun(
+  raftarium: Raftarium,
+  { theme, language, subject: pictureView }: PictureOptions,
+): Raftarium {
+  const state = raftarium.store.getState();
+  const { preferences, causalChain, viewpoint, liveSource, view, logView, tab, tool, modeStack } =
+    state;
+  const { comparison } = state;
+  // Unless the user has opened Inspect, a selection is only left over from a menu.
+  const selection = state.baseTab === 'inspect' ? state.selection : null;
+  const copy = createRaftarium(
+    raftarium.run().origin,
+    { ...preferences, theme, language },
+    { lingersAtStops: pictureView === 'all', pausesAtEnd: pictureView === 'all' },
+  );
+  const { run, branch, playhead, runDescription } = raftarium.simulatedPosition();
+  if (liveSource === null) copy.openRun(run, branch, playhead, runDescription);
+  else copy.attachLiveSource({ ...liveSource, close() {} });
+  const offsetMs = raftarium.playhead().time - copy.playhead().time;
+  if (offsetMs !== 0) copy.seekBy(offsetMs);
+  copy.store.setState({ selection, causalChain, viewpoint, view, logView, comparison });
+  // The tool's handlers are not copied, because they act on the real page.
+  if (tool?.name === 'lesson') {
+    const { name, lessonProgress, shownTexts, goal } = tool;
+    copy.store.setState({ tool: { name, lessonProgress, shownTexts, goal }, tab, modeStack });
+  }
+  const logSheet = visibleLogSheet(raftarium.store.getState());
+  if (logSheet !== null) copy.showLogSheet(logSheet);
+  return copy;
+}
+
+/** An overview's text shrinks until each event has 1 em, but not below this size. */
+const MIN_OVERVIEW_FONT_PX = 19;
+
+/**
+ * Makes the picture of Space-time show the same part as the page. If the page shows the cluster, the picture shows
+ * everything that was done by hand up to the playhead.
+ */
+function choosePartOfSpaceTime(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
+  const { view, timeWindow } = raftarium.store.getState();
+  const position = playheadPosition(copy);
+  const range = rangeMadeByHand(axisOf(copy.branch()), position);
+  if (range === null || (view === 'space-time' && timeWindow === null)) return;
+  const end = clientIntervalsOf(copy.branch()).some(isAnsweredAtOnce)
+    ? range[0] + (position - range[0]) / PAST_FRACTION_BEFORE_TEXT
+    : position;
+  const [from, to] = timeWindow ?? [range[0], end + 3 * SLOT_LENGTH];
+  copy.setTimeWindow([from, to]);
+  const pxPerEvent = (PICTURE_SIZE_PX.width * SLOT_LENGTH) / (to - from);
+  const fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
+  root.style.fontSize = `${Math.min(fontPx, Math.max(MIN_OVERVIEW_FONT_PX, pxPerEvent))}px`;
+}
+
+/** Reduces the font size until a sheet fits without scrolling, because its picture must show all of it. */
+function shrinkSheetToFit(root: HTMLElement): void {
+  const sheet = root.querySelector('.of-sheet');
+  let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
+  if (sheet === null) return;
+  while (sheet.scrollHeight > sheet.clientHeight && fontPx > 1) {
+    fontPx -= 1;
+    root.style.fontSize = `${fontPx}px`;
+  }
+}
+
+/**
+ * Moves the offscreen copy to a clip's frame. The copy counts as playing, so that its annotations and headline match
+ * the clip's speed. It leaves any lesson, because a clip can outlast a lesson's step.
+ */
+function showClipFrame(
+  copy: Raftarium,
+  { speed, highlightEvent, events = highlightEvent, ...position }: ClipFrame,
+): void {
+  if (events === undefined) copy.seekBy(position.time - copy.playhead().time);
+  else copy.seekEvent(events);
+  copy.store.setState({ speed, tool: null });
+  copy.showAsPlaying(position);
+}
+
+/**
+ * Copies the page's current styles. Linked sheets are copied as rules, because Firefox cannot fetch them in a frame
+ * without an address.
+ */
+export function copyStyles(frameDocument: Document): void {
+  const inPage = document.querySelectorAll('style');
+  frameDocument.head.append(
+    ...Array.from(inPage, (style) => frameDocument.importNode(style, true)),
+  );
+  const { CSSStyleSheet } = frameDocument.defaultView as Window & typeof globalThis;
+  const linked = document.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]');
+  frameDocument.adoptedStyleSheets = Array.from(linked, ({ sheet }) => {
+    const copy = new CSSStyleSheet();
+    copy.replaceSync(Array.from(sheet?.cssRules ?? [], ({ cssText }) => cssText).join('\n'));
+    return copy;
+  });
+}
+
+/** The maximum wait for an animation frame, because hidden tabs get none. */
+const FRAME_TIMEOUT_MS = 100;
+
+/** Waits until a change is fully drawn, which takes two frames. */
+async function waitUntilDrawn(): Promise<void> {
+  for (let frames = 0; frames < 2; frames++)
+    await new Promise((resolve) => {
+      requestAnimationFrame(resolve);
+      setTimeout(resolve, FRAME_TIMEOUT_MS);
+    });
+  await new Promise((resolve) => setTimeout(resolve));
+}

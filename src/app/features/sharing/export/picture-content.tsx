@@ -1,0 +1,121 @@
+import { Suspense } from 'react';
+import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
+import { currentStop } from '../../../store/playback/scenario-stops.js';
+import { currentLessonStep, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
+import { useWords, useAppState } from '../../../ui/app-context.js';
+import { FastForwardNote } from '../../../ui/fast-forward-note.js';
+import { LogPanel } from '../../../diagrams/log/log-panel.js';
+import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
+import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
+import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
+import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
+import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
+import { Stage } from '../../../diagrams/stage/stage.js';
+import { CapabilityComparison } from '../../controls/capabilities/lazy.js';
+import { LessonHeadline } from '../../course/lesson/lesson-headline.js';
+import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
+import { useActiveStep } from '../../course/lesson/use-active-step.js';
+import { LogQuestionSheet } from '../../explore/log-questions/lazy.js';
+import { RunIntroHeadline } from '../../course/scenarios/run-intro-headline.js';
+import { useStopHeadline } from '../../course/scenarios/stop-headline.js';
+import { StateMachineValuesView } from '../../panels/values/lazy.js';
+import { pictureOfStep, showsRun } from '../../course/lesson/step-picture.js';
+import './picture-content.css';
+
+export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
+
+export type PictureView = (typeof PICTURE_VIEWS)[number];
+
+/** The content of a picture, drawn by the page's own components. */
+export function PictureContent({
+  view: pictureView,
+  note,
+}: {
+  readonly view: PictureView;
+  /** A note at the top of the picture; empty for none. */
+  readonly note: string;
+}) {
+  const mainView = useAppState((state) => (state.view === 'cluster' ? 'stage' : 'space-time'));
+  const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
+  const pageShowsLogs = useAppState(
+    (state) =>
+      !partsHiddenByLesson(state).includes('log') || currentLessonStep(state)?.figure !== undefined,
+  );
+  const isOnPage = (view: PictureView) => (view === 'log' ? pageShowsLogs : view === mainView);
+  const shows = (view: PictureView) =>
+    pictureView === view || (pictureView === 'all' && isOnPage(view));
+  const servers = useAppState(({ moment }) => moment.world.servers.length);
+  const comparison = useAppState((state) => state.comparison);
+  if (useAppState(({ sheet }) => sheet === 'logs'))
+    return (
+      <div data-picture className="composition of-all of-sheet">
+        <Suspense fallback={<div aria-busy="true" />}>
+          <LogQuestionSheet />
+        </Suspense>
+      </div>
+    );
+  if (comparison !== null)
+    return (
+      <div data-picture className="composition of-comparison">
+        <Suspense fallback={<div aria-busy="true" />}>
+          <CapabilityComparison name={comparison} isPicture />
+        </Suspense>
+      </div>
+    );
+  return (
+    <div
+      data-picture
+      className={`composition of-${pictureView} ${note === '' ? '' : 'noted'}`}
+      data-unexplained={hiddenParts}
+      style={{ '--nodes': servers }}
+    >
+      {note !== '' && <p className="note-on-picture">{note}</p>}
+      {pictureView === 'all' && (
+        <section className="headline-bar">
+          <PictureHeadline />
+          <FastForwardNote />
+        </section>
+      )}
+      {shows('stage') && <Stage />}
+      {shows('space-time') && <SpaceTimeDiagram isPicture />}
+      {shows('log') && <PictureLogs />}
+    </div>
+  );
+}
+
+/**
+ * Renders the run's logs, or its values if the page shows those. If a lesson step shows its own figure, renders that
+ * figure instead.
+ */
+function PictureLogs() {
+  const current = useActiveStep();
+  const figure = showsRun(pictureOfStep(current)) ? undefined : current?.step.figure;
+  const showsValues = useAppState(({ logView }) => logView === 'values');
+  if (figure !== undefined) return <QuestionLogsFigure rows={figure} />;
+  return (
+    <Suspense fallback={<div aria-busy="true" />}>
+      {showsValues ? <StateMachineValuesView /> : <LogPanel isPicture />}
+    </Suspense>
+  );
+}
+
+function PictureHeadline() {
+  const isLessonStep = useAppState((state) => chooseHeadlineKind(state) === 'lesson');
+  const isScenarioStart = useAppState(
+    (state) => !state.playing && currentStop(state)?.place === 'start',
+  );
+  if (isLessonStep) return <LessonHeadline />;
+  return isScenarioStart ? <RunIntroHeadline /> : <RunHeadline />;
+}
+
+function RunHeadline() {
+  const words = useWords();
+  const moment = useAppState((state) => state.moment);
+  const current = useHeadlineContent();
+  const stop = useStopHeadline();
+  // A violation stays in the headline, because it could otherwise fall between two frames of a clip.
+  const violation = moment.safety.violations.at(-1);
+  const { title, why, section }: HeadlineContent =
+    stop ?? (violation === undefined ? current : formatViolationHeadline(words.facts, violation));
+  return <HeadlineText title={title} why={why} cite={section && words.sections(section)} />;
+}

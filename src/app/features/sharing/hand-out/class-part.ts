@@ -1,0 +1,18 @@
+import { LESSON_HASH_PREFIX } from '../../../urls/page-urls.js';
+import { openPlaylistItem } from '../../presenting/class/open-class-item.js';
+import type { PlaylistItem } from '../../presenting/class/class-items.js';
+import type { HandOutPart } from './hand-out-pages.js';
+
+/** Returns an item of a class as a part of its hand-out. Answers that the item hides stay hidden. */
+export function playlistPart(item: PlaylistItem, title: string): HandOutPart {
+  return {
+    title,
+    open: (scratch) =>
+      openPlaylistItem(scratch, item, 1, ({ logSheet, problems }) => {
+        if (problems !== undefined) throw new Error(JSON.stringify(problems));
+        if (logSheet !== undefined) scratch.showLogSheet(logSheet);
+        if ('comparison' in item) scratch.setComparison(item.comparison);
+      }),
+    ...('lesson' in item && { hash: `${LESSON_HASH_PREFIX}${item.lesson}` }),
+  };
+}

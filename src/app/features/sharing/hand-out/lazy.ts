@@ -1,0 +1,5 @@
+import { lazyComponent } from '../../../ui/lazy-component.js';
+
+export const PrintRunTab = lazyComponent(
+  async () => (await import('./print-run-tab.js')).PrintRunTab,
+);

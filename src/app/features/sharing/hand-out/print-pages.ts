@@ -1,0 +1,64 @@
+import { runInTimeSlices } from '../../../store/util/time-slicing.js';
+import type { HandOutPage } from './hand-out-pages.js';
+import './hand-out.css';
+
+/** These rules apply only while there is a hand-out, so that the page itself can still be printed. */
+const DOCUMENT_RULES = `
+  @page { size: 320mm 180mm; margin: 0; }
+  @media print {
+    :root, body { height: auto; overflow: visible; background: white; color-scheme: light; }
+    body > :not(.hand-out) { display: none; }
+  }`;
+
+/** Opens the browser's print dialog for the pages. The pictures are inline, so that they get the page's fonts. */
+export async function printPages(
+  pages: readonly HandOutPage[],
+  linkText: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const handOut = await runInTimeSlices(buildHandOut(pages, linkText), () => !signal.aborted, 1);
+  await Promise.allSettled(Array.from(document.fonts, (font) => font.load()));
+  if (handOut === null || signal.aborted) return;
+  const rules = new CSSStyleSheet();
+  rules.replaceSync(DOCUMENT_RULES);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, rules];
+  document.body.append(handOut);
+  // Clean up at the user's next input instead of `afterprint`, which a browser may send before it has read the pages.
+  const listening = new AbortController();
+  const remove = (): void => {
+    listening.abort();
+    handOut.remove();
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== rules);
+  };
+  for (const type of ['click', 'keydown'])
+    window.addEventListener(type, remove, { capture: true, signal: listening.signal });
+  window.print();
+}
+
+function* buildHandOut(
+  pages: readonly HandOutPage[],
+  linkText: string,
+): Generator<void, HTMLElement> {
+  const handOut = createElement('div', { className: 'hand-out', translate: false });
+  for (const [i, { title, svg, link }] of pages.entries()) {
+    const footer = document.createElement('footer');
+    footer.append(
+      createElement('p', { textContent: title }),
+      link === null ? '' : createElement('a', { href: link, textContent: linkText }),
+      createElement('span', { textContent: `${i + 1} / ${pages.length}` }),
+    );
+    // `formatSvg` has escaped all text in the picture.
+    const page = createElement('section', { innerHTML: svg });
+    page.append(footer);
+    handOut.append(page);
+    yield;
+  }
+  return handOut;
+}
+
+function createElement<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  properties: Partial<HTMLElementTagNameMap[Tag]>,
+): HTMLElement {
+  return Object.assign(document.createElement(tag), properties);
+}

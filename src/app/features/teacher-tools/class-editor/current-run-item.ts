@@ -1,0 +1,82 @@
+import type { RunOutcome } from '../../../../core/history/outcomes/outcome-types.js';
+import { outcomesSince } from '../../../../core/history/outcomes/run-outcomes.js';
+import { encodeRunLink } from '../../../../formats/run-link.js';
+import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
+import { commandLabel } from '../../../../i18n/command-labels.js';
+import { loadedWords } from '../../../../i18n/languages.js';
+import { localizeText } from '../../../../i18n/localized-text.js';
+import { toRunDocument } from '../../../store/runs/run-document.js';
+import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
+import type { Raftarium } from '../../../store/store.js';
+import {
+  findPlaylistItem,
+  MAX_TITLE_LENGTH,
+  type PlaylistItem,
+} from '../../presenting/class/class-items.js';
+
+const ACTIONS_IN_TITLE = 2;
+
+/** The outcomes after which a run can be named, the most remarkable first. */
+const TOPICS: readonly RunOutcome['kind'][] = [
+  'lost-write',
+  'log-repair',
+  'stuck-write',
+  'split-election',
+  'lost-election',
+  'step-down',
+  'won-election',
+  'committed-write',
+];
+
+/** Returns the open run as an item that plays from its start, or the reason why a class cannot contain it. */
+export async function itemOfCurrentRun(
+  page: Raftarium,
+  takenTitles: readonly string[] = [],
+): Promise<PlaylistItem | 'notSimulated' | 'runTooLong'> {
+  const { liveSource, runDescription, branch } = page.store.getState();
+  if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
+  const scenario = findPlaylistItem(`scenario/${runDescription?.name}`);
+  if (scenario !== undefined && branch.actions.length === 0) return scenario;
+  const document = toRunDocument(page);
+  const title = distinctTitle(defaultTitleOf(page), takenTitles);
+  const start = runDescription?.outline?.stops[0];
+  const time = start?.at ?? 0;
+  const events =
+    start?.events ?? (time === 0 ? 0 : page.run().atTime(branch.id, time).world.events);
+  // At a high speed, the headline omits its questions and the class cannot follow the messages.
+  const speed = Math.min(page.store.getState().speed, DEFAULT_PLAYBACK_SPEED);
+  const text = await encodeRunLink({
+    ...document,
+    view: { ...document.view, events, time, speed, selected: null },
+  });
+  return text === null ? 'runTooLong' : { kind: 'run', title, text };
+}
+
+/** Shortens a title to the limit, and numbers it if it is taken. */
+function distinctTitle(title: string, taken: readonly string[], number = 1): string {
+  const suffix = number === 1 ? '' : ` (${number})`;
+  const numbered = title.slice(0, MAX_TITLE_LENGTH - suffix.length) + suffix;
+  return taken.includes(numbered) ? distinctTitle(title, taken, number + 1) : numbered;
+}
+
+/** Returns the run's own title, or else names its last actions and the main outcome since them. */
+function defaultTitleOf({ store }: Raftarium): string {
+  const {
+    runDescription,
+    branch,
+    preferences: { language },
+  } = store.getState();
+  const { commandLabels } = loadedWords(language);
+  const { separator, untitled, topics, runTitle } = presenterWords[language].plan;
+  const latest = branch.actions.slice(-ACTIONS_IN_TITLE);
+  // A request in the title would read as the subject of the outcome, which can be an earlier write.
+  const named = latest.filter(({ timed }) => timed.command.do !== 'request');
+  const labels = new Set(named.map(({ timed }) => commandLabel(commandLabels, timed.command)));
+  const actions = [...labels].join(separator);
+  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
+  const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
+  const ownTitle = localizeText(runDescription?.title ?? '', language);
+  if (ownTitle !== '') return ownTitle;
+  if (topic === undefined) return actions || untitled;
+  return actions === '' ? topics[topic] : runTitle(topics[topic], actions);
+}

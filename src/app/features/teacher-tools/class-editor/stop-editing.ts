@@ -1,0 +1,111 @@
+import { compareRunPoints, type RunPoint } from '../../../../core/history/run-point.js';
+import type { UserCommandAtEvent } from '../../../../core/history/run-source.js';
+import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+
+type Stops = readonly StoryStop[];
+type Actions = readonly UserCommandAtEvent[];
+
+/** Sorts and numbers stops. A start, which shows the run's title, is kept only if it comes first. */
+function arrange(stops: Stops): Stops {
+  const sorted = stops
+    .toSorted(compareRunPoints)
+    .filter(({ place }, i) => place !== 'start' || i === 0);
+  const firstNumber = sorted[0]?.place === 'start' ? 0 : 1;
+  return sorted.map((stop, i): StoryStop =>
+    stop.place === 'start'
+      ? stop
+      : { ...stop, number: firstNumber + i, place: i === sorted.length - 1 ? 'end' : 'between' },
+  );
+}
+
+/** Identifies a stop while its text and its number change. */
+export const stopKeyOf = ({ at, events }: RunPoint): string => `${at} ${events}`;
+
+export const indexOfStop = (stops: Stops, point: RunPoint): number =>
+  stops.findIndex((stop) => compareRunPoints(stop, point) === 0);
+
+/** Adds a stop, in place of any other at its moment. If it comes before the start, the start moves to 0 ms. */
+export function withStop(stops: Stops, added: StoryStop): Stops {
+  const others = stops
+    .filter(({ place }) => place !== 'start' || added.place !== 'start')
+    .map((stop) =>
+      stop.place === 'start' && compareRunPoints(added, stop) < 0
+        ? { ...stop, at: 0, events: 0 }
+        : stop,
+    )
+    .filter((stop) => compareRunPoints(stop, added) !== 0);
+  return arrange([...others, added]);
+}
+
+/** Removes `count` stops from an index on. Returns null if nothing but the start would be left. */
+export function withoutStops(stops: Stops, index: number, count = 1): Stops | null {
+  const rest = stops.toSpliced(index, count);
+  return rest.some(({ place }) => place !== 'start') ? arrange(rest) : null;
+}
+
+/** Removes the stops before an index. The start stays, and moves to the last of their moments. */
+export function trimStops(stops: Stops, index: number): Stops {
+  const [first, previous, rest] = [stops[0], stops[index - 1], stops.slice(index)];
+  if (first?.place !== 'start' || previous === undefined) return arrange(rest);
+  const { events: _, ...start } = first;
+  const { at, events } = previous;
+  return arrange([{ ...start, at, ...(events !== undefined && { events }) }, ...rest]);
+}
+
+/** Types over one of a stop's texts. An explanation may be empty, but an empty headline is restored. */
+export function withTypedText(stop: StoryStop, field: 'title' | 'why', text: string): StoryStop {
+  if (field === 'why' || text.trim() !== '') return { ...stop, [field]: text };
+  return { ...withRestoredText(stop), ...(stop.why !== undefined && { why: stop.why }) };
+}
+
+export function withRestoredText({ title: _title, why: _why, ...stop }: StoryStop): StoryStop {
+  return { ...stop, ...stop.original };
+}
+
+export const hasTypedText = ({ title, why, original }: StoryStop): boolean =>
+  JSON.stringify([title, why]) !== JSON.stringify([original?.title, original?.why]);
+
+/** Like `hasTypedText`, but an empty explanation, with which an added stop starts, does not count. */
+export const hasTypedWords = (stop: StoryStop): boolean =>
+  stop.why === ''
+    ? JSON.stringify(stop.title) !== JSON.stringify(stop.original?.title)
+    : hasTypedText(stop);
+
+/** Counts the stops that have a number. The start and the end have none. */
+export const countNumberedStops = (stops: Stops): number =>
+  stops.filter(({ place }) => place === 'between').length;
+
+/** Serializes an action so that the order of its fields does not matter. */
+const keyOf = (action: UserCommandAtEvent | undefined): string => canonicalJson(action ?? null);
+
+export const canonicalJson = (value: unknown): string =>
+  JSON.stringify(value, (_, part: unknown) =>
+    typeof part === 'object' && part !== null
+      ? Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  );
+
+/** Returns the last point that two runs with the same origin share, or undefined if their actions are the same. */
+export function lastSharedPoint(before: Actions, after: Actions): RunPoint | undefined {
+  const longer = before.length > after.length ? before : after;
+  const index = longer.findIndex((_, i) => keyOf(before[i]) !== keyOf(after[i]));
+  return [before[index], after[index]]
+    .flatMap((action) => (action ? [{ at: action.timed.at, events: action.after }] : []))
+    .toSorted(compareRunPoints)[0];
+}
+
+/** Keeps the edited stops up to a change of the run, and continues with the drafted stops of the changed run. */
+export function mergeStops(edited: Stops, drafted: Stops, change: RunPoint | undefined): Stops {
+  const until = change ?? edited.at(-1) ?? { at: 0 };
+  const kept = edited
+    // A stop without an event number would otherwise include an action that was taken at that very stop.
+    .map((stop) =>
+      stop.at === change?.at && stop.events === undefined ? { ...stop, ...change } : stop,
+    )
+    .filter((stop) => compareRunPoints(stop, until) <= 0);
+  const added = drafted.filter(
+    (stop) => stop.place !== 'start' && compareRunPoints(stop, until) > 0,
+  );
+  const merged = arrange([...kept, ...added]);
+  return merged.some(({ place }) => place !== 'start') ? merged : drafted;
+}

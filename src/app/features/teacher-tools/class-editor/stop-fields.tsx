@@ -1,0 +1,126 @@
+import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
+import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
+import { STOP_TEXT_LIMITS } from '../../../../teaching/scenarios/scenario-stops.js';
+import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
+import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { CopyPictureButton } from '../../sharing/hand-out/copy-picture-button.js';
+import { MAX_TITLE_LENGTH } from '../../presenting/class/class-items.js';
+import { introductionOf } from '../../course/scenarios/document-with-stops.js';
+import { useLocalizedText, useRunTitle } from '../../course/scenarios/words.js';
+import type { ClassPlan } from './class-editor.js';
+import { deleteStop, renameItem, restoreText, saveStop, startAtStop } from './class-actions.js';
+import { editableStopsOf } from './open-entry.js';
+import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-editing.js';
+import { stopLabelOf } from './stop-strip.js';
+import { useTypedText } from './use-typed-text.js';
+
+/** Returns the text of the run's start, and whether its headline is the run's title. */
+function useStartText(): {
+  readonly title: string;
+  readonly why: string;
+  readonly isRunTitle: boolean;
+} {
+  const description = useAppState((state) => state.runDescription);
+  const { title = null, why = null } = introductionOf(description);
+  const runTitle = useRunTitle(description);
+  return {
+    title: useLocalizedText(title) ?? runTitle,
+    why: useLocalizedText(why) ?? '',
+    isRunTitle: title === null,
+  };
+}
+
+/** The text of the selected stop, and its buttons. */
+export function StopFields({
+  plan,
+  stop,
+}: {
+  readonly plan: ClassPlan;
+  readonly stop: StoryStop;
+}): Markup {
+  const { raftarium: scratch } = useApp();
+  const words = useLocalizedCatalog(presenterWords).plan;
+  const pageWords = useWords();
+  const stops = useAppState(editableStopsOf);
+  const startText = useStartText();
+  const shown = useAppState((state) => stopHeadlineOf(state, pageWords)) ?? startText;
+  const isStart = stop.place === 'start';
+  const renames = isStart && startText.isRunTitle;
+  const limits = isStart
+    ? { title: renames ? MAX_TITLE_LENGTH : SCENARIO_LIMITS.watch, why: SCENARIO_LIMITS.watch }
+    : STOP_TEXT_LIMITS;
+  const title = useTypedText(plan, shown.title, limits.title, (text) =>
+    renames ? renameItem(plan, text) : saveStop(plan, withTypedText(stop, 'title', text)),
+  );
+  const why = useTypedText(plan, shown.why ?? '', limits.why, (text) =>
+    saveStop(plan, withTypedText(stop, 'why', text)),
+  );
+  const index = indexOfStop(stops, stop);
+  return (
+    <>
+      <b>{stopLabelOf(stop, stops, words)}</b>
+      {/* The keys keep the browser's own undo from bringing in another stop's text. */}
+      <label className="stack">
+        {words.headline}
+        <textarea key={stopKeyOf(stop)} rows={2} {...title} />
+      </label>
+      <label className="stack">
+        {words.explanation}
+        <textarea key={stopKeyOf(stop)} rows={4} {...why} />
+      </label>
+      <div className="row">
+        <button
+          type="button"
+          disabled={isStart || !hasTypedText(stop)}
+          onClick={() => restoreText(plan, stop)}
+        >
+          {words.restore}
+        </button>
+        <button type="button" onClick={() => deleteStop(plan, index)}>
+          {words.deleteStop}
+        </button>
+        <button
+          type="button"
+          title={words.startHereHint}
+          disabled={stop.number <= 1}
+          onClick={() => startAtStop(plan, index)}
+        >
+          {words.startHere}
+        </button>
+        <CopyPictureButton page={scratch} stop={stop} />
+      </div>
+      {(stop.watch ?? stop.name) !== undefined && (
+        <details key={stopKeyOf(stop)}>
+          <summary>{words.moreText}</summary>
+          <ShortTextField plan={plan} stop={stop} field="watch" />
+          <ShortTextField plan={plan} stop={stop} field="name" />
+        </details>
+      )}
+    </>
+  );
+}
+
+/** Edits a text that only a written scenario has, so that all of it can be translated. */
+function ShortTextField({
+  plan,
+  stop,
+  field,
+}: {
+  readonly plan: ClassPlan;
+  readonly stop: StoryStop;
+  readonly field: 'watch' | 'name';
+}): Markup {
+  const label = useLocalizedCatalog(presenterWords).plan.shortTexts[field];
+  const saved = useLocalizedText(stop[field] ?? null) ?? '';
+  const props = useTypedText(plan, saved, STOP_TEXT_LIMITS[field], (text) =>
+    saveStop(plan, { ...stop, [field]: text }),
+  );
+  return stop[field] === undefined ? null : (
+    <label className="stack">
+      {label}
+      <input {...props} />
+    </label>
+  );
+}

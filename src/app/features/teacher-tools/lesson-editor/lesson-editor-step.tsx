@@ -1,0 +1,187 @@
+import { Trash2 } from 'lucide-react';
+import { useState, type SyntheticEvent } from 'react';
+import { fileProblemWords } from '../../../../i18n/catalogs/file-problems.js';
+import { commandLabel } from '../../../../i18n/command-labels.js';
+import { findMislabelledStepButtons } from '../../../../teaching/scenarios/button-warnings.js';
+import {
+  LESSON_LIMITS,
+  type LessonAnswer,
+  type LessonStep,
+} from '../../../../teaching/scenarios/lesson-steps.js';
+import { validateLessonStep } from '../../../../teaching/scenarios/validate-lesson.js';
+import { useApp, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { nameMoment } from '../../../diagrams/headline/name-moment.js';
+import {
+  runPointAtPlayhead,
+  moveStepStartToPlayhead,
+  updateStep,
+  type EditRejectionReason,
+  type LessonStepChanges,
+} from './lesson-editing.js';
+import type { EditorStep } from './lesson-editing-parts.js';
+import { removeStep } from './lesson-editing-removal.js';
+import { seekToStepStart } from './lesson-editing-run.js';
+import { LocalizedTextField } from './localized-text-field.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+
+const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
+
+/**
+ * The form for a step's question and answers, with the optional fields collapsed. The first step need not exist yet.
+ */
+export function StepFields({
+  index,
+  placed,
+}: {
+  readonly index: number;
+  readonly placed: EditorStep | undefined;
+}) {
+  const { raftarium } = useApp();
+  const words = useLessonWords().make;
+  const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
+  const step: LessonStep = placed?.step ?? {};
+  const { answers = [] } = step;
+  const update = (changes: LessonStepChanges): void =>
+    setRefusal(updateStep(raftarium, index, changes));
+  function showStart({ target }: SyntheticEvent): void {
+    // The buttons act on the moment that the author has picked, so focusing a button must not move the playhead.
+    if ((target as Element).closest('button, summary') === null) seekToStepStart(raftarium, index);
+  }
+  function updateAnswer(i: number, changes: Partial<LessonAnswer>): void {
+    const answer = { ...(answers[i] ?? EMPTY_ANSWER), ...changes };
+    const isEmpty = answer.say === '' && answer.reply === '';
+    const next = isEmpty ? answers.toSpliced(i, 1) : answers.toSpliced(i, 1, answer);
+    update({ answers: next.length === 0 ? undefined : next });
+  }
+  return (
+    <div role="presentation" onPointerUp={showStart} onFocus={showStart} onChange={showStart}>
+      <fieldset className="stack">
+        <legend>{useStepLegend(placed, index)}</legend>
+        <LocalizedTextField
+          label={words.ask}
+          value={step.ask}
+          onChange={(ask) => update({ ask })}
+        />
+        {[...answers, EMPTY_ANSWER].slice(0, LESSON_LIMITS.answers).map((answer, i) => (
+          <div className="answer" key={i}>
+            <input
+              type="radio"
+              aria-label={words.right}
+              title={words.right}
+              disabled={answer === EMPTY_ANSWER}
+              checked={answer.right}
+              onChange={() =>
+                update({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
+              }
+            />
+            <LocalizedTextField
+              label={words.answer(i + 1)}
+              value={answer.say}
+              onChange={(say = '') => updateAnswer(i, { say })}
+            />
+          </div>
+        ))}
+        {placed !== undefined && (
+          <>
+            <StepProblems {...placed} />
+            <EditRejectionNotice refusal={refusal} />
+            <details>
+              <summary>{words.moreOfStep}</summary>
+              <div className="stack">
+                {answers.map((answer, i) => (
+                  <LocalizedTextField
+                    key={i}
+                    label={words.reply(i + 1)}
+                    value={answer.reply}
+                    onChange={(reply = '') => updateAnswer(i, { reply })}
+                  />
+                ))}
+                {(['say', 'do', 'seen'] as const).map((field) => (
+                  <LocalizedTextField
+                    key={field}
+                    label={words[field]}
+                    value={step[field]}
+                    onChange={(text) => update({ [field]: text })}
+                  />
+                ))}
+                <p className="row">
+                  <button
+                    type="button"
+                    onClick={() => setRefusal(moveStepStartToPlayhead(raftarium, index))}
+                  >
+                    {words.from}
+                  </button>
+                  <button
+                    type="button"
+                    title={words.untilNote}
+                    onClick={() => update({ until: runPointAtPlayhead(raftarium) })}
+                  >
+                    {words.until}
+                  </button>
+                </p>
+              </div>
+            </details>
+            <button
+              type="button"
+              className="remove-step plain"
+              title={words.remove}
+              onClick={() => setRefusal(removeStep(raftarium, index))}
+            >
+              <Trash2 size={16} aria-label={words.remove} />
+            </button>
+          </>
+        )}
+      </fieldset>
+    </div>
+  );
+}
+
+export function EditRejectionNotice({
+  refusal,
+}: {
+  readonly refusal: EditRejectionReason | null;
+}): Markup {
+  const { refusals } = useLessonWords().make;
+  if (refusal === null) return null;
+  return (
+    <p className="error-text" role="alert">
+      {refusals[refusal]}
+    </p>
+  );
+}
+
+function useStepLegend(placed: EditorStep | undefined, index: number): string {
+  const words = useLessonWords().make;
+  const localize = useLocalizer();
+  const pageWords = useWords();
+  const { raftarium } = useApp();
+  if (placed === undefined) return words.thisMoment;
+  const { start, part, step } = placed;
+  const run = raftarium.run();
+  const branch = run.branches[part.view.branch] ?? raftarium.branch();
+  return words.step(
+    index + 1,
+    nameMoment(run, branch.id, { at: start.time, events: start.events }, pageWords),
+    localize(step.do ?? ''),
+  );
+}
+
+function StepProblems({ part, step, range }: EditorStep) {
+  const { faults } = useLocalizedCatalog(fileProblemWords);
+  const { commandLabels } = useWords();
+  const problems = [
+    ...validateLessonStep(step, range),
+    ...findMislabelledStepButtons(step, range, part.run, (command) => [
+      commandLabel(commandLabels, command),
+    ]),
+  ];
+  if (problems.length === 0) return null;
+  return (
+    <ul className="faults error-text">
+      {problems.map((problem) => (
+        <li key={problem}>{faults[problem]}</li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,56 @@
+import { useCallback, useEffect, useState } from 'react';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
+import { toRunDocument } from '../store/runs/run-document.js';
+import type { Raftarium } from '../store/store.js';
+import { useApp } from '../ui/app-context.js';
+import { ignoreStaleResults } from '../ui/keep-latest-result.js';
+import { overlayHashOf } from './overlay-hash.js';
+import { pageBaseUrl, scenarioUrl } from './page-urls.js';
+import { createRunLink } from './create-run-link.js';
+
+interface ShareLink {
+  /** The link to share. It is undefined until it is ready, and null if the run cannot be shared as a link. */
+  readonly link: string | null | undefined;
+  /**
+   * Creates a link to the current moment. During playback, the `link` field changes only when this function is called.
+   */
+  readonly latestLink: () => Promise<string | null>;
+}
+
+export function useShareLink(note: string): ShareLink {
+  const { raftarium } = useApp();
+  const [link, setLink] = useState<string | null>();
+  const [trackLatest] = useState(() => ignoreStaleResults<string | null>(setLink));
+  const latestLink = useCallback(
+    () => trackLatest(createShareLink(raftarium, note)),
+    [trackLatest, raftarium, note],
+  );
+  useEffect(() => {
+    void latestLink();
+    return raftarium.store.subscribe(({ playing, moment }, before) => {
+      if (!playing && (before.playing || moment !== before.moment)) void latestLink();
+    });
+  }, [latestLink, raftarium]);
+  return { link, latestLink };
+}
+
+/**
+ * Creates a link to what the page shows. Returns null for a run that is too long, and for a recording from the user's
+ * own files.
+ */
+export async function createShareLink(raftarium: Raftarium, note = ''): Promise<string | null> {
+  const { liveSource, runDescription } = raftarium.store.getState();
+  const overlayHash = overlayHashOf(raftarium.store.getState());
+  if (overlayHash !== null) return `${pageBaseUrl()}${overlayHash}`;
+  // While the page is attached to real nodes, its URL already lists them.
+  if (liveSource !== null) return window.location.href;
+  if (!raftarium.run().isRecorded) return createRunLink(runDocumentWithSenderNote(raftarium, note));
+  return runDescription?.recording === undefined ? null : scenarioUrl(runDescription.recording);
+}
+
+/** The current run with the user's note on this moment. */
+export function runDocumentWithSenderNote(raftarium: Raftarium, text: string): ScenarioDocument {
+  const { says: _, ...document } = toRunDocument(raftarium);
+  const says = text.trim();
+  return says === '' ? document : { ...document, says };
+}

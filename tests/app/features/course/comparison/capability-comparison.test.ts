@@ -1,0 +1,155 @@
+import { expect, it } from 'vitest';
+import { enCapabilityComparisons } from '../../../../../src/i18n/en/capability-comparisons.js';
+import { enCapabilities } from '../../../../../src/i18n/en/capabilities.js';
+import {
+  areCapabilitiesCompatible,
+  ETCD_CAPABILITIES,
+  CAPABILITY_NAMES,
+  withRequiredCapabilities,
+  type CapabilityName,
+} from '../../../../../src/core/raft/capabilities.js';
+import { comparisonForCapability } from '../../../../../src/teaching/scenarios/capability-comparisons.js';
+import { Run } from '../../../../../src/core/history/run.js';
+import { initialMembersOf } from '../../../../../src/core/simulation/initial-members.js';
+import { createRaftarium } from '../../../../../src/app/store/store.js';
+import { startRunWithNewSeed } from '../../../../../src/app/features/controls/setup/start-run-with-new-seed.js';
+import { layOutClientRequests } from '../../../../../src/app/features/course/comparison/client-request-layout.js';
+import { collectChartData } from '../../../../../src/app/features/course/comparison/comparison-chart-data.js';
+import { layOutComparisonChart } from '../../../../../src/app/features/course/comparison/comparison-chart-layout.js';
+import {
+  withCapabilityToggled,
+  raftVariantOf,
+} from '../../../../../src/app/features/controls/capabilities/raft-variants.js';
+import {
+  createPairedRuns,
+  COMPARISON_SIDES,
+  type ComparisonSide,
+} from '../../../../../src/app/features/course/comparison/paired-runs.js';
+import { returningVisitorPreferences } from '../../../../support/preferences.js';
+
+it('Toggling a capability also updates its requirements, its dependents and the capabilities it excludes', () => {
+  const leases = withCapabilityToggled([], 'lease-reads');
+  expect(leases).toEqual(['no-op', 'check-quorum', 'read-index', 'lease-reads']);
+  expect(withCapabilityToggled(leases, 'no-op')).toEqual(['check-quorum']);
+  expect(raftVariantOf({ preset: 'figure-2', capabilities: ETCD_CAPABILITIES })).toBe('etcd');
+  for (const name of CAPABILITY_NAMES) {
+    const enabled = withCapabilityToggled(ETCD_CAPABILITIES, name);
+    expect(enabled.includes(name)).toBe(!ETCD_CAPABILITIES.includes(name));
+    expect([withRequiredCapabilities(enabled), areCapabilitiesCompatible(enabled)]).toEqual([
+      enabled,
+      true,
+    ]);
+    expect(raftVariantOf({ preset: 'figure-2', capabilities: enabled })).toBe('own');
+  }
+});
+
+it('Capabilities and initial members survive a new seed', () => {
+  const cluster = { capabilities: ETCD_CAPABILITIES, members: ['S1', 'S2', 'S5'] };
+  const raftarium = createRaftarium({ seed: 1, nodes: 5, ...cluster }, returningVisitorPreferences);
+  startRunWithNewSeed(raftarium);
+  const { world } = raftarium.playhead().moment;
+  expect({ capabilities: world.capabilities, ...initialMembersOf(world) }).toEqual(cluster);
+});
+
+it('A comparison suspends the run until Exit, and ends when another run opens', () => {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  raftarium.play();
+  raftarium.setPresenting(true);
+  raftarium.setComparison('pre-vote');
+  raftarium.tick(100, 100);
+  expect(raftarium.playhead().time).toBe(0);
+  raftarium.exit();
+  expect(raftarium.store.getState()).toMatchObject({ comparison: null, presenting: true });
+  raftarium.tick(100, 200);
+  expect(raftarium.playhead().time).toBeGreaterThan(0);
+  raftarium.setComparison('pre-vote');
+  raftarium.startNewRun({ seed: 2 });
+  expect(raftarium.store.getState().comparison).toBeNull();
+});
+
+it.each(CAPABILITY_NAMES)(
+  'Both compared runs for %s follow one clock, and end where their charts end',
+  { tags: 'slow' },
+  (name) => {
+    const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+    const halves = COMPARISON_SIDES.map((side) => pair.sides[side]);
+    const times = () => halves.map(({ raftarium }) => raftarium.playhead().time);
+    pair.toggle();
+    while (pair.clock.getState().playing) pair.tick(777.7);
+    expect(times()).toEqual([pair.to, pair.to]);
+    for (const { raftarium, chartData } of halves) {
+      expect(raftarium.playhead().moment.world.events).toBe(chartData.lastMoment.world.events);
+    }
+    pair.step(-1);
+    expect(pair.clock.getState().time).toBeLessThan(pair.to);
+    expect(times()).toEqual(COMPARISON_SIDES.map(() => pair.clock.getState().time));
+  },
+);
+
+it('The chart data names the nodes that are cut off', () => {
+  const { chartData } = createPairedRuns(
+    comparisonForCapability('pre-vote'),
+    returningVisitorPreferences,
+  ).sides.with;
+  expect(chartData.cuts.map(({ isolated }) => isolated)).toEqual([['S1']]);
+});
+
+it('The chart data includes the requests that find no leader', () => {
+  const runs = comparisonForCapability('transfer');
+
+  const { calls } = createPairedRuns(runs, returningVisitorPreferences).sides.without.chartData;
+  const unserved = calls.filter(({ answer }) => answer === null || !('result' in answer));
+  expect(enCapabilityComparisons.transfer.without.title).toContain(
+    `${unserved.length} of ${calls.length}`,
+  );
+});
+
+/** The calls in a chart of this width in px. */
+function layOutCalls(name: CapabilityName, side: ComparisonSide, width: number) {
+  const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+  const { chartData } = pair.sides[side];
+  return layOutClientRequests(
+    chartData.calls,
+    layOutComparisonChart(chartData, pair, { width, height: 150 }, 16),
+    enCapabilities,
+  );
+}
+
+it('A stale read is marked, and keeps its label in a narrow chart', { tags: 'slow' }, () => {
+  const stale = COMPARISON_SIDES.map((side) =>
+    layOutCalls('read-index', side, 200).flatMap(({ state, label }) =>
+      state === 'stale' ? [label?.text] : [],
+    ),
+  );
+  expect(stale).toEqual([[enCapabilities.stale('→ 1')], []]);
+});
+
+it.each([
+  ['x', true],
+  ['y', false],
+])('A read of x that misses a write to %s is stale: %s', (key, isStale) => {
+  const run = new Run({
+    seed: 1,
+    agenda: [
+      { at: 0, command: { do: 'time-out', node: 'S1' } },
+      { at: 100, command: { do: 'partition', groups: [['S3']] } },
+      { at: 100, command: { do: 'request', to: 'S1', command: `SET ${key} = 1` } },
+      { at: 180, command: { do: 'request', to: 'S3', command: 'GET x', read: 'local' } },
+    ],
+  });
+  expect(collectChartData(run, 50, 200).calls.map((call) => call.isStale)).toEqual([
+    false,
+    isStale,
+  ]);
+});
+
+it('Requests that wait at the same time have their own lines, labelled at their start', () => {
+  const calls = layOutCalls('check-quorum', 'without', 450);
+  expect(calls.map(({ isRaised }) => isRaised)).toEqual([true, false]);
+  for (const { left, label } of calls) expect(label!.x + label!.width / 2).toBeCloseTo(left);
+});
+
+it('A read’s label keeps its duration when there is no room for its command', () => {
+  const labels = layOutCalls('lease-reads', 'without', 370).map(({ label }) => label?.text);
+  expect(new Set(labels)).toEqual(new Set([enCapabilities.answered('→ 1', 40)]));
+});

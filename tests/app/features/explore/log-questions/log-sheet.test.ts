@@ -1,0 +1,288 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import {
+  withoutServer,
+  withPastedText,
+  withEntryTermRaised,
+} from '../../../../../src/app/features/explore/log-questions/edit-question.js';
+import {
+  findInputProblem,
+  createLogEditorState,
+  withEmptyRow,
+  withRowEditingEnded,
+  withoutRow,
+  withPaste,
+  withQuestion,
+  withRowText,
+  withWholeText,
+} from '../../../../../src/app/features/explore/log-questions/log-input.js';
+import { formatLogSheetHash } from '../../../../../src/app/urls/log-sheet-hash.js';
+import {
+  openLogSheetForRun,
+  openLogSheetFromHash,
+  parseLogSheetHash,
+} from '../../../../../src/app/features/explore/log-questions/open-log-sheet.js';
+import {
+  continueFromLogs,
+  playRunProducingLogs,
+} from '../../../../../src/app/features/explore/log-questions/open-witness.js';
+import {
+  fieldTextOf,
+  parseEditedLogField,
+  type LogFieldState,
+} from '../../../../../src/app/features/explore/log-questions/type-in-log.js';
+import { shortcutActionFor } from '../../../../../src/app/shell/shortcuts.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
+import { visibleLogSheet } from '../../../../../src/app/store/actions/log-sheet-actions.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../../../src/app/store/state/log-sheet.js';
+import { currentPageMode } from '../../../../../src/app/store/modes/page-modes.js';
+import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
+import { answerLogQuestion } from '../../../../../src/teaching/log-questions/solver/answer-log-question.js';
+import { EXAMPLE_LOGS } from '../../../../../src/teaching/log-questions/example-logs.js';
+import type {
+  LogQuestion,
+  PossibleLogs,
+} from '../../../../../src/teaching/log-questions/log-question.js';
+import { returningVisitorPreferences } from '../../../../support/preferences.js';
+
+const FIGURE_8: LogQuestion = EXAMPLE_LOGS['figure-8'];
+const answerOf = (question: LogQuestion) => answerLogQuestion(question) as PossibleLogs;
+const sheetOf = ({ store }: Raftarium) => visibleLogSheet(store.getState());
+const modeOf = ({ store }: Raftarium) => currentPageMode(store.getState());
+
+function openPage(sheet?: LogSheet): Raftarium {
+  const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
+  if (sheet !== undefined) raftarium.showLogSheet(sheet);
+  return raftarium;
+}
+
+/** `<` is Backspace. */
+function type(keys: string, start: LogFieldState = { log: [], caret: 0, mode: 'digits' }) {
+  return keys.split('').reduce(({ log, caret, mode }, key) => {
+    const [before, after] = [fieldTextOf(log.slice(0, caret)), fieldTextOf(log.slice(caret))];
+    const typed =
+      key === '<'
+        ? parseEditedLogField(before.slice(0, -1), after, '', mode)
+        : parseEditedLogField(before + key, after, key, mode);
+    if (typeof typed === 'string') throw new Error(`Not a log: ${typed}`);
+    return typed;
+  }, start).log;
+}
+
+const raise = (term: number) =>
+  withEntryTermRaised({ logs: [[term], [1], []] }, { server: 0, index: 1 }).logs[0];
+
+describe('Typing in a log', () => {
+  it.each([
+    ['11322', [1, 1, 3, 2, 2]],
+    ['1 1 2', [1, 1, 2]],
+    ['1, 1,2', [1, 1, 2]],
+    ['9 11 12', [9, 11, 12]],
+    ['910', [9, 10]],
+    ['1 12<3', [1, 3]],
+    ['１，２', [1, 2]],
+  ])('reads the keys %s', (keys, log) => {
+    expect(type(keys)).toEqual(log);
+  });
+
+  it('edits at the caret', () => {
+    expect(type('<23', { log: [1, 1, 4], caret: 2, mode: 'digits' })).toEqual([1, 2, 3, 4]);
+  });
+});
+
+describe('Input that is not a log', () => {
+  const start = createLogEditorState(FIGURE_8);
+  const gap = { kind: 'hole', name: 'S2' };
+
+  it.each(['_', '-', '.', '?', 'x'])('keeps a typed %s', (key) => {
+    expect(parseEditedLogField(`1 1 ${key}`, '2 ', key, 'after-space')).toBe(`1 1 ${key}2 `);
+  });
+
+  it('keeps the second of two commas, and does not join a lone 0 to the term before it', () => {
+    expect(parseEditedLogField('1 1 ,', '', ',', 'after-comma')).toBe('1 1 ,,');
+    expect(type('1 0')).toEqual([1, 0]);
+  });
+
+  it.each(['1 1 _ 2 2', '1 1 - 2 2', '1 1 ,,2'])(
+    'reports the gap in %s, typed or pasted',
+    (text) => {
+      for (const input of [withRowText(start, 1, text), withPaste(start, text, 1)]) {
+        expect(findInputProblem(input)).toMatchObject(gap);
+        expect(input.drafts[1]).toBe(text);
+      }
+    },
+  );
+
+  it.each(['x 1', 'leader', '1 ?', '1 100'])('refuses the typed text %s', (text) => {
+    expect(findInputProblem(withRowText(start, 1, text))).toMatchObject({ kind: 'not-a-term' });
+  });
+
+  it('keeps a refused text of several lines, and follows its correction', () => {
+    const refused = withPaste(start, '1 1\r\n1 ?\r\n2', 0);
+    expect([refused.text, findInputProblem(refused)?.line]).toEqual(['1 1\n1 ?\n2', 2]);
+    const corrected = withWholeText(refused, '1 1\n1\n2');
+    expect(findInputProblem(corrected)).toBeNull();
+    expect(corrected.question.logs).toEqual([[1, 1], [1], [2]]);
+  });
+
+  it('keeps a difference of commands in the link, until one of the two entries changes', () => {
+    const { question } = withPaste(start, '- | 1(a) 1(b) | 1(a) 1(z) | -', null);
+    const hash = formatLogSheetHash({ question, hidden: [] });
+    const questions = [
+      parseLogSheetHash(hash).question,
+      withoutServer(question, 0),
+      withoutServer(question, 1),
+      withEntryTermRaised(question, { server: 2, index: 2 }),
+    ];
+    expect(questions.map((one) => answerLogQuestion(one).possible)).toEqual([
+      false,
+      false,
+      true,
+      true,
+    ]);
+  });
+
+  it('keeps a trailing dash until the row loses focus', () => {
+    const input = withRowText(start, 1, '1 1 -');
+    expect([input.drafts[1], input.question.logs[1]]).toEqual(['1 1 -', [1, 1]]);
+    expect(withRowEditingEnded(input, 1).drafts[1]).toBeUndefined();
+  });
+
+  it('keeps a gap while other rows change, until its row is corrected or cleared', () => {
+    const input = withRowEditingEnded(withRowText(start, 1, '1 1 _22'), 1);
+    expect(findInputProblem(withQuestion(input, FIGURE_8))).toMatchObject(gap);
+    expect(findInputProblem(withoutRow(input, 0))).toMatchObject({ ...gap, name: 'S1' });
+    for (const cleared of [withRowText(input, 1, ''), withEmptyRow(input, 1)])
+      expect([findInputProblem(cleared), cleared.question.logs[1]]).toEqual([null, []]);
+  });
+});
+
+describe('Editing a question', () => {
+  it('replaces only one row when one log is pasted into it', () => {
+    expect(withPastedText(FIGURE_8, '112', 3)).toEqual({
+      question: { logs: FIGURE_8.logs.with(3, [1, 1, 2]) },
+      notes: [{ kind: 'read-as-digits', text: '112' }],
+    });
+  });
+
+  it('replaces all rows when several logs are pasted into one', () => {
+    expect(withPastedText(FIGURE_8, '1 2\n1\n1 3', 3)).toMatchObject({
+      question: { logs: [[1, 2], [1], [1, 3]] },
+    });
+  });
+
+  it('names the row into which a bad log was pasted', () => {
+    expect(withPastedText(FIGURE_8, '1 100', 3)).toMatchObject({
+      problem: { name: 'S4', text: '100' },
+    });
+  });
+
+  it('keeps terms and roles with their servers when one is removed', () => {
+    const question = { ...FIGURE_8, currentTerms: [4, 5, 6, 7, 8], leader: 4, crashed: [0, 1, 2] };
+    expect(withoutServer(question, 1)).toMatchObject({
+      currentTerms: [4, 6, 7, 8],
+      leader: 3,
+      crashed: [0, 1],
+    });
+    expect(withoutServer(question, 4)).not.toHaveProperty('leader');
+  });
+
+  it('raises a clicked term, and starts again at 1 after the highest', () => {
+    expect([1, 8, 9].map(raise)).toEqual([[2], [9], [1]]);
+  });
+});
+
+describe('The URL of the log questions screen', () => {
+  it('restores the question that it encodes', () => {
+    const hash = '#logs=1,12/-/1&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
+    const question = {
+      logs: [[1, 12], [], [1]],
+      currentTerms: [12, 0, 3],
+      leader: 0,
+      crashed: [1, 2],
+    };
+    const sheet: LogSheet = { question, hidden: ['elect', 'safe'] };
+    const raftarium = openPage();
+    openLogSheetFromHash(raftarium, hash);
+    expect(sheetOf(raftarium)).toEqual(sheet);
+    expect(formatLogSheetHash(sheet)).toBe(hash);
+  });
+
+  it('names the limit if it has too many logs', () => {
+    const raftarium = openPage();
+    openLogSheetFromHash(raftarium, '#logs=1/1/1/1/1/1/1/1');
+    expect(raftarium.store.getState().problems).toMatchObject([{ count: 8, most: 7 }]);
+  });
+
+  it('keeps the names of the servers', () => {
+    const sheet = {
+      question: { logs: [[1], [1], []], names: ['(a)', 'b&c=%', '甲 <i>'] },
+      hidden: [],
+    };
+    const raftarium = openPage();
+    openLogSheetFromHash(raftarium, formatLogSheetHash(sheet));
+    expect(sheetOf(raftarium)).toEqual(sheet);
+    expect(withoutServer(sheet.question, 0).names).toEqual(['b&c=%', '甲 <i>']);
+  });
+
+  it.each([
+    '',
+    '1/1',
+    '1/1/1&names=a,b',
+    '1/1/1&names=a,a,b',
+    '1,/1/1',
+    '1/x/1',
+    '1/1/1&leader=4',
+    '1/1/1&terms=1,2',
+  ])('reports #logs=%s as damaged', (logs) => {
+    const raftarium = openPage();
+    expect(openLogSheetFromHash(raftarium, `#logs=${logs}`)).toBe(false);
+    expect(raftarium.store.getState()).toMatchObject({
+      sheet: null,
+      problems: [{ kind: 'damaged' }],
+    });
+  });
+});
+
+describe('The log questions screen', () => {
+  it('opens with an example when the run’s logs agree', () => {
+    const raftarium = openPage();
+    openLogSheetForRun(raftarium);
+    expect(sheetOf(raftarium)).toEqual({ question: FIGURE_8, hidden: [] });
+  });
+
+  it('continues in free play, and opens again with that run’s logs', async () => {
+    const question = { logs: [[1, 1], [1], [1, 2]], crashed: [1] };
+    const raftarium = openPage({ question: FIGURE_8, hidden: [] });
+    await continueFromLogs(raftarium, question, answerOf(question));
+    expect(modeOf(raftarium)).toBeNull();
+    openLogSheetForRun(raftarium);
+    expect(sheetOf(raftarium)?.question).toEqual(question);
+  });
+
+  it.each([false, true])('is restored after Show how (presenting: %s)', async (presenting) => {
+    const sheet: LogSheet = { question: FIGURE_8, hidden: ['safe'] };
+    const raftarium = openPage(sheet);
+    const freePlay = raftarium.run();
+    raftarium.setPresenting(presenting);
+    await playRunProducingLogs(raftarium, FIGURE_8, answerOf(FIGURE_8), {
+      kind: 'elect',
+      server: 4,
+    });
+    expect(modeOf(raftarium)).toBe('demonstration');
+    raftarium.exit();
+    expect(sheetOf(raftarium)).toBe(sheet);
+    expect(raftarium.run()).toBe(freePlay);
+  });
+
+  it('reveals one answer per clicker press, and stays open in presenter mode', () => {
+    const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
+    raftarium.setPresenting(true);
+    vi.stubGlobal('document', { querySelector: () => null });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const hiddenAfter = ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp'].map((key) => {
+      shortcutActionFor(raftarium, { key, shiftKey: false })?.();
+      return sheetOf(raftarium)?.hidden;
+    });
+    expect(hiddenAfter).toEqual([['elect', 'safe'], ['safe'], [], [], ['safe']]);
+  });
+});

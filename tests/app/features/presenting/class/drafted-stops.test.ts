@@ -1,0 +1,213 @@
+import { describe, expect, it } from 'vitest';
+import { indexVariableLabels } from '../../../../../src/app/diagrams/log/index-values.js';
+import { currentHeadline } from '../../../../../src/app/diagrams/headline/current-headline.js';
+import { loadedWords } from '../../../../../src/i18n/languages.js';
+import { subjectOf } from '../../../../../src/app/diagrams/subject/subject.js';
+import { documentWithStops } from '../../../../../src/app/features/course/scenarios/document-with-stops.js';
+import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
+import type { Raftarium } from '../../../../../src/app/store/store.js';
+import {
+  parseScenario,
+  scenarioToJson,
+} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import {
+  isBuiltInChallenge,
+  SCENARIO_NAMES,
+} from '../../../../../src/teaching/scenarios/scenario-names.js';
+import type { StoryStop } from '../../../../../src/teaching/scenarios/story-items.js';
+import {
+  openAsItem,
+  openItemNamed,
+  openMovesAsItem,
+  statesAtStops,
+  textAtStop,
+} from '../../../../support/drafted-class.js';
+import {
+  crash,
+  heal,
+  isolate,
+  restart,
+  setTimer,
+  timeOut,
+  write,
+  type Move,
+} from '../../../../support/short-runs.js';
+
+const ELECT: readonly Move[] = [timeOut('S1'), 50];
+const stopsOf = (page: Raftarium): readonly StoryStop[] => activeStops(page.store.getState());
+const textsOf = (page: Raftarium) => statesAtStops(page).map(textAtStop);
+const titlesOf = async (moves: readonly Move[]): Promise<string> =>
+  textsOf(await openMovesAsItem(moves))
+    .map(({ title }) => title)
+    .join('\n');
+
+describe('The drafted stops of a run', () => {
+  it.each<[string, readonly Move[], RegExp]>([
+    ['the causes of the first election', [400], /^S\d starts an election.*\n.*vote for.*\n.*leads/],
+    [
+      'the causes of only the first write',
+      [...ELECT, write(1), 150, write(2)],
+      /sent x = 1.*\n.*store entry 1.*\n.*committed x = 1.*\n.*sent x = 2.*\n.*committed x = 2/,
+    ],
+    ['a forwarded write on its way', [...ELECT, write(1, 'S2')], /forwarded.*\nS1 stores x = 1/],
+    ['the followers knowing the last commit', [...ELECT, write(1)], /S2 and S3 learn.*committed.$/],
+    [
+      'quick actions together',
+      [...ELECT, crash('S2'), 20, crash('S3')],
+      /leads term 1.\nYou crashed S2 and S3/,
+    ],
+    [
+      'each of two quick isolations',
+      [...ELECT, { do: 'isolate', node: 'S1' }, 5, { do: 'isolate', node: 'S2' }],
+      /\nYou cut .*S1.*\nYou cut .*S2/,
+    ],
+    [
+      'slower actions one by one',
+      [...ELECT, crash('S2'), 21, crash('S3')],
+      /crashed S2.*\n.*crashed S3/,
+    ],
+    [
+      'an action once if repeating it changes nothing',
+      [...ELECT, heal, 50, heal],
+      /leads term 1.\nYou healed.*$/,
+    ],
+    [
+      'a second timeout under another title',
+      [crash('S2'), crash('S3'), timeOut('S1'), 30, timeOut('S1')],
+      /S1 timed out.*\n.*term 2/,
+    ],
+    ['a rival’s timeout', [160, timeOut('S1')], /S1 timed out.*\nS1 and S3 each start/],
+    [
+      'an election after long timers',
+      [setTimer('S1', 9000), setTimer('S2', 5000), setTimer('S3', 9000)],
+      /S2 .*leads/,
+    ],
+    ['a split vote', [timeOut('S1'), timeOut('S2'), timeOut('S3')], /\nSplit vote/],
+    ['a candidate without a majority', [...ELECT, isolate('S3'), 400, write(1)], /\nS3 cannot win/],
+    [
+      'a refused candidate, and the rejection that begins its repair',
+      [...ELECT, crash('S3'), write(1), 50, crash('S1'), restart('S3'), timeOut('S3')],
+      /\nS3 has not won.*\nS3 rejects.*\nS3 has caught up/s,
+    ],
+    [
+      'a step-down while a question is open',
+      [...ELECT, isolate('S3'), 400, heal],
+      /\nS1 .*steps down/,
+    ],
+    [
+      'the answer to a read',
+      [...ELECT, write(1), 50, { do: 'request', to: 'S1', command: 'GET x' }, 200, crash('S2')],
+      /GET x.*\n.+\nYou crashed/,
+    ],
+  ])('show %s', async (_, moves, pattern) => {
+    expect(await titlesOf(moves)).toMatch(pattern);
+  });
+
+  it.each<[string, readonly Move[], RegExp]>([
+    ['merged requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
+    [
+      'merged cuts',
+      [...ELECT, { do: 'cut', from: 'S1', to: 'S2' }, { do: 'cut', from: 'S1', to: 'S3' }],
+      /link S1.*S2.*link S1.*S3/,
+    ],
+    [
+      'a returning candidate’s term',
+      [...ELECT, isolate('S3'), 800, heal],
+      /from 1 to 4. To become leader/,
+    ],
+    ['a commit that followers learn', [...ELECT, write(1)], /how much of the log is committed.$/],
+    ['grouped votes', ELECT, /one vote per term/],
+    [
+      'a later election',
+      [...ELECT, isolate('S3'), write(1), 800, heal, 900],
+      /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. S2 had a majority .* of S1 and S2. S3/s,
+    ],
+  ])('explain %s', async (_, moves, pattern) => {
+    expect(
+      textsOf(await openMovesAsItem(moves))
+        .map(({ why }) => why)
+        .join('\n'),
+    ).toMatch(pattern);
+  });
+
+  it('begin at the start of a run that was linked at its end', async () => {
+    const page = await openMovesAsItem([400]);
+    expect(currentStop(page.store.getState())).toMatchObject({ place: 'start', at: 0 });
+  });
+
+  it('reach the next action within about a second', async () => {
+    const page = await openMovesAsItem([...ELECT, crash('S2'), 400, restart('S2')]);
+    page.goToStop(stopsOf(page).find(({ at }) => at === 50)!);
+    page.stepByStop(1);
+    for (let now = 0; now < 1200; now += 100) page.tick(100, now);
+    expect(page.playhead().time).toBe(450);
+  });
+});
+
+const picturesOf = (page: Raftarium): readonly unknown[] =>
+  statesAtStops(page).map((state) => [
+    state.moment.world.events,
+    subjectOf(state),
+    indexVariableLabels(state),
+    state.highlight?.events.map(({ annotations }) => annotations),
+  ]);
+
+const TYPED = { title: 'What now?', why: '' };
+const withTypedText = (stop: StoryStop): StoryStop => ({ ...stop, ...TYPED });
+
+function withoutText(stop: StoryStop): StoryStop {
+  const { title: _, why: __, ...rest } = stop;
+  return rest;
+}
+
+const editStops = (page: Raftarium, edit: (stop: StoryStop) => StoryStop): Promise<Raftarium> =>
+  openAsItem(documentWithStops(page, 'Mine', stopsOf(page).map(edit)));
+
+describe('A run that is saved with its stops', () => {
+  it.each([
+    ['a draft', () => openMovesAsItem([...ELECT, write(1)])],
+    ['a scenario whose text names variables', () => openItemNamed('scenario/four-indexes')],
+    ['a scenario without text', () => openItemNamed('scenario/wiped-follower')],
+  ])('keeps the pictures of %s when text is typed', async (_, open) => {
+    const page = await open();
+    const copy = await editStops(page, withTypedText);
+    expect(picturesOf(copy)).toEqual(picturesOf(page));
+    for (const text of textsOf(copy)) expect(text).toEqual(TYPED);
+  });
+
+  it.each(SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)))(
+    'keeps the pictures of %s, and can restore its text',
+    { tags: 'slow' },
+    async (name) => {
+      const page = await openItemNamed(`scenario/${name}`);
+      const copy = await editStops(page, withTypedText);
+      expect(picturesOf(copy)).toEqual(picturesOf(page));
+      expect(textsOf(await editStops(copy, withoutText))).toEqual(textsOf(page));
+    },
+  );
+
+  it('keeps a typed headline until the next stop', async () => {
+    const page = await editStops(await openMovesAsItem([400]), withTypedText);
+    page.goToStop(stopsOf(page)[1]!);
+    page.stepByStop(1);
+    for (let now = 0; page.store.getState().isAtStop; now += 50) page.tick(50, now);
+    expect(currentHeadline(page.store.getState(), loadedWords('en'))).toEqual(TYPED);
+  });
+
+  it('starts at its first stop if the earlier ones are deleted', async () => {
+    const page = await openMovesAsItem([...ELECT, write(1)]);
+    const kept = stopsOf(page).slice(3);
+    const copy = await openAsItem(documentWithStops(page, 'Mine', kept));
+    expect(currentStop(copy.store.getState())?.events).toBe(kept[0]?.events);
+    expect(stopsOf(copy).map(({ event }) => event)).toEqual(kept.map(({ event }) => event));
+    expect(textsOf(copy)).toEqual(textsOf(page).slice(2));
+  });
+
+  it('needs version 11, and may leave out a title only with `explains`', async () => {
+    const page = await openMovesAsItem(ELECT);
+    const json = scenarioToJson(documentWithStops(page, 'Mine', stopsOf(page))) as object;
+    expect(json).toMatchObject({ raftarium: 11 });
+    const ends = [{ at: 900, explains: 'result' }, { at: 900, explains: 'all' }, { at: 900 }];
+    expect(ends.map((end) => parseScenario({ ...json, end }).ok)).toEqual([true, false, false]);
+  });
+});
