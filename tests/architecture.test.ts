@@ -14,7 +14,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   api: ['core', 'teaching', 'external', 'formats', 'i18n'],
 };
 
-/** Within these groups, a folder imports only from the folders before it. */
+/** Within these folders, each part imports only from the parts before it. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   core: ['util', 'raft', 'kv', 'server', 'edits', 'simulation', 'safety', 'history'],
   teaching: [
@@ -42,21 +42,59 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'watch',
     'cli',
   ],
+  'app/store': [
+    'util',
+    'state',
+    'modes',
+    'playback',
+    'undo',
+    'actions',
+    'store.ts',
+    'runs',
+    'live-cluster',
+    'console-api.ts',
+  ],
+  'app/features': [
+    'controls',
+    'panels',
+    'real-systems',
+    'course',
+    'explore',
+    'presenting',
+    'sharing',
+    'teacher-tools',
+  ],
+  'app/features/controls': [
+    'branches',
+    'why',
+    'playback',
+    'send',
+    'timers',
+    'members',
+    'capabilities',
+    'setup',
+    'faults',
+    'actions',
+    'predict',
+  ],
+  'app/features/panels': [
+    'server-knowledge',
+    'inspect',
+    'story',
+    'roles',
+    'rules',
+    'safety',
+    'violations',
+    'values',
+    'help',
+  ],
+  'app/features/real-systems': ['recordings', 'live-cluster'],
+  'app/features/course': ['progress', 'submit-result', 'scenarios', 'comparison', 'lesson'],
+  'app/features/explore': ['open-files', 'gallery', 'log-questions', 'break-it'],
+  'app/features/presenting': ['class', 'presenter'],
+  'app/features/sharing': ['export', 'hand-out', 'share', 'embed'],
+  'app/features/teacher-tools': ['lesson-editor', 'class-editor', 'marking'],
 };
-
-/** Each part of `src/app/store` imports only from the parts before it. */
-const STORE_PARTS: readonly string[] = [
-  'util',
-  'state',
-  'modes',
-  'playback',
-  'undo',
-  'actions',
-  'store.ts',
-  'runs',
-  'live-cluster',
-  'console-api.ts',
-];
 
 interface Import {
   readonly file: string;
@@ -67,9 +105,7 @@ interface Import {
 }
 
 const groupOf = (file: string): string => file.split('/')[1] ?? '';
-const folderOf = (file: string): string => file.split('/')[2] ?? '';
-const storePartOf = (file: string): string => /^src\/app\/store\/([^/]+)/.exec(file)?.[1] ?? '';
-const featureOf = (file: string) => /^src\/app\/features\/([^/]+)/.exec(file)?.[1];
+const featureOf = (file: string) => /^src\/app\/features\/([^/]+\/[^/]+)/.exec(file)?.[1];
 
 /** The source without comments and strings, which can contain any word. */
 function codeOf(file: string): string {
@@ -132,40 +168,15 @@ describe('the imports in src', () => {
     expect(wrong.map(named)).toEqual([]);
   });
 
-  it.each(Object.entries(FOLDERS))('within %s follow the order %j', (group, order) => {
-    const inside = imports.filter(
-      ({ file, target }) => groupOf(file) === group && groupOf(target) === group,
-    );
-    const folders = files.filter((file) => groupOf(file) === group).map(folderOf);
-    expect(new Set(folders)).toEqual(new Set(order));
-    const wrong = inside.filter(
-      ({ file, target }) => order.indexOf(folderOf(target)) > order.indexOf(folderOf(file)),
-    );
-    expect(wrong.map(named)).toEqual([]);
-  });
-
-  it('within the store follow the order of its parts', () => {
-    expect(new Set(files.map(storePartOf).filter(Boolean))).toEqual(new Set(STORE_PARTS));
+  it.each(Object.entries(FOLDERS))('within %s follow the order %j', (folder, order) => {
+    const prefix = `src/${folder}/`;
+    const isInside = (file: string) => file.startsWith(prefix);
+    const partOf = (file: string) => file.slice(prefix.length).split('/')[0] ?? '';
+    expect(new Set(files.filter(isInside).map(partOf))).toEqual(new Set(order));
     const wrong = imports
-      .filter(({ file }) => storePartOf(file) !== '')
-      .filter(
-        ({ file, target }) =>
-          STORE_PARTS.indexOf(storePartOf(target)) > STORE_PARTS.indexOf(storePartOf(file)),
-      );
+      .filter(({ file, target }) => isInside(file) && isInside(target))
+      .filter(({ file, target }) => order.indexOf(partOf(target)) > order.indexOf(partOf(file)));
     expect(wrong.map(named)).toEqual([]);
-  });
-
-  it('never make two features depend on each other', () => {
-    const pairs = new Set(
-      imports
-        .filter(({ file, target }) => featureOf(file) && !target.endsWith('/lazy.ts'))
-        .map(({ file, target }) => `${featureOf(file)} ${featureOf(target)}`),
-    );
-    const mutual = [...pairs].filter((pair) => {
-      const [from = '', to = ''] = pair.split(' ');
-      return from < to && pairs.has(`${to} ${from}`);
-    });
-    expect(mutual).toEqual([]);
   });
 
   it('load a feature on demand only through its lazy.ts', () => {

@@ -9,9 +9,9 @@ const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
 
 const matchesOf = (text: string, pattern: RegExp): string[] => text.match(pattern) ?? [];
 
-/** A feature's folder, or a folder of the app: `features/lesson`, `diagrams`. */
+/** A feature's folder, or a folder of the app: `features/course/lesson`, `diagrams`. */
 export const ownerOf = (file: string): string =>
-  /^src\/app\/((?:features\/)?[^/]+)/.exec(file)?.[1] ?? '';
+  /^src\/app\/((?:features\/[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? '';
 
 export const classesIn = (selector: string): string[] => matchesOf(selector, /(?<=\.)[a-z][\w-]*/g);
 

@@ -27,7 +27,7 @@ import {
   restoreSavedBrowserTab,
 } from './restore-browser-tab.js';
 import { loadRecordings, loadScenarios } from '../features/course/scenarios/lazy.js';
-import { loadPresenter } from '../features/presenting/presenter/lazy.js';
+import { loadClass } from '../features/presenting/class/lazy.js';
 import {
   openRemoteLesson,
   openFilesFromUrls,
@@ -78,7 +78,7 @@ async function openRunFromUrlOrTab(
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
   const { hash } = window.location;
   const isLecture = hash.startsWith(PLAYLIST_HASH_PREFIX);
-  const resumeLecture = async () => (await loadPresenter()).resumeLectureFromHash(raftarium, hash);
+  const resumeLecture = async () => (await loadClass()).resumeLectureFromHash(raftarium, hash);
   const isOnDetour = isLecture && (await restoreLectureItem(raftarium, savedTab));
   if (isOnDetour) {
     await resumeLecture();
@@ -131,7 +131,7 @@ async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Prom
     );
   }
   if (hash.startsWith(PLAYLIST_HASH_PREFIX))
-    return (await loadPresenter()).openLectureFromHash(raftarium, hash);
+    return (await loadClass()).openLectureFromHash(raftarium, hash);
   if (hash.startsWith(EXERCISE_HASH_PREFIX)) {
     raftarium.showExercise(hash.slice(EXERCISE_HASH_PREFIX.length));
     return true;

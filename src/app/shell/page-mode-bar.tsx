@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
-import { LectureMenu } from '../features/presenting/presenter/lazy.js';
+import { LectureMenu } from '../features/presenting/class/lazy.js';
 import { QuestionTitle } from '../features/course/scenarios/lazy.js';
 import { questionAnsweredByRun } from '../store/modes/mode-stack.js';
 import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/modes/page-modes.js';

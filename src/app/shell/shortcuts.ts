@@ -12,7 +12,7 @@ import { startRunWithNewSeed } from '../features/controls/setup/start-run-with-n
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
 import { isAwaitingQuizAnswer } from '../store/modes/is-awaiting-quiz-answer.js';
-import { loadPresenter } from '../features/presenting/presenter/lazy.js';
+import { loadBlackScreen } from '../features/presenting/presenter/lazy.js';
 import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadCauses } from '../features/controls/why/lazy.js';
 import { loadFaults } from '../features/controls/faults/lazy.js';
@@ -60,7 +60,7 @@ export function shortcutActionFor(
   switch (lowerKey) {
     case 'b':
     case '.':
-      return () => void loadPresenter().then(({ blackOutScreen }) => blackOutScreen(raftarium));
+      return () => void loadBlackScreen().then(({ blackOutScreen }) => blackOutScreen(raftarium));
     case 'e':
       return () => raftarium.jumpToLandmark('election', direction);
     case 'c':

@@ -2,7 +2,7 @@ import { useIsRecorded } from '../../ui/app-context.js';
 import { PartitionHeadline } from '../../features/controls/faults/lazy.js';
 import { ViolationHeadline } from '../../features/panels/violations/lazy.js';
 import { WrongStepHeadline } from '../../features/real-systems/recordings/lazy.js';
-import { ScenarioHeadline } from '../../features/course/scenarios/lazy.js';
+import { ChallengeGoalButton, ScenarioHeadline } from '../../features/course/scenarios/lazy.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { MembershipHeadline } from '../../features/controls/members/lazy.js';
 import { SenderNoteHeadline } from '../../features/sharing/share/lazy.js';
@@ -14,7 +14,7 @@ import {
 import { PredictionHeadline } from '../../features/controls/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/panels/server-knowledge/lazy.js';
 import { ClickedEntryHeadline } from '../../features/controls/why/lazy.js';
-import { LectureSlideHeadline } from '../../features/presenting/presenter/lazy.js';
+import { LectureSlideHeadline } from '../../features/presenting/class/lazy.js';
 import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 
@@ -23,7 +23,7 @@ const HEADLINE_COMPONENTS = {
   'load-problems': LoadProblemsBanner,
   'load-warnings': LoadWarningsBanner,
   'sender-note': SenderNoteHeadline,
-  broken: ViolationHeadline,
+  broken: () => <ViolationHeadline ChallengeGoalButton={ChallengeGoalButton} />,
   tool: PartitionHeadline,
   question: PredictionHeadline,
   'node-view': NodeViewHeadline,

@@ -2,6 +2,7 @@ import { PanicPanel, ViolationPanel } from '../../features/panels/violations/laz
 import { CausesPanel } from '../../features/controls/why/lazy.js';
 import { LinkInspector } from '../../features/controls/faults/lazy.js';
 import { Inspector } from '../../features/panels/inspect/lazy.js';
+import { ReplacedWrongStepNotice } from '../../features/real-systems/recordings/lazy.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { revealedViolations } from '../../ui/use-story-items.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
@@ -27,7 +28,10 @@ export function InspectTab() {
       {chain?.fact?.kind === 'panicked' ? (
         <PanicPanel event={chain.effect} />
       ) : (
-        hasVerdict && (isExplaining || selection === null) && <ViolationPanel />
+        hasVerdict &&
+        (isExplaining || selection === null) && (
+          <ViolationPanel recordingDifference={<ReplacedWrongStepNotice />} />
+        )
       )}
       {isExplaining ? <CausesPanel /> : <Inspector />}
     </>

@@ -3,11 +3,9 @@ import { LoadProblemsBanner } from '../../navigation/lazy.js';
 import { BreakItSheet } from '../../features/explore/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/controls/setup/lazy.js';
 import { HelpSheet } from '../../features/panels/help/lazy.js';
-import {
-  LessonEditorSheet,
-  LessonListSheet,
-  StudentResultsChecker,
-} from '../../features/course/lesson/lazy.js';
+import { LessonListSheet } from '../../features/course/lesson/lazy.js';
+import { StudentResultsChecker } from '../../features/teacher-tools/marking/lazy.js';
+import { LessonEditorSheet } from '../../features/teacher-tools/lesson-editor/lazy.js';
 import { ConnectSheet } from '../../features/real-systems/live-cluster/lazy.js';
 import {
   AssignmentSheet,
@@ -15,7 +13,8 @@ import {
   LogQuestionSheet,
 } from '../../features/explore/log-questions/lazy.js';
 import { ClassPlanSheet } from '../../features/teacher-tools/class-editor/lazy.js';
-import { ChallengeList, ScenarioGallery } from '../../features/course/scenarios/lazy.js';
+import { ChallengeList } from '../../features/course/scenarios/lazy.js';
+import { ScenarioGallery } from '../../features/explore/gallery/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';

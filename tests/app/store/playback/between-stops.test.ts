@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { clipFrames } from '../../../../src/app/features/sharing/export/clip-timing.js';
-import { STARTER_SCENARIOS } from '../../../../src/app/features/explore/gallery/gallery-sections.js';
+import { STARTER_SCENARIOS } from '../../../../src/app/features/course/scenarios/scenario-order.js';
 import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleHighlight } from '../../../../src/app/store/playback/visible-highlight.js';

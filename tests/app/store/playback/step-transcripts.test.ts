@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
-import { STARTER_SCENARIOS } from '../../../../src/app/features/explore/gallery/gallery-sections.js';
+import { STARTER_SCENARIOS } from '../../../../src/app/features/course/scenarios/scenario-order.js';
 import { currentStop } from '../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../src/app/store/store.js';
 import { en, type Words } from '../../../../src/i18n/en/words.js';

@@ -16,7 +16,7 @@ import {
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { openRunDocument } from '../../../store/runs/run-document.js';
-import { SubmitChallengeForm } from '../lesson/lazy.js';
+import { SubmitChallengeForm } from '../submit-result/lazy.js';
 import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
 import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';
 import {

@@ -5,9 +5,6 @@ const scenarios = lazyModule(() => import('./index.js'));
 export const loadScenarios = scenarios.load;
 export const loadRecordings = () => import('./open-recording.js');
 
-export const ScenarioGallery = lazyComponent(
-  async () => (await import('../../explore/gallery/scenario-gallery.js')).ScenarioGallery,
-);
 export const QuestionTitle = lazyComponent(
   async () => (await import('./question-title.js')).QuestionTitle,
   null,
@@ -17,3 +14,4 @@ export const RunDescriptionCard = scenarios.component((module) => module.RunDesc
 export const ScenarioButtons = scenarios.component((module) => module.ScenarioButtons, null);
 export const ScenarioHeadline = scenarios.component((module) => module.ScenarioHeadline);
 export const ChallengeList = scenarios.component((module) => module.ChallengeList);
+export const ChallengeGoalButton = scenarios.component((module) => module.ChallengeGoalButton);

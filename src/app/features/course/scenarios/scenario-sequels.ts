@@ -13,7 +13,7 @@ import {
   STARTER_SCENARIOS,
   LISTED_TOPICS,
   type NonChallengeScenarioName,
-} from '../../explore/gallery/gallery-sections.js';
+} from './scenario-order.js';
 import { isInLecture } from '../../../store/modes/class-item.js';
 
 /** The suggestion at a scenario's end. */

@@ -20,6 +20,7 @@ import {
   loadLessonProgress,
 } from '../progress/progress-storage.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
+import './submit-result.css';
 
 /** Limits for the text of a question or an answer in a result line. */
 const MAX_TEXT_LENGTH = 100;

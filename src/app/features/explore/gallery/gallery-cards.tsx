@@ -7,12 +7,11 @@ import { capitalizeName, termColorClass } from '../../../ui/formatting.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import { ImplementerGuideDownloads, TraceRecorderDownloads } from './trace-recorder-downloads.js';
+import { REAL_SYSTEMS, type RealSystem } from './gallery-sections.js';
 import {
-  REAL_SYSTEMS,
   STARTER_SCENARIOS,
   type NonChallengeScenarioName,
-  type RealSystem,
-} from './gallery-sections.js';
+} from '../../course/scenarios/scenario-order.js';
 import { openBundledRecording } from '../../course/scenarios/open-recording.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
 import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';

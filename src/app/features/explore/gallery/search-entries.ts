@@ -21,7 +21,7 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { SCENARIOS_BY_TOPIC } from '../../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { bugSearchTexts } from './bug-search-texts.js';
-import type { NonChallengeScenarioName } from './gallery-sections.js';
+import type { NonChallengeScenarioName } from '../../course/scenarios/scenario-order.js';
 import type { SearchDestination } from './open-search-destination.js';
 
 /** Something that the search can find. */

@@ -1,6 +1,6 @@
 import type { CapabilityName } from '../../../../core/raft/capabilities.js';
 import type { CapabilityComparisonSide } from '../../../../teaching/scenarios/scenario-names.js';
-import type { StarterScenarioName } from './gallery-sections.js';
+import type { StarterScenarioName } from '../../course/scenarios/scenario-order.js';
 
 /** A part of a card's small picture. Widths are relative, and not to scale. */
 export interface ThumbnailPart {

@@ -5,7 +5,6 @@ import typeScriptRecorder from '../../../../../docs/recorder.ts?raw';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import { RAFT_IMPLEMENTER_GUIDES } from './own-raft-guides.js';
-import '../../sharing/share/share-form.css';
 
 const toDataUrl = (text: string): string =>
   `data:application/octet-stream,${encodeURIComponent(text)}`;

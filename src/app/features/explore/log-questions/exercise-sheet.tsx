@@ -12,7 +12,7 @@ import { Form } from '../../../ui/form.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
-import { SubmitResultForm } from '../../course/lesson/lazy.js';
+import { SubmitResultForm } from '../../course/submit-result/lazy.js';
 import { useOnSaveInOtherTab } from '../../../ui/use-other-tab-save.js';
 import {
   areAttemptsSaved,

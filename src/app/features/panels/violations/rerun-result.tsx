@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import { Suspense, useMemo } from 'react';
+import { Suspense, useMemo, type ReactNode } from 'react';
 import { firstRerunDifference } from '../../../../core/history/corrected-rerun.js';
 import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
@@ -7,10 +7,15 @@ import { formatMs } from '../../../ui/formatting.js';
 import { useViolationProofWords } from './words.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { BranchComparison } from '../../controls/branches/branch-comparison.js';
-import { ReplacedWrongStepNotice } from '../../real-systems/recordings/lazy.js';
+
+interface Props {
+  readonly originalBranch: number;
+  /** Says where the rerun of a recording differs from that recording. */
+  readonly recordingDifference: ReactNode;
+}
 
 /** Shows the result of rerunning a branch without its bug, including where the two branches first differ. */
-export function RerunWithoutBugResult({ originalBranch }: { readonly originalBranch: number }) {
+export function RerunWithoutBugResult({ originalBranch, recordingDifference }: Props) {
   const words = useViolationProofWords().rerun;
   const { raftarium } = useApp();
   const endTime = useAppState((state) => state.branch.tip.world.time);
@@ -28,11 +33,7 @@ export function RerunWithoutBugResult({ originalBranch }: { readonly originalBra
       </p>
       <h2 className="section-title">{words.holds(formatMs(endTime))}</h2>
       <Suspense>
-        {isRecorded ? (
-          <ReplacedWrongStepNotice />
-        ) : (
-          <FirstDifference originalBranch={originalBranch} />
-        )}
+        {isRecorded ? recordingDifference : <FirstDifference originalBranch={originalBranch} />}
       </Suspense>
       <div className="choices row">
         <button type="button" className="primary" onClick={playFromFork}>

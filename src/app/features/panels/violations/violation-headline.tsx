@@ -1,4 +1,4 @@
-import { Suspense, useEffect } from 'react';
+import { Suspense, useEffect, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_PROPERTY } from '../../../../teaching/explain/violations/violation-proof.js';
 import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../../../core/safety/check-safety.js';
@@ -9,15 +9,20 @@ import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
 import { RerunWithoutBugButton } from './rerun-button.js';
-import { ChallengeGoalButton } from '../../course/scenarios/challenge-goal-button.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { PanicHeadline } from './panic-headline.js';
+
+interface Props {
+  /** In a challenge, this is shown instead of the usual button, which it gets as its child. */
+  readonly ChallengeGoalButton: (props: { readonly children: ReactNode }) => Markup;
+}
 
 /**
  * Reports a violated safety property. At the violating event, the headline explains the violation. At later events, a
  * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation. If no
  * property is violated, the run is broken because a bug has crashed a server.
  */
-export function ViolationHeadline() {
+export function ViolationHeadline({ ChallengeGoalButton }: Props) {
   const words = useWords();
   const moment = useAppState((state) => state.moment);
   const headline = useHeadlineContent();

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { findOriginalOfRerun } from '../../../../core/history/corrected-rerun.js';
 import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import { useCausalChain } from '../../../ui/use-causal-chain.js';
@@ -12,7 +13,11 @@ import './violation-panel.css';
 /**
  * The violation that the user asked about, with its evidence. On a rerun without the bug, shows that result instead.
  */
-export function ViolationPanel() {
+export function ViolationPanel({
+  recordingDifference,
+}: {
+  readonly recordingDifference: ReactNode;
+}) {
   const words = useWords();
   const { raftarium } = useApp();
   const branch = useAppState((state) => state.branch.id);
@@ -25,7 +30,11 @@ export function ViolationPanel() {
   if (violation === undefined) {
     const originalBranch = isLive ? null : findOriginalOfRerun(raftarium.run(), branch);
     return originalBranch === null ? null : (
-      <RerunWithoutBugResult key={branch} originalBranch={originalBranch} />
+      <RerunWithoutBugResult
+        key={branch}
+        originalBranch={originalBranch}
+        recordingDifference={recordingDifference}
+      />
     );
   }
   const name = words.safety.violatedAt(words.safety.properties[violation.property]);

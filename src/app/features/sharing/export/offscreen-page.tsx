@@ -10,7 +10,8 @@ import { DiagramLayersContext, type DiagramLayers } from '../../../diagrams/diag
 import type { ClipFrame } from './clip-timing.js';
 import { paintOnCanvas } from './paint-canvas.js';
 import { loadLogQuestions } from '../../explore/log-questions/lazy.js';
-import { loadCapabilities, loadComparison } from '../../controls/capabilities/lazy.js';
+import { loadCapabilities } from '../../controls/capabilities/lazy.js';
+import { loadComparison } from '../../course/comparison/lazy.js';
 import { expandSvgMarkers } from './capture-svg.js';
 import type { Drawable } from './drawable.js';
 import { captureDrawables } from './capture-element.js';

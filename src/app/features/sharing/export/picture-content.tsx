@@ -11,7 +11,7 @@ import type { HeadlineContent } from '../../../diagrams/headline/episode-headlin
 import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
 import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
-import { CapabilityComparison } from '../../controls/capabilities/lazy.js';
+import { CapabilityComparison } from '../../course/comparison/lazy.js';
 import { LessonHeadline } from '../../course/lesson/lesson-headline.js';
 import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
 import { useActiveStep } from '../../course/lesson/use-active-step.js';

@@ -51,7 +51,6 @@ import {
 import { LocalizedTextField } from './localized-text-field.js';
 import { findCustomLessonProblems } from '../../course/lesson/open-lesson.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import '../../course/lesson/lesson.css';
 import './lesson-editor.css';
 
 /** Turns a run into a lesson, which is shared like any run. It also opens earlier drafts that have only lettered stops. */

@@ -9,7 +9,6 @@ import { parseResults, type ParsedResults } from './parse-results.js';
 import { SaveCsvButton } from './save-csv-button.js';
 import { useResultRows, type ResultRow } from './use-result-rows.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
-import '../../course/lesson/lesson.css';
 import './student-results-checker.css';
 
 /** Shows a class's results to the teacher, with one table for each assignment. No data leaves the page. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../../../src/app/features/course/scenarios/lazy.js';
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
-import { STARTER_SCENARIOS } from '../../../../../src/app/features/explore/gallery/gallery-sections.js';
+import { STARTER_SCENARIOS } from '../../../../../src/app/features/course/scenarios/scenario-order.js';
 import { shortcutActionFor } from '../../../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import {
   STARTER_SCENARIOS,
   type NonChallengeScenarioName,
-} from '../../../../../src/app/features/explore/gallery/gallery-sections.js';
+} from '../../../../../src/app/features/course/scenarios/scenario-order.js';
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
 import { watchNextSuggestionFor } from '../../../../../src/app/features/course/scenarios/scenario-sequels.js';
 import {
