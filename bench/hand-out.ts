@@ -25,7 +25,7 @@ async function itemWithPages(pages: number): Promise<string> {
   return `run/Writes/${await encodeRunLink(scenario.value)}`;
 }
 
-async function openPlan({ browser, url }: BenchBrowser, pages: number): Promise<Page> {
+async function openClassEditor({ browser, url }: BenchBrowser, pages: number): Promise<Page> {
   const page = await browser.newPage({ serviceWorkers: 'block' });
   await page.addInitScript(
     (item) => {
@@ -37,13 +37,13 @@ async function openPlan({ browser, url }: BenchBrowser, pages: number): Promise<
   await page.goto(`${url}?play=no`);
   await waitForConsole(page);
   await page.getByRole('button', { name: en.top.myClass }).click();
-  await page.locator('.plan-strip button').nth(1).click();
+  await page.locator('.class-editor-strip button').nth(1).click();
   return page;
 }
 
 /** Returns the median ms from a key press to the next paint. */
 async function timeTyping(page: Page): Promise<number> {
-  await page.locator('.plan-fields textarea').first().fill('?');
+  await page.locator('.class-editor-fields textarea').first().fill('?');
   const times: number[] = [];
   for (const key of TYPED) {
     const start = performance.now();
@@ -59,7 +59,7 @@ async function timePlan(
   bench: BenchBrowser,
   pages: number,
 ): Promise<Record<'busy' | 'idle' | 'print', number>> {
-  const page = await openPlan(bench, pages);
+  const page = await openClassEditor(bench, pages);
   const waitForAll = (selector: string): Promise<unknown> =>
     page.waitForFunction(
       ([all, count]) => document.querySelectorAll(all).length === count,
@@ -67,7 +67,7 @@ async function timePlan(
       { timeout: 300_000, polling: 50 },
     );
   const busy = await timeTyping(page);
-  await waitForAll('.plan-thumbnail > svg');
+  await waitForAll('.class-editor-thumbnail > svg');
   const start = performance.now();
   await page.getByRole('button', { name: enPictureExport.handOut.print }).click();
   await waitForAll('.hand-out > section');

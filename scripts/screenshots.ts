@@ -71,22 +71,22 @@ async function saveSpaceTime(app: RaftariumPage): Promise<void> {
 
 async function saveClassPlan(app: RaftariumPage): Promise<void> {
   const { page } = app;
-  const { plan, ownItem } = words.presenter;
+  const { editor, ownItem } = words.presenter;
   await page.setViewportSize({ width: 1366, height: 720 });
   const stops = await planCrashOfLeader(app);
   await page.getByRole('textbox', { name: ownItem.title }).fill('A write survives a crash');
   for (const item of ['lesson/leader', 'scenario/figure-8']) {
-    await page.getByRole('button', { name: plan.addOther }).click();
-    await page.getByLabel(plan.what).selectOption(item);
-    await page.getByRole('button', { name: plan.add, exact: true }).click();
+    await page.getByRole('button', { name: editor.addOther }).click();
+    await page.getByLabel(editor.what).selectOption(item);
+    await page.getByRole('button', { name: editor.add, exact: true }).click();
   }
-  await page.locator('.plan-item').first().click();
+  await page.locator('.class-editor-item').first().click();
   await stops.nth(2).click();
   await page
-    .getByRole('textbox', { name: plan.headline })
+    .getByRole('textbox', { name: editor.headline })
     .fill('How many votes does a candidate need?');
   await stops.last().locator('svg').first().waitFor({ state: 'attached' });
-  await saveScreenshot(app, 'class-plan.png');
+  await saveScreenshot(app, 'class-editor.png');
 }
 
 async function saveClip(app: RaftariumPage): Promise<void> {

@@ -96,7 +96,7 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
   ).toBeVisible();
 });
 
-test('A comparison has a URL, survives a reload, and can be part of a lecture', async ({
+test('A comparison has a URL, survives a reload, and can be part of a class', async ({
   app,
   page,
 }) => {

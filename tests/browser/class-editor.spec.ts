@@ -4,12 +4,12 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { planCrashOfLeader } from './support/class-editor-steps.js';
 import { expect, test } from './support/fixtures.js';
 
-const { plan } = words.presenter;
+const { editor } = words.presenter;
 const QUESTION = 'Who leads next?';
 
 const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
-const headlineField = (page: Page): Locator => page.getByRole('textbox', { name: plan.headline });
+const headlineField = (page: Page): Locator => page.getByRole('textbox', { name: editor.headline });
 
 test('A typed headline shows at once, and survives a reload, presenting and a second tab', async ({
   app,
@@ -19,14 +19,18 @@ test('A typed headline shows at once, and survives a reload, presenting and a se
   await stops.nth(2).click();
   await headlineField(page).fill('');
   await headlineField(page).pressSequentially(QUESTION);
-  await expect(page.frameLocator('.plan-picture iframe').locator('h1')).toHaveText(QUESTION);
+  await expect(page.frameLocator('.class-editor-picture iframe').locator('h1')).toHaveText(
+    QUESTION,
+  );
   await page.reload();
   await expect(headlineField(page)).toHaveValue(QUESTION);
   await expect(stops.nth(2)).toContainText('leads');
   await expect(stops.nth(2)).toHaveAccessibleName(/Who leads next/);
-  await expect(page.locator('.plan-item')).toContainText(plan.stopCount((await stops.count()) - 2));
+  await expect(page.locator('.class-editor-item')).toContainText(
+    editor.stopCount((await stops.count()) - 2),
+  );
 
-  await button(page, plan.start).click();
+  await button(page, editor.start).click();
   await expect(app.headlineRegion).toContainText(QUESTION);
   await page.reload();
   await expect(app.headlineRegion).toContainText(QUESTION);
@@ -40,7 +44,7 @@ test('A typed headline shows at once, and survives a reload, presenting and a se
   const second = await page.context().newPage();
   await second.goto('/?play=no');
   await button(second, words.page.top.myClass).click();
-  await second.locator('.plan-strip button').nth(2).click();
+  await second.locator('.class-editor-strip button').nth(2).click();
   await expect(headlineField(second)).toHaveValue(QUESTION);
   await headlineField(second).fill('Why?');
   await expect(headlineField(page)).toHaveValue('Why?');
@@ -56,8 +60,8 @@ test('The keyboard presents from the start, and Escape returns to the stop that 
   await stops.nth(3).click();
   await headlineField(page).focus();
   for (let i = 0; i < 5; i++) await page.keyboard.press('Shift+Tab');
-  await expect(button(page, plan.start)).toBeFocused();
-  await button(page, plan.startAtBeginning).press('Enter');
+  await expect(button(page, editor.start)).toBeFocused();
+  await button(page, editor.startAtBeginning).press('Enter');
   await expect(page).toHaveURL(/#class=/);
   await page.keyboard.press('PageDown');
   await expect(app.headline).toHaveText(firstHeadline);
@@ -75,8 +79,8 @@ test('The keyboard selects, deletes, restores and adds stops', async ({ app, pag
   await page.keyboard.press('Control+z');
   await expect(stops).toHaveCount(count);
   await page.keyboard.press('End');
-  await button(page, plan.stepForward).press('Enter');
-  await button(page, plan.addStop).press('Enter');
+  await button(page, editor.stepForward).press('Enter');
+  await button(page, editor.addStop).press('Enter');
   await expect(stops).toHaveCount(count + 1);
   await expect(headlineField(page)).toBeFocused();
   await expectNoAxeViolations(page, 'Plan a class', '.sheet');
@@ -85,7 +89,7 @@ test('The keyboard selects, deletes, restores and adds stops', async ({ app, pag
 for (const item of ['logs/Mine/1~2f1~2f1', 'comparison/pre-vote'])
   test(`The end of a class stays over its last item, ${item}`, async ({ app, page }) => {
     await app.open(`/#class=${item}`);
-    const end = page.locator('.lecture-end');
+    const end = page.locator('.class-end');
     await expect(async () => {
       await page.keyboard.press('PageDown');
       await expect(end).toHaveText(words.presenter.end, { timeout: 100 });

@@ -49,7 +49,7 @@ const FORMS_BY_GROUP: Readonly<Record<string, readonly Form[]>> = {
   'the tools for teachers': [
     [
       'The lecture',
-      sheet('lessons', sheets.class, words.presenter.plan.addOther),
+      sheet('lessons', sheets.class, words.presenter.editor.addOther),
       ['select', 0, 3],
     ],
     [

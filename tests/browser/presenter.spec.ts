@@ -92,7 +92,7 @@ test('The presenter’s window has the controls, and the projector shows only th
   await expect(page.getByRole('button', forward)).toBeVisible();
 });
 
-test('In a lecture, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
+test('In a class, a detour from a lesson stays paused, shows its headline, and survives a reload', async ({
   app,
   page,
 }) => {
@@ -116,7 +116,7 @@ for (const [address, forms] of [
   ['/lesson/write/?present=yes', 1],
   ['/#class=lesson/write', 0],
 ] as const) {
-  test(`A presented lesson can be handed in, except in a lecture: ${address}`, async ({
+  test(`A presented lesson can be handed in, except in a class: ${address}`, async ({
     app,
     page,
   }) => {
@@ -130,13 +130,13 @@ for (const [address, forms] of [
   });
 }
 
-test('A clicker advances to a lecture’s next item, and the lecture menu jumps to any item', async ({
+test('A clicker advances to a class’s next item, and the class menu jumps to any item', async ({
   app,
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await app.open('/#class=scenario/replication,lesson/write,scenario/figure-8');
-  const className = page.locator('.lecture-name');
+  const className = page.locator('.class-name');
   await expect(className).toContainText('1/3');
   await expect(page.getByRole('banner').getByRole('button').filter({ visible: true })).toHaveText([
     words.page.top.skip,
@@ -158,15 +158,15 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   page,
 }) => {
   test.slow();
-  const { plan, ownItem } = words.presenter;
+  const { editor, ownItem } = words.presenter;
   const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
-  const className = page.locator('.lecture-name');
+  const className = page.locator('.class-name');
   const hiddenAnswers = page.locator('[data-answer="hidden"]');
   await page.setViewportSize({ width: 1280, height: 720 });
   await app.open('/?play=no');
   await click(words.page.sheets.lessons);
   await click(words.page.sheets.class);
-  await click(plan.addOther);
+  await click(editor.addOther);
   for (const [link, refusal] of [
     ['1 1 2', ownItem.notALink],
     ['?lesson=mine.json', ownItem.remote],
@@ -174,18 +174,18 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   ] as const) {
     await page.getByLabel(ownItem.link).fill(link);
     await click(ownItem.add);
-    await expect(page.locator('.class-plan [role="alert"]')).toHaveText(refusal);
+    await expect(page.locator('.class-editor [role="alert"]')).toHaveText(refusal);
   }
   await page.getByRole('textbox', { name: ownItem.title }).fill('Who leads?');
   await page.getByLabel(ownItem.hideAnswers).check();
   await page.getByLabel(ownItem.link).fill('https://raftarium.example/#logs=1,1,2/1,1/1,1,2');
   await click(ownItem.add);
-  await expect(page.locator('.plan-item')).toHaveCount(1);
-  await click(plan.addOther);
-  await page.getByLabel(plan.what).selectOption('scenario/figure-8');
-  await click(plan.add);
-  await page.locator('.plan-item').first().click();
-  await click(plan.start);
+  await expect(page.locator('.class-editor-item')).toHaveCount(1);
+  await click(editor.addOther);
+  await page.getByLabel(editor.what).selectOption('scenario/figure-8');
+  await click(editor.add);
+  await page.locator('.class-editor-item').first().click();
+  await click(editor.start);
   await expect(className).toContainText('1/2 Who leads?');
   await expect(hiddenAnswers).toHaveCount(3);
   await expect(page.locator('.log-editor').getByRole('button')).toHaveCount(0);

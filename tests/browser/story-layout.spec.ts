@@ -162,7 +162,7 @@ test.describe('On a phone', () => {
   });
 });
 
-test('In a lecture, a scenario opens with its question', async ({ app }) => {
+test('In a class, a scenario opens with its question', async ({ app }) => {
   await app.open('/#class=scenario/split-vote');
   await expect(app.headlineRegion).toContainText(words.scenarios.descriptions['split-vote'].watch);
 });

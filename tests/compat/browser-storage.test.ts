@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { savePresenterMode } from '../../src/app/features/presenting/presenter/presenter-mode-storage.js';
 import { keepPresenterWindowForReload } from '../../src/app/features/presenting/presenter/presenter-window-lifecycle.js';
-import { saveDraftPlaylist } from '../../src/app/features/presenting/class/stored-item-names.js';
+import { saveStoredItemNames } from '../../src/app/features/presenting/class/stored-item-names.js';
 import { saveChallengeScore } from '../../src/app/features/course/scenarios/challenge-scores.js';
 import {
   answerLessonQuestion,
@@ -107,8 +107,8 @@ describe('localStorage', () => {
     expect([...local]).toEqual([['raftarium.challenges', '{"two-leaders":3}']]);
   });
 
-  it('holds the lecture playlist in its released form', () => {
-    saveDraftPlaylist(['figure-8']);
+  it('holds the class in its released form', () => {
+    saveStoredItemNames(['figure-8']);
     expect([...local]).toEqual([['raftarium.class', '["figure-8"]']]);
   });
 

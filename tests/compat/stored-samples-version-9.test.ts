@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { activeStepAtPlayhead } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { openLectureFromHash } from '../../src/app/features/presenting/class/class-runner.js';
-import { parsePlaylistHash } from '../../src/app/features/presenting/class/class-items.js';
+import { openClassFromHash } from '../../src/app/features/presenting/class/class-runner.js';
+import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { exitPageMode } from '../../src/app/shell/exit-page-mode.js';
-import { isOnLectureDetour } from '../../src/app/store/modes/class-item.js';
+import { isOnClassDetour } from '../../src/app/store/modes/class-item.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
@@ -33,7 +33,7 @@ function stubAddress(hash: string): void {
 async function openClassItem(at: number): Promise<Raftarium> {
   stubAddress('');
   const page = newPage();
-  await openLectureFromHash(page, `${classLink()}&at=${at}`);
+  await openClassFromHash(page, `${classLink()}&at=${at}`);
   expect(page.store.getState()).toMatchObject({ presenting: true, problems: [] });
   return page;
 }
@@ -83,7 +83,7 @@ it('opens the file of version 9 with its foreign commands', () => {
 });
 
 it('reads the titles in the class link', () => {
-  expect(parsePlaylistHash(classLink()).items).toMatchObject([
+  expect(parseClassHash(classLink()).items).toMatchObject([
     { title: '=1+1 <b>x</b>, 50% & ~选举/2' },
     { title: 'Who can lead?' },
     { title: 'Week 3: Élections, 选举' },
@@ -152,9 +152,9 @@ it(
     page.setPresenting(true);
     await openInitialRun(page);
     expect(summarize(page)).toMatchObject(RUN_INSIDE_FOLD);
-    expect(isOnLectureDetour(page.store.getState())).toBe(true);
+    expect(isOnClassDetour(page.store.getState())).toBe(true);
     exitPageMode(page);
-    expect(page.store.getState()).toMatchObject({ presenting: true, lecture: { at: 2 } });
+    expect(page.store.getState()).toMatchObject({ presenting: true, activeClass: { at: 2 } });
     expect(summarize(page)).toMatchObject(FIRST_STEP_OF_TEACHERS_LESSON);
   },
 );

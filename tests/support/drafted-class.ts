@@ -1,6 +1,6 @@
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
-import { openPlaylistItem } from '../../src/app/features/presenting/class/open-class-item.js';
-import { parsePlaylistHash } from '../../src/app/features/presenting/class/class-items.js';
+import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
+import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
@@ -15,7 +15,7 @@ import { TestRun } from './test-run.js';
 export async function openItemNamed(name: string): Promise<Raftarium> {
   await loadLanguage('en');
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  await openPlaylistItem(page, parsePlaylistHash(`#class=${name}`).items[0]!, 1, () => {});
+  await openClassItem(page, parseClassHash(`#class=${name}`).items[0]!, 1, () => {});
   return page;
 }
 

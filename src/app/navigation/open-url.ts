@@ -1,6 +1,6 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
-import { CLASS_PLAN_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
+import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { decodeIfEncoded } from '../urls/decode-if-encoded.js';
@@ -8,7 +8,7 @@ import {
   COMPARISON_HASH_PREFIX,
   EXERCISE_HASH_PREFIX,
   LOGS_HASH_PREFIX,
-  PLAYLIST_HASH_PREFIX,
+  CLASS_HASH_PREFIX,
   QUESTION_HASH_PREFIX,
   remoteLessonUrl,
   RUN_HASH_PREFIX,
@@ -23,7 +23,7 @@ import {
 } from '../store/runs/saved-browser-tab.js';
 import {
   restoreFreePlayRuns,
-  restoreLectureItem,
+  restoreClassItem,
   restoreSavedBrowserTab,
 } from './restore-browser-tab.js';
 import { loadRecordings, loadScenarios } from '../features/course/scenarios/lazy.js';
@@ -77,11 +77,11 @@ async function openRunFromUrlOrTab(
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
   const { hash } = window.location;
-  const isLecture = hash.startsWith(PLAYLIST_HASH_PREFIX);
-  const resumeLecture = async () => (await loadClass()).resumeLectureFromHash(raftarium, hash);
-  const isOnDetour = isLecture && (await restoreLectureItem(raftarium, savedTab));
+  const isClass = hash.startsWith(CLASS_HASH_PREFIX);
+  const resumeClass = async () => (await loadClass()).resumeClassFromHash(raftarium, hash);
+  const isOnDetour = isClass && (await restoreClassItem(raftarium, savedTab));
   if (isOnDetour) {
-    await resumeLecture();
+    await resumeClass();
     raftarium.toggleSheet(null);
   }
   const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
@@ -91,7 +91,7 @@ async function openRunFromUrlOrTab(
     (await loadRecordings()).showRecordingDescription(raftarium, recording);
   // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
-  if (isOpen && isLecture && !isOnDetour) await resumeLecture();
+  if (isOpen && isClass && !isOnDetour) await resumeClass();
   const coversRun = [
     COMPARISON_HASH_PREFIX,
     LOGS_HASH_PREFIX,
@@ -99,7 +99,7 @@ async function openRunFromUrlOrTab(
     QUESTION_HASH_PREFIX,
   ].some((one) => hash.startsWith(one));
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
-  if (shouldRestore && raftarium.drafts.read(CLASS_PLAN_OPEN_DRAFT_KEY) === true)
+  if (shouldRestore && raftarium.drafts.read(CLASS_EDITOR_OPEN_DRAFT_KEY) === true)
     raftarium.store.setState({ sheet: 'class' });
   return isOpen;
 }
@@ -130,8 +130,8 @@ async function openContentOfUrl(raftarium: Raftarium, url: URL | Location): Prom
       hash.slice(TRACE_HASH_PREFIX.length).split(',').map(decodeIfEncoded),
     );
   }
-  if (hash.startsWith(PLAYLIST_HASH_PREFIX))
-    return (await loadClass()).openLectureFromHash(raftarium, hash);
+  if (hash.startsWith(CLASS_HASH_PREFIX))
+    return (await loadClass()).openClassFromHash(raftarium, hash);
   if (hash.startsWith(EXERCISE_HASH_PREFIX)) {
     raftarium.showExercise(hash.slice(EXERCISE_HASH_PREFIX.length));
     return true;

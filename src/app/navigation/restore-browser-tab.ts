@@ -60,8 +60,8 @@ export async function restoreFreePlayRuns(
   return hasOwnRun;
 }
 
-/** Reopens the lecture item that the tab's last run had suspended. Returns whether there was one. */
-export async function restoreLectureItem(
+/** Reopens the class item that the tab's last run had suspended. Returns whether there was one. */
+export async function restoreClassItem(
   raftarium: Raftarium,
   tab: SavedBrowserTab,
 ): Promise<boolean> {

@@ -17,7 +17,7 @@ import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 import { replaceAddress, replaceHash } from '../store/util/browser-address.js';
-import { presentedLecture } from '../store/modes/class-item.js';
+import { presentedClass } from '../store/modes/class-item.js';
 
 /**
  * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
@@ -39,9 +39,9 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
       .finally(() => {
         if (isEmbedded()) return;
         offerLiveClusterFromHash(raftarium, url.hash);
-        // A link that is entered during a lecture is a detour, so a reload must still find the lecture.
-        const lecture = presentedLecture(raftarium.store.getState());
-        if (lecture !== null) replaceHash(lecture.hash);
+        // A link that is entered during a class is a detour, so a reload must still find the class.
+        const activeClass = presentedClass(raftarium.store.getState());
+        if (activeClass !== null) replaceHash(activeClass.hash);
       });
   };
   window.addEventListener('hashchange', ({ newURL }) => {
@@ -52,7 +52,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   // Handles an address that was entered before this module loaded.
   const { hash, href } = window.location;
   const initial = raftarium.store.getState();
-  const hasWrittenHash = initial.lecture !== null || initial.liveSource !== null;
+  const hasWrittenHash = initial.activeClass !== null || initial.liveSource !== null;
   if (hash !== '' && hash !== firstHash && !hasWrittenHash) openAddress(href);
   if (isEmbedded()) return;
   if (lessonNameInUrl() === null && !hasRunLinkInAddress()) showScenarioInUrl(raftarium);
@@ -121,8 +121,8 @@ function hashOf(state: AppState): string | null {
 /** Sets the URL to the open sheet or comparison, or else to the run's scenario, or else to the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const { runDescription, liveSource, lecture } = state;
-  if (liveSource !== null || lecture !== null) return;
+  const { runDescription, liveSource, activeClass } = state;
+  if (liveSource !== null || activeClass !== null) return;
   const hash = hashOf(state);
   const name = hash === null ? (runDescription?.name ?? runDescription?.recording ?? null) : null;
   const url = new URL(name === null ? `${pageBaseUrl()}${hash ?? ''}` : scenarioUrl(name));

@@ -9,18 +9,21 @@ import {
   type SavedBrowserTab,
   type StoredFreePlayRuns,
 } from '../store/runs/saved-browser-tab.js';
-import { CLASS_PLAN_OPEN_DRAFT_KEY, LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
+import {
+  CLASS_EDITOR_OPEN_DRAFT_KEY,
+  LESSON_EDITOR_OPEN_DRAFT_KEY,
+} from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
 import { serializeDetour } from './stored-detour.js';
-import { suspendedLectureItem } from '../store/modes/class-item.js';
+import { suspendedClassItem } from '../store/modes/class-item.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
 export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
   const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
-  raftarium.drafts.write(CLASS_PLAN_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
+  raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();
@@ -65,7 +68,7 @@ function ownRunsToStore(open: SuspendedRun): StoredFreePlayRuns {
   const isWorthKeeping = ({ position, branches }: SuspendedRun): boolean =>
     position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
   const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
-  const lectureItem = fileOf(suspendedLectureItem(open.state));
+  const lectureItem = fileOf(suspendedClassItem(open.state));
   return {
     ...(lectureItem !== null && { lectureItem }),
     covered: isFreePlay(open.state) ? null : fileOf(own),

@@ -1,14 +1,14 @@
-import { STARTED_FROM_PLAN } from '../features/presenting/class/editor-drafts.js';
+import { STARTED_FROM_EDITOR } from '../features/presenting/class/editor-drafts.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
 import { panelVisibilityOf } from '../store/modes/story-layout.js';
 import { canExitPageMode, exitPageMode } from './exit-page-mode.js';
-import { isOnLectureDetour } from '../store/modes/class-item.js';
+import { isOnClassDetour } from '../store/modes/class-item.js';
 
 /**
- * The modes that Escape exits in presenter mode. Some clickers send Escape, so it ends a lecture only if that leads back
- * to the plan, which keeps the lecturer's place.
+ * The modes that Escape exits in presenter mode. Some clickers send Escape, so it ends a class only if that leads back
+ * to the editor, which keeps the lecturer's place.
  */
 const BRIEF_MODES: ReadonlySet<PageMode | null> = new Set([
   'sheet',
@@ -26,7 +26,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
   const isRunInView = state.sheet === null && state.comparison === null;
   const mayExit =
-    !state.presenting || BRIEF_MODES.has(currentPageMode(state)) || isOnLectureDetour(state);
+    !state.presenting || BRIEF_MODES.has(currentPageMode(state)) || isOnClassDetour(state);
   // In presenter mode, keep the panel open if something is selected. Escape then only closes the selection's menu.
   const keepsPanel = state.presenting && state.selection !== null;
   if (
@@ -42,7 +42,7 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     raftarium.setPanelExpanded(false);
   } else if (mayExit && canExitPageMode(state)) {
     exitPageMode(raftarium);
-  } else if (raftarium.drafts.read(STARTED_FROM_PLAN) === true) {
+  } else if (raftarium.drafts.read(STARTED_FROM_EDITOR) === true) {
     raftarium.setPresenting(false);
   }
 }

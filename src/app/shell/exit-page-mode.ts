@@ -4,7 +4,7 @@ import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { isOnLectureDetour } from '../store/modes/class-item.js';
+import { isOnClassDetour } from '../store/modes/class-item.js';
 
 /** In these modes, nothing is open over the run. */
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'content', 'presenting']);
@@ -18,13 +18,13 @@ export function canExitPageMode(state: AppState): boolean {
   const content = state.embeddedContent;
   if (content === null) return mode === 'presenting' ? !isEmbedded() : mode !== null;
   if (mode === 'sheet' || mode === 'comparison') return state[mode] !== content[mode];
-  return !OUTER_MODES.has(mode) || isOnLectureDetour(state) || hasLeftEmbeddedContent(state);
+  return !OUTER_MODES.has(mode) || isOnClassDetour(state) || hasLeftEmbeddedContent(state);
 }
 
 /** Returns whether another run has taken the place of a frame's content, as after "Next lesson". */
 function hasLeftEmbeddedContent(state: AppState): boolean {
-  const { embeddedContent: content, runDescription, lecture } = state;
-  if (content === null || lecture !== null || !OUTER_MODES.has(currentPageMode(state)))
+  const { embeddedContent: content, runDescription, activeClass } = state;
+  if (content === null || activeClass !== null || !OUTER_MODES.has(currentPageMode(state)))
     return false;
   return (
     (content.sheet ?? content.comparison) !== null ||

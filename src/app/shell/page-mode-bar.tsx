@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Suspense } from 'react';
-import { LectureMenu } from '../features/presenting/class/lazy.js';
+import { ClassMenu } from '../features/presenting/class/lazy.js';
 import { QuestionTitle } from '../features/course/scenarios/lazy.js';
 import { questionAnsweredByRun } from '../store/modes/mode-stack.js';
 import { currentPageMode, isRunCoveredBySheet, type PageMode } from '../store/modes/page-modes.js';
@@ -24,7 +24,7 @@ export function PageModeBar() {
   const { raftarium } = useApp();
   const mode = useAppState(currentPageMode);
   const isInClass =
-    useAppState(({ lecture }) => lecture !== null) &&
+    useAppState(({ activeClass }) => activeClass !== null) &&
     (mode === 'presenting' || mode === 'comparison');
   const isRunVisible = useAppState(
     (state) => !isRunCoveredBySheet(state) && state.comparison === null,
@@ -33,7 +33,7 @@ export function PageModeBar() {
   return (
     <div className={mode === null && !hasExit ? 'mode-bar' : 'mode-bar in-mode'}>
       <ModeName />
-      <Suspense>{isInClass && <LectureMenu />}</Suspense>
+      <Suspense>{isInClass && <ClassMenu />}</Suspense>
       {isRunVisible && <ActiveBugBadge />}
       {isRunVisible && <FaultBadge />}
       {hasExit && (

@@ -28,7 +28,7 @@ import {
   keepPresenterWindowForReload,
   mirrorStyleSheets,
 } from '../features/presenting/presenter/presenter-window-lifecycle.js';
-import { NextPlaylistItemTitle } from '../features/presenting/class/class-menu.js';
+import { NextClassItemTitle } from '../features/presenting/class/class-menu.js';
 import { PresenterNotes } from '../features/presenting/presenter/presenter-notes.js';
 import { activePanelToolName, lessonProgressOf } from '../store/state/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
@@ -170,8 +170,8 @@ function NowAndNext() {
   const isInDetour = useAppState(isOnDetour);
   const isLesson =
     useAppState((state) => lessonProgressOf(state.tool) !== undefined) && !isInDetour;
-  const isInLecture = useAppState((state) => state.lecture !== null) && !isInDetour;
-  const slide = useAppState((state) => state.lecture?.slideAt(state));
+  const isInClass = useAppState((state) => state.activeClass !== null) && !isInDetour;
+  const slide = useAppState((state) => state.activeClass?.slideAt(state));
   const isOver = slide === 'end';
   const stopTitle = useStopHeadline()?.title;
   const coming = useAppState(nextStop);
@@ -189,7 +189,7 @@ function NowAndNext() {
   function nextText(): ReactNode {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
     if (coming !== null) return <StoryItemText item={coming} />;
-    if (isInLecture && hasEnded) return <NextPlaylistItemTitle />;
+    if (isInClass && hasEnded) return <NextClassItemTitle />;
     const { moment: next, skipped } = raftarium.peekNextStep();
     if (skipped) return skippedHeadline(skipped, pageWords).title;
     return headlineForMoment(next, pageWords, next.world.event.facts).title;

@@ -17,7 +17,7 @@ import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadCauses } from '../features/controls/why/lazy.js';
 import { loadFaults } from '../features/controls/faults/lazy.js';
 import { loadPredict } from '../features/controls/predict/lazy.js';
-import { isInLecture, showsPlannedLogs } from '../store/modes/class-item.js';
+import { isInClass, showsLogsOfClass } from '../store/modes/class-item.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
@@ -31,16 +31,16 @@ export function shortcutActionFor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
 ): (() => void) | null {
   const state = raftarium.store.getState();
-  const { selection, preferences, presenting, view, liveSource, lecture } = state;
+  const { selection, preferences, presenting, view, liveSource, activeClass } = state;
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
   if (
     shiftKey &&
     (presenting || state.sheet === null) &&
-    lecture !== null &&
+    activeClass !== null &&
     /^Page(Down|Up)$/.test(key)
   )
-    return () => lecture.openItem(lecture.at + (key === 'PageDown' ? 1 : -1));
+    return () => activeClass.openItem(activeClass.at + (key === 'PageDown' ? 1 : -1));
   if (isRunPausedBySheet(state) && !KEYS_IN_SHEETS.has(lowerKey)) {
     if (state.sheet === 'logs') return logAnswerActionFor(raftarium, key);
     // In presenter mode, let the key through, because a clicker's next step closes the sheet.
@@ -143,8 +143,8 @@ function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | n
   if (!presenting && logSheet?.hidden.length === 0) return null;
   const step = (direction: 1 | -1) => {
     const state = raftarium.store.getState();
-    if (state.lecture?.slideAt(state) !== 'end' && pageThroughAnswers(direction)) return;
-    if (showsPlannedLogs(state)) state.lecture?.stepToItem(direction);
+    if (state.activeClass?.slideAt(state) !== 'end' && pageThroughAnswers(direction)) return;
+    if (showsLogsOfClass(state)) state.activeClass?.stepToItem(direction);
     else raftarium.stepLogAnswers(direction);
   };
   const player = { step, toggle: () => step(1), toStart() {}, toEnd() {} };
@@ -159,9 +159,9 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
   step: (direction) => raftarium.stepOver(direction),
   stepByStop(direction) {
     const state = raftarium.store.getState();
-    // Outside a lecture, stepping past a scenario's end opens the suggested next scenario. Stepping back from a
+    // Outside a class, stepping past a scenario's end opens the suggested next scenario. Stepping back from a
     // scenario's start returns to the previous scenario.
-    const place = isInLecture(state) ? undefined : currentStop(state)?.place;
+    const place = isInClass(state) ? undefined : currentStop(state)?.place;
     if (direction === 1 && place === 'end')
       void loadScenarios().then(({ openSuggestedScenario }) => openSuggestedScenario(raftarium));
     else if (direction === -1 && place === 'start')

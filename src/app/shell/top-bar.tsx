@@ -1,6 +1,6 @@
 import { Menu } from 'lucide-react';
 import { Suspense, type ReactNode } from 'react';
-import { ClassPlanButton } from '../features/teacher-tools/class-editor/class-editor-button.js';
+import { ClassEditorButton } from '../features/teacher-tools/class-editor/class-editor-button.js';
 import { OpenFullPageLink } from '../features/sharing/embed/lazy.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenting/presenter/presenter-window-lifecycle.js';
@@ -123,7 +123,7 @@ function ToolButtons() {
           {top.presentWord}
         </button>
       )}
-      <ClassPlanButton />
+      <ClassEditorButton />
       <SheetToggleButton sheet="help">{sheets.help}</SheetToggleButton>
     </>
   );

@@ -18,8 +18,8 @@ export const QUESTION_HASH_PREFIX = '#question=';
 export const LESSON_URL_PARAM = 'lesson';
 /** Starts the hash that opens recorded runs. Their URLs follow, separated by commas. */
 export const TRACE_HASH_PREFIX = '#trace=';
-/** Starts the hash of a lecture's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
-export const PLAYLIST_HASH_PREFIX = '#class=';
+/** Starts the hash of a class's link: `#class=lesson/leader,scenario/figure-8&at=2`. */
+export const CLASS_HASH_PREFIX = '#class=';
 
 /** The page's URL without a scenario, a lesson, a query or a hash. */
 export function pageBaseUrl(): string {

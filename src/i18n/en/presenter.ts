@@ -1,6 +1,6 @@
 /** Presenter mode. */
 export const enPresenter = {
-  plan: {
+  editor: {
     intro:
       'Play with the cluster, and then add your run here. It becomes a series of stops that you can edit, present and print.',
     addRun: 'Add my current run',

@@ -2,7 +2,7 @@ import type { PresenterWords } from '../en/presenter.js';
 
 /** Presenter mode. */
 export const zhPresenter: PresenterWords = {
-  plan: {
+  editor: {
     intro: '先操作集群，再把这次运行添加到这里。它会分成若干站，供你编辑、演示和打印。',
     addRun: '添加当前运行',
     addOther: '添加场景、课程或链接',

@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test';
 import { words } from '../../support/words.js';
 import type { RaftariumPage } from './raftarium-page.js';
 
-/** Makes a run with a write and a crash, and adds it to the plan. Returns the buttons of its stops. */
+/** Makes a run with a write and a crash, and adds it to the class. Returns the buttons of its stops. */
 export async function planCrashOfLeader(app: RaftariumPage): Promise<Locator> {
   await app.openEmptyRun();
   await app.advance(1000);
@@ -12,7 +12,7 @@ export async function planCrashOfLeader(app: RaftariumPage): Promise<Locator> {
   await app.advance(1000);
   for (const name of [words.page.share.title, words.share.addToClass])
     await app.page.getByRole('button', { name, exact: true }).click();
-  const stops = app.page.locator('.plan-strip button');
+  const stops = app.page.locator('.class-editor-strip button');
   await stops.first().waitFor();
   return stops;
 }

@@ -125,7 +125,7 @@ const tourMenus: Tour = async (app, check) => {
   await app.open('/lesson/write/');
   await visit('the steps of a lesson', page.locator('.step-number'));
   await app.open('/#class=scenario/replication,lesson/write');
-  await visit('the items of a class', page.locator('.lecture-name'));
+  await visit('the items of a class', page.locator('.class-name'));
 };
 
 const tourSheets: Tour = async (app, check) => {

@@ -17,8 +17,8 @@ export function chooseHeadlineKind(state: AppState) {
   if (problems.length > 0) return 'load-problems';
   if (loadNotes !== null) return 'load-warnings';
   if (visibleSenderNote(state) !== null) return 'sender-note';
-  const slide = state.lecture?.slideAt(state);
-  if (slide === 'end') return 'lecture-slide';
+  const slide = state.activeClass?.slideAt(state);
+  if (slide === 'end') return 'class-slide';
   const isInvestigating = viewpoint !== null || causalChain !== null;
   if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating) return 'lesson';
   const stop = currentStop(state);

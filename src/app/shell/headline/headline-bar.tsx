@@ -23,7 +23,7 @@ import { currentPageMode } from '../../store/modes/page-modes.js';
 const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
   'description',
   'stop',
-  'lecture-slide',
+  'class-slide',
   'node-view',
 ]);
 

@@ -14,7 +14,7 @@ import {
 import { PredictionHeadline } from '../../features/controls/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/panels/server-knowledge/lazy.js';
 import { ClickedEntryHeadline } from '../../features/controls/why/lazy.js';
-import { LectureSlideHeadline } from '../../features/presenting/class/lazy.js';
+import { ClassSlideHeadline } from '../../features/presenting/class/lazy.js';
 import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 
@@ -30,7 +30,7 @@ const HEADLINE_COMPONENTS = {
   entry: ClickedEntryHeadline,
   description: ScenarioHeadline,
   stop: ScenarioHeadline,
-  'lecture-slide': LectureSlideHeadline,
+  'class-slide': ClassSlideHeadline,
   members: MembershipHeadline,
   // The reading column has the step's text.
   lesson: () => null,

@@ -12,7 +12,7 @@ import {
   ExerciseSheet,
   LogQuestionSheet,
 } from '../../features/explore/log-questions/lazy.js';
-import { ClassPlanSheet } from '../../features/teacher-tools/class-editor/lazy.js';
+import { ClassEditorSheet } from '../../features/teacher-tools/class-editor/lazy.js';
 import { ChallengeList } from '../../features/course/scenarios/lazy.js';
 import { ScenarioGallery } from '../../features/explore/gallery/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
@@ -25,7 +25,7 @@ import './sheets.css';
 const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   lessons: LessonListSheet,
   make: LessonEditorSheet,
-  class: ClassPlanSheet,
+  class: ClassEditorSheet,
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,
   'break-it': BreakItSheet,

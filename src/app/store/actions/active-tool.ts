@@ -34,7 +34,7 @@ function keepByHand(current: Tool | null, requested: Tool | null): Tool | null {
 
 /**
  * Offers a Play or Step press to the active tool, and returns whether the press was handled. If the tool declines and
- * is hiding a lesson's step or a lecture's headline, the tool is closed. The press is then offered to the lesson.
+ * is hiding a lesson's step or a class's headline, the tool is closed. The press is then offered to the lesson.
  */
 export function delegateToTool(
   controller: PlayheadController,

@@ -5,7 +5,7 @@ import type { createCommandActions } from './command-actions.js';
 import { currentPageMode, type PageMode } from '../modes/page-modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
-import { isLectureItem, isOnLectureDetour } from '../modes/class-item.js';
+import { isClassItem, isOnClassDetour } from '../modes/class-item.js';
 
 type Actions = ViewActions &
   BranchActions &
@@ -26,18 +26,18 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
     presenting: () => actions.setPresenting(false),
     live: () => actions.detachLiveSource(),
     content: () =>
-      isOnLectureDetour(get()) ? actions.returnToLectureItem() : actions.returnToFreePlay(),
+      isOnClassDetour(get()) ? actions.returnToClassItem() : actions.returnToFreePlay(),
   };
 
   /** Leaves the innermost mode. Does nothing in free play. */
   function exit(): void {
     const mode = currentPageMode(get());
     if (mode === null) return;
-    const closesItem = mode === 'comparison' && get().comparison === get().lecture?.comparison;
+    const closesItem = mode === 'comparison' && get().comparison === get().activeClass?.comparison;
     leave[mode]();
-    // Sheets and comparisons replace each other, so a lecture's logs or comparison must be shown again.
-    if (!closesItem && currentPageMode(get()) === 'presenting' && isLectureItem(get()))
-      actions.returnToLectureItem();
+    // Sheets and comparisons replace each other, so a class's logs or comparison must be shown again.
+    if (!closesItem && currentPageMode(get()) === 'presenting' && isClassItem(get()))
+      actions.returnToClassItem();
   }
 
   return {

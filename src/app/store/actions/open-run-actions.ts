@@ -17,7 +17,7 @@ import { isPredicting } from '../modes/page-modes.js';
 import { clusterSetupOf } from '../state/setup-of.js';
 import { EMPTY_UNDO_HISTORY } from '../state/undo-history.js';
 import type { UndoRecorder } from '../undo/undo-recorder.js';
-import { isInLecture, isLectureItem, suspendedLectureItem } from '../modes/class-item.js';
+import { isInClass, isClassItem, suspendedClassItem } from '../modes/class-item.js';
 
 /** The view in which scenarios, lessons and counterexamples open, because their text refers to it. */
 const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
@@ -70,24 +70,24 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
 
   /**
    * Returns the mode stack for a run that suspends the user's own. Such runs replace each other instead of nesting, so
-   * Exit returns to free play, or to the current item of a lecture.
+   * Exit returns to free play, or to the current item of a class.
    */
   function modesOverOwnRun(): readonly StackedMode[] {
     const open = captureRun(controller);
-    const item = isLectureItem(open.state) ? open : suspendedLectureItem(open.state);
+    const item = isClassItem(open.state) ? open : suspendedClassItem(open.state);
     return [{ mode: 'content', returnTo: item ?? freePlayRunOf(open) }];
   }
 
   /**
    * Replaces the open run, as one undoable action. `isOwn` says whether the new run becomes the user's free-play run.
-   * By default, it does if the replaced run was the free-play run. During a lecture, it never does.
+   * By default, it does if the replaced run was the free-play run. During a class, it never does.
    */
   function replaceRun(place: RunPlace, isOwn = runToReturnTo(get()) === null): void {
     const { tool } = get();
     recorder.asOneAction('replace-run', () => {
       recorder.noteEdit();
       show(place, {
-        modeStack: isOwn && !isInLecture(get()) ? [] : modesOverOwnRun(),
+        modeStack: isOwn && !isInClass(get()) ? [] : modesOverOwnRun(),
         ...(isPredicting(tool) && { tool }),
       });
     });
@@ -172,30 +172,30 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
      * playing when it was suspended.
      */
     returnToFreePlay(): void {
-      set({ lecture: null, beforePresenting: null });
+      set({ activeClass: null, beforePresenting: null });
       resume(freePlayRunOf(captureRun(controller)));
     },
 
-    /** Makes the open run the lecture's item, in place of any item that it has suspended. */
-    markAsLectureItem(): void {
+    /** Makes the open run the class's item, in place of any item that it has suspended. */
+    markAsClassItem(): void {
       const returnTo = runToReturnTo(get()) && freePlayRunOf(captureRun(controller));
-      const item: StackedMode = { mode: 'content', returnTo, isLectureItem: true };
+      const item: StackedMode = { mode: 'content', returnTo, isClassItem: true };
       set(withDetourStart({ modeStack: [item] }, detourStartOf(get())));
     },
 
-    /** Returns to the lecture's item where it was left, paused. */
-    returnToLectureItem(): void {
-      const item = suspendedLectureItem(get());
+    /** Returns to the class's item where it was left, paused. */
+    returnToClassItem(): void {
+      const item = suspendedClassItem(get());
       if (item !== null) resume({ ...item, state: { ...item.state, playing: false } });
-      const { lecture, logSheet } = get();
-      if (lecture === null) return;
-      const { comparison, logSheet: planned } = lecture;
+      const { activeClass, logSheet } = get();
+      if (activeClass === null) return;
+      const { comparison, logSheet: planned } = activeClass;
       set({ comparison, sheet: planned && 'logs' });
       // Answers that were revealed stay so, unless the sheet has shown other logs since.
       if (planned !== null && planned.question !== logSheet?.question) set({ logSheet: planned });
     },
 
-    /** Leaves a counterexample and reopens the Break it sheet. Any lecture stays open. */
+    /** Leaves a counterexample and reopens the Break it sheet. Any class stays open. */
     returnToBreakIt(): void {
       const entry = findMode(get().modeStack, 'counterexample');
       if (entry === undefined) return;

@@ -16,7 +16,7 @@ import {
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
 import { foldsOf } from '../playback/folds.js';
-import { presentedLecture } from '../modes/class-item.js';
+import { presentedClass } from '../modes/class-item.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;
@@ -160,18 +160,18 @@ export function createStepActions(
       controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
     },
 
-    /** Goes to the next or the previous step, unless a lesson or a lecture handles the press itself. */
+    /** Goes to the next or the previous step, unless a lesson or a class handles the press itself. */
     stepOver(direction: 1 | -1): void {
       finishStepAnimation();
       const stepIn = (tool: Tool) =>
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
       const { tool } = get();
-      // Do not advance the lecture from here during a lesson, because the lesson opens the next item itself after its
+      // Do not advance the class from here during a lesson, because the lesson opens the next item itself after its
       // last step.
       const isInLessonOrDetour =
         lessonProgressOf(tool) !== undefined || isOnDetour({ ...get(), branch: controller.branch });
-      if (!isInLessonOrDetour && presentedLecture(get())?.stepToItem(direction) === true) return;
+      if (!isInLessonOrDetour && presentedClass(get())?.stepToItem(direction) === true) return;
       viewActions.restoreTabIfPresenting();
       if (direction === 1) stepForward();
       else stepBack();

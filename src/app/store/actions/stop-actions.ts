@@ -11,7 +11,7 @@ import {
 import type { createStepActions } from './step-actions.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
 import type { ViewActions } from './view-actions.js';
-import { isInLecture } from '../modes/class-item.js';
+import { isInClass } from '../modes/class-item.js';
 
 type Actions = ViewActions &
   ReturnType<typeof createPlaybackActions> &
@@ -56,13 +56,13 @@ export function createScenarioStopActions(controller: PlayheadController, action
     stepByStop(direction: 1 | -1): void {
       const state = get();
       const stop = direction === 1 ? nextStop(state) : previousStop(state);
-      if (!isFollowingScenarioStops(state) || state.lecture?.slideAt(state) === 'end')
+      if (!isFollowingScenarioStops(state) || state.activeClass?.slideAt(state) === 'end')
         actions.stepOver(direction);
       else if (stop !== null) {
         actions.restoreTabIfPresenting();
         if (direction === 1) advanceToNextStop();
         else goToStop(stop);
-      } else if (isInLecture(state) || direction === 1) actions.stepOver(direction);
+      } else if (isInClass(state) || direction === 1) actions.stepOver(direction);
     },
   };
 }

@@ -9,7 +9,7 @@ import type { Preferences } from '../state/preferences.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
 import type {
   LogViewName,
-  Lecture,
+  ActiveClass,
   NodeViewpoint,
   LoadProgress,
   DiagramSelection,
@@ -212,8 +212,8 @@ export function createViewActions(
       set({ presenterWindow });
     },
 
-    startLecture(lecture: Lecture): void {
-      set({ lecture });
+    startClass(activeClass: ActiveClass): void {
+      set({ activeClass });
     },
 
     /** Closes any sheet or temporary tab in presenter mode, so that it does not hide the next event or task. */

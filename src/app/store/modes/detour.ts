@@ -2,7 +2,7 @@ import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js'
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
 import { lessonGoalOf, type DetourStart, type AppState } from '../state/app-state.js';
-import { isOnLectureDetour } from './class-item.js';
+import { isOnClassDetour } from './class-item.js';
 
 /**
  * Records where a detour starts. It saves `baseTab`, since the visible tab may have been opened only to issue the
@@ -48,7 +48,7 @@ export function isScriptedRun(state: AppState): boolean {
   const { presenting, runDescription, liveSource } = state;
   const hasScript = runDescription !== null && !hasChallengeGoal(runDescription);
   if (lessonGoalOf(state.tool) !== undefined) return false;
-  const isImprovised = isFreePlay(state) || (runDescription === null && isOnLectureDetour(state));
+  const isImprovised = isFreePlay(state) || (runDescription === null && isOnClassDetour(state));
   return liveSource === null && !isImprovised && (presenting || hasScript);
 }
 

@@ -2,7 +2,7 @@ import { byHandToolOf, type AppState, type StackedMode } from '../state/app-stat
 import { isOnDetour } from './detour.js';
 import { findMode } from './mode-stack.js';
 import { isSameScenarioOrLesson } from './same-content.js';
-import { isLectureItem, showsPlannedLogs } from './class-item.js';
+import { isClassItem, showsLogsOfClass } from './class-item.js';
 
 const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean =>
   findMode(modeStack, name) !== undefined;
@@ -13,7 +13,7 @@ const isOnStack = ({ modeStack }: AppState, name: StackedMode['mode']): boolean 
  * active while their field in `AppState` is set.
  */
 const IS_ACTIVE = {
-  sheet: (state) => state.sheet !== null && !showsPlannedLogs(state),
+  sheet: (state) => state.sheet !== null && !showsLogsOfClass(state),
   comparison: ({ comparison }) => comparison !== null,
   viewpoint: ({ viewpoint }) => viewpoint !== null,
   tool: ({ tool }) => tool !== null && tool.name !== 'lesson' && !isPredicting(tool),
@@ -40,13 +40,13 @@ export const currentPageMode = (state: AppState): PageMode | null =>
 
 /**
  * Returns whether the current run was opened after presenter mode began. Exit then closes the run first, and stays in
- * presenter mode. The items of a planned lecture do not count, because Exit ends the lecture as a whole.
+ * presenter mode. The items of a class do not count, because Exit ends the class as a whole.
  */
 function wasRunOpenedWhilePresenting(state: AppState): boolean {
-  const { beforePresenting: before, runDescription, liveSource, lecture } = state;
+  const { beforePresenting: before, runDescription, liveSource, activeClass } = state;
   if (IS_ACTIVE.live(state)) return liveSource !== before?.liveSource;
   if (!IS_ACTIVE.content(state)) return false;
-  if (lecture !== null) return !isLectureItem(state);
+  if (activeClass !== null) return !isClassItem(state);
   return before === null || !isSameScenarioOrLesson(runDescription, before.runDescription);
 }
 

@@ -25,7 +25,7 @@ export interface StoredFreePlayRuns {
   readonly replaced: string | null;
   /** The run to which Redo returns. */
   readonly undone: string | null;
-  /** The item to which Exit returns first, if the open run is a detour from a lecture. */
+  /** The item to which Exit returns first, if the open run is a detour from a class. This name is stored. */
   readonly lectureItem?: string;
 }
 

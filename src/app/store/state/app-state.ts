@@ -209,25 +209,25 @@ export type SheetName =
   | 'help';
 
 /** A sequence of lessons and scenarios that a lecturer presents. */
-export interface Lecture {
+export interface ActiveClass {
   /** The names of its items, in order. */
   readonly items: readonly string[];
   /** The index of the current item. */
   readonly at: number;
-  /** The URL hash of the lecture at its current item. */
+  /** The URL hash of the class at its current item. */
   readonly hash: string;
   /** The current item's logs as they were planned, or null for any other kind of item. */
   readonly logSheet: LogSheet | null;
   /** The current item's comparison, or null for any other kind of item. */
   readonly comparison: CapabilityName | null;
   /**
-   * Opens the next or previous lecture item if a step in this direction would leave the current item. Returns whether
+   * Opens the next or previous class item if a step in this direction would leave the current item. Returns whether
    * the step was handled.
    */
   readonly stepToItem: (direction: 1 | -1) => boolean;
   /** Opens the item at a position, if there is one. */
   readonly openItem: (at: number) => void;
-  /** The slide that replaces the headline: a scenario's description, or the lecture's end. */
+  /** The slide that replaces the headline: a scenario's description, or the class's end. */
   readonly slideAt: (state: AppState) => 'title' | 'end' | null;
 }
 
@@ -277,12 +277,12 @@ export type StackedMode =
   /**
    * A scenario, lesson or other run with a description is open. The mode remains even if an action replaces that run.
    * `returnTo` is null if the user added the description to their own run. In that case, Exit keeps the run open.
-   * For a run that was opened during a lecture, `returnTo` is the lecture's item.
+   * For a run that was opened during a class, `returnTo` is the class's item.
    */
   | {
       readonly mode: 'content';
       readonly returnTo: SuspendedRun | null;
-      readonly isLectureItem?: true;
+      readonly isClassItem?: true;
     }
   /** The run shows the effect of changed rules. */
   | { readonly mode: 'counterexample'; readonly returnTo: SuspendedRun }
@@ -464,7 +464,7 @@ export interface AppState extends RunState {
   readonly beforePresenting: Pick<AppState, 'runDescription' | 'liveSource'> | null;
   /** The lecturer's second window, with controls and notes. */
   readonly presenterWindow: WindowProxy | null;
-  readonly lecture: Lecture | null;
+  readonly activeClass: ActiveClass | null;
   readonly pausedWhileHidden: boolean;
   /** The reasons why a link or file could not be opened, until the user closes them. */
   readonly problems: readonly ValidationProblem[];

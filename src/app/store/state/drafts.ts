@@ -51,7 +51,7 @@ export const LESSON_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> =
   checkboxDraftKey('lesson-editor-open');
 
 /** True if Plan a class was open when the tab was saved for a reload. */
-export const CLASS_PLAN_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('playlist.open');
+export const CLASS_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('playlist.open');
 
 /** What the user has entered into sheets and forms. */
 export interface Drafts {

@@ -44,7 +44,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     embeddedContent: null,
     presenting: false,
     beforePresenting: null,
-    lecture: null,
+    activeClass: null,
     presenterWindow: null,
     pausedWhileHidden: false,
     problems: [],

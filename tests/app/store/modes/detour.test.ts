@@ -17,7 +17,7 @@ function openScenario(): Raftarium {
   return raftarium;
 }
 
-function openLecture(): Raftarium {
+function openClass(): Raftarium {
   const raftarium = openScenario();
   raftarium.setPresenting(true);
   return raftarium;
@@ -41,7 +41,7 @@ describe('A detour', () => {
       while (raftarium.branch().parent !== null) raftarium.stepOver(-1);
     },
   };
-  const runs = { 'a scenario': openScenario, 'a lecture': openLecture };
+  const runs = { 'a scenario': openScenario, 'a class': openClass };
   const cases = Object.entries(runs).flatMap(([run, open]) =>
     Object.entries(exits).map(([way, goBack]) => ({ run, open, way, goBack })),
   );

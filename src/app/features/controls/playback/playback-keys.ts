@@ -26,7 +26,7 @@ export function playbackActionForKey(
       return () => stepByStop(1);
     case 'PageUp':
       return () => stepByStop(-1);
-    // Some clickers send these keys. Outside a lecture, they scroll.
+    // Some clickers send these keys. Outside a class, they scroll.
     case 'ArrowDown':
     case 'ArrowUp':
       return presenting ? () => stepByStop(key === 'ArrowDown' ? 1 : -1) : null;

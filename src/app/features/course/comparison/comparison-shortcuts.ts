@@ -5,7 +5,7 @@ import {
   type PlaybackTarget,
 } from '../../controls/playback/playback-keys.js';
 import type { PairedRuns } from './paired-runs.js';
-import { presentedLecture } from '../../../store/modes/class-item.js';
+import { presentedClass } from '../../../store/modes/class-item.js';
 
 /** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
 const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
@@ -26,20 +26,20 @@ export function interceptComparisonKeys(
     runs.clock.getState().time === (direction === 1 ? runs.to : runs.from);
   function step(direction: 1 | -1): void {
     const state = raftarium.store.getState();
-    const lecture = presentedLecture(state);
+    const activeClass = presentedClass(state);
     const leavesComparison =
-      lecture !== null && (isAtEdge(direction) || lecture.slideAt(state) === 'end');
+      activeClass !== null && (isAtEdge(direction) || activeClass.slideAt(state) === 'end');
     if (!leavesComparison) runs.step(direction);
-    else if (lecture.items[lecture.at] === `comparison/${state.comparison}`)
-      lecture.stepToItem(direction);
+    else if (activeClass.items[activeClass.at] === `comparison/${state.comparison}`)
+      activeClass.stepToItem(direction);
     // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
     // Exit.
     else raftarium.setComparison(null);
   }
   function stepByStop(direction: 1 | -1): void {
-    const { runDescription, lecture } = raftarium.store.getState();
+    const { runDescription, activeClass } = raftarium.store.getState();
     const returnsToScenario =
-      direction === -1 && isAtEdge(direction) && runDescription !== null && lecture === null;
+      direction === -1 && isAtEdge(direction) && runDescription !== null && activeClass === null;
     if (returnsToScenario) raftarium.setComparison(null);
     else step(direction);
   }

@@ -47,7 +47,7 @@ import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
-import { isLectureItem, presentedLecture } from '../../../store/modes/class-item.js';
+import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
@@ -105,7 +105,7 @@ export function openLessonStep(
     raftarium.showProblems(problems);
     if (problems.length > 0) return;
     path = raftarium.branch().id;
-    if (progress !== undefined && isLectureItem({ modeStack })) raftarium.markAsLectureItem();
+    if (progress !== undefined && isClassItem({ modeStack })) raftarium.markAsClassItem();
     // If an author is previewing the lesson, Exit must still return to the editor after another run opens.
     const trial = progress && findMode(modeStack, 'demonstration');
     if (trial !== undefined) raftarium.showDemonstration(trial.returnTo, trial.leftSheet);
@@ -281,9 +281,9 @@ export async function openStepOrAdjacentLesson(
     return;
   }
   const direction = step < 0 ? -1 : 1;
-  const lecture = presentedLecture(raftarium.store.getState());
-  if (lecture !== null) {
-    lecture.stepToItem(direction);
+  const activeClass = presentedClass(raftarium.store.getState());
+  if (activeClass !== null) {
+    activeClass.stepToItem(direction);
     return;
   }
   const lesson = adjacentLesson(await loadCourseLessons(), runDescription, direction);

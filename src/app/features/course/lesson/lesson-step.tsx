@@ -28,7 +28,7 @@ import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { lazyComponent } from '../../../ui/lazy-component.js';
 import type { StepProps } from './use-active-step.js';
 import { lessonGoalOf } from '../../../store/state/app-state.js';
-import { isInLecture } from '../../../store/modes/class-item.js';
+import { isInClass } from '../../../store/modes/class-item.js';
 
 const WrongAnswersReview = lazyComponent(
   async () => (await import('./wrong-answers-review.js')).WrongAnswersReview,
@@ -45,7 +45,7 @@ export function LessonStepContent({
   const localize = useLocalizer();
   const text = useAnnouncedRef<HTMLDivElement>();
   const presenting = useAppState((state) => state.presenting);
-  const inLecture = useAppState(isInLecture);
+  const inClass = useAppState(isInClass);
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Answers that may belong to another lesson get no feedback and cannot be handed in.
   const isInDoubt = !presenting && loadLessonProgress(runDescription).inherited === 'unconfirmed';
@@ -89,7 +89,7 @@ export function LessonStepContent({
         <InheritedAnswersPrompt runDescription={runDescription} onResolved={rerender} />
       )}
       {isDone && (
-        <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !inLecture} />
+        <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !inClass} />
       )}
       {isTestOver && !isInDoubt && (
         <Suspense>

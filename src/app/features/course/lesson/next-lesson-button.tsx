@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { use } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { isOnLectureDetour, presentedLecture } from '../../../store/modes/class-item.js';
+import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
@@ -13,7 +13,7 @@ import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 /**
  * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
- * hidden in a custom lesson outside a lecture, so that students do not leave before they hand in their result.
+ * hidden in a custom lesson outside a class, so that students do not leave before they hand in their result.
  */
 export function NextLessonButton({
   runDescription,
@@ -24,19 +24,20 @@ export function NextLessonButton({
 }): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords();
-  const lecture = useAppState(presentedLecture);
+  const activeClass = useAppState(presentedClass);
   const course = use(loadCourseLessons());
   const next = adjacentLesson(course, runDescription, 1);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
-  if (isCustomLesson && lecture === null) return null;
+  if (isCustomLesson && activeClass === null) return null;
   function openNext(): void {
-    if (isOnLectureDetour(raftarium.store.getState())) raftarium.returnToLectureItem();
-    else if (lecture !== null) lecture.stepToItem(1);
+    if (isOnClassDetour(raftarium.store.getState())) raftarium.returnToClassItem();
+    else if (activeClass !== null) activeClass.stepToItem(1);
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }
   const courseLabel = next === undefined ? words.toList : words.toNext;
-  const secondPart = lecture && omittedSplitLessonHalf(course, runDescription, lecture.items);
+  const secondPart =
+    activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.items);
   return (
     <>
       {secondPart && (
@@ -52,7 +53,8 @@ export function NextLessonButton({
         className={isPrimary ? 'next-lesson primary' : 'next-lesson'}
         onClick={ignoreDoubleClick(openNext)}
       >
-        {lecture === null ? courseLabel : words.goOn} <ArrowRight size="1em" aria-hidden="true" />
+        {activeClass === null ? courseLabel : words.goOn}{' '}
+        <ArrowRight size="1em" aria-hidden="true" />
       </button>
     </>
   );

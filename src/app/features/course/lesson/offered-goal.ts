@@ -3,7 +3,7 @@ import {
   GOAL_BY_LESSON,
   type LessonGoalName,
 } from '../../../../teaching/scenarios/scenario-names.js';
-import { isInLecture } from '../../../store/modes/class-item.js';
+import { isInClass } from '../../../store/modes/class-item.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
 
@@ -12,7 +12,7 @@ export function goalOfferedBy(
   state: AppState,
   runDescription: RunDescription | null = state.runDescription,
 ): LessonGoalName | undefined {
-  if (runDescription === null || isInLecture(state)) return undefined;
+  if (runDescription === null || isInClass(state)) return undefined;
   const lesson = lessonIdOf(runDescription);
   return Object.entries(GOAL_BY_LESSON).find(([name]) => name === lesson)?.[1];
 }

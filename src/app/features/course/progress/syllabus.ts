@@ -71,7 +71,7 @@ export function adjacentLesson(
 
 /**
  * Some lessons were split in two, and older lectures list only the first half. Given a first half, this returns the
- * second half, unless the lecture's `items` already include it.
+ * second half, unless the class's `items` already include it.
  */
 export function omittedSplitLessonHalf(
   course: readonly RunDescription[],

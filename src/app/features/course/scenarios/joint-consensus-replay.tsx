@@ -2,7 +2,7 @@ import { Fragment, Suspense } from 'react';
 import { findOriginalOfRerun } from '../../../../core/history/corrected-rerun.js';
 import { findMissingJointQuorums } from '../../../../teaching/scenarios/missing-joint-quorums.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
-import { loadBugLab } from '../../panels/violations/lazy.js';
+import { loadViolations } from '../../panels/violations/lazy.js';
 import { useScenarioWords } from './words.js';
 import { VoterSetTallies } from '../../controls/members/lazy.js';
 
@@ -24,7 +24,7 @@ export function JointConsensusReplayButton({ solvedAt }: { readonly solvedAt: nu
   const { joint } = useScenarioWords();
   async function replay(): Promise<void> {
     raftarium.seekEvent(solvedAt);
-    const { openRerunWithoutBug } = await loadBugLab();
+    const { openRerunWithoutBug } = await loadViolations();
     await openRerunWithoutBug(raftarium, raftarium.playhead().moment, joint.title);
     raftarium.selectTab('story');
   }

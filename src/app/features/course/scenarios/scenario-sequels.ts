@@ -14,7 +14,7 @@ import {
   LISTED_TOPICS,
   type NonChallengeScenarioName,
 } from './scenario-order.js';
-import { isInLecture } from '../../../store/modes/class-item.js';
+import { isInClass } from '../../../store/modes/class-item.js';
 
 /** The suggestion at a scenario's end. */
 type WatchNextSuggestion =
@@ -38,14 +38,14 @@ export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNex
 }
 
 /**
- * Returns what to watch after the open scenario. In a lecture, no next scenario is suggested, because the lecture has
+ * Returns what to watch after the open scenario. In a class, no next scenario is suggested, because the class has
  * its own order.
  */
 export function suggestedNextScenario(state: AppState): WatchNextSuggestion | null {
   const name = state.runDescription?.name ?? null;
   if (name === null || isBuiltInChallenge(name)) return null;
   const sequel = watchNextSuggestionFor(name);
-  return sequel?.kind === 'next' && isInLecture(state) ? null : sequel;
+  return sequel?.kind === 'next' && isInClass(state) ? null : sequel;
 }
 
 /** Opens the suggestion for the open scenario, if there is one. */

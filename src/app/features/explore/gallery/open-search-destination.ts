@@ -10,7 +10,7 @@ import type { LessonName } from '../../../../teaching/scenarios/lesson-loaders.j
 import { questionAnsweredByRun } from '../../../store/modes/mode-stack.js';
 import { activeStops } from '../../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../store/store.js';
-import { loadBugLab } from '../../panels/violations/lazy.js';
+import { loadViolations } from '../../panels/violations/lazy.js';
 import { loadLesson } from '../../course/lesson/lazy.js';
 import { SHOWS_ROLES_DRAFT_KEY } from '../../panels/roles/shows-roles.js';
 import { openBundledRecording } from '../../course/scenarios/open-recording.js';
@@ -62,7 +62,7 @@ export async function openSearchDestination(
     raftarium.setPanelExpanded(true);
   } else {
     raftarium.toggleSheet(null);
-    if ('bug' in place) (await loadBugLab()).openBugRepro(raftarium, place.bug);
+    if ('bug' in place) (await loadViolations()).openBugRepro(raftarium, place.bug);
     else await openBundledRecording(raftarium, place.recording);
   }
 }

@@ -13,7 +13,7 @@ import {
   type LogAnswerName,
   type LogSheet,
 } from '../../../store/state/log-sheet.js';
-import { showsPlannedLogs } from '../../../store/modes/class-item.js';
+import { showsLogsOfClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../../ui/toggle-switch.js';
@@ -44,7 +44,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
   const { raftarium } = useApp();
-  const isPlanned = useAppState(showsPlannedLogs);
+  const isPlanned = useAppState(showsLogsOfClass);
   const [input, setInput] = useLogEditorState(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);

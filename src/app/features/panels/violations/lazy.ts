@@ -1,7 +1,9 @@
 import { lazyComponent } from '../../../ui/lazy-component.js';
 
-export const loadBugLab = () => import('./index.js');
+export const loadViolations = () => import('./index.js');
 
-export const ViolationHeadline = lazyComponent(async () => (await loadBugLab()).ViolationHeadline);
-export const ViolationPanel = lazyComponent(async () => (await loadBugLab()).ViolationPanel);
-export const PanicPanel = lazyComponent(async () => (await loadBugLab()).PanicPanel);
+export const ViolationHeadline = lazyComponent(
+  async () => (await loadViolations()).ViolationHeadline,
+);
+export const ViolationPanel = lazyComponent(async () => (await loadViolations()).ViolationPanel);
+export const PanicPanel = lazyComponent(async () => (await loadViolations()).PanicPanel);

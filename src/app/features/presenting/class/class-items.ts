@@ -6,10 +6,10 @@ import {
   type ScenarioName,
 } from '../../../../teaching/scenarios/scenario-names.js';
 import { decodeIfEncoded } from '../../../urls/decode-if-encoded.js';
-import { PLAYLIST_HASH_PREFIX } from '../../../urls/page-urls.js';
+import { CLASS_HASH_PREFIX } from '../../../urls/page-urls.js';
 
 /** The length of a class's link up to which the editor accepts pasted links. */
-export const MAX_PLAYLIST_LENGTH = 64_000;
+export const MAX_CLASS_LINK_LENGTH = 64_000;
 
 export const MAX_TITLE_LENGTH = 80;
 
@@ -27,17 +27,17 @@ type BuiltInItem =
   | { readonly comparison: CapabilityName };
 
 /** A built-in item has a title only if the lecturer has renamed it. */
-export type PlaylistItem = LinkedItem | (BuiltInItem & { readonly title?: string });
+export type ClassItem = LinkedItem | (BuiltInItem & { readonly title?: string });
 
-/** The items of a lecture, the index of the current one, and any unknown names in its link. */
-export interface LecturePlaylist {
-  readonly items: readonly PlaylistItem[];
+/** The items of a class, the index of the current one, and any unknown names in its link. */
+export interface ClassLink {
+  readonly items: readonly ClassItem[];
   readonly at: number;
   readonly unknown: readonly string[];
 }
 
-export function formatPlaylistHash({ items, at }: Pick<LecturePlaylist, 'items' | 'at'>): string {
-  return `${PLAYLIST_HASH_PREFIX}${items.map(playlistItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
+export function formatClassHash({ items, at }: Pick<ClassLink, 'items' | 'at'>): string {
+  return `${CLASS_HASH_PREFIX}${items.map(classItemName).join(',')}${at === 0 ? '' : `&at=${at + 1}`}`;
 }
 
 /** Percent-encodes with `~` in place of `%`, because a class's link is decoded as a whole before it is split. */
@@ -52,7 +52,7 @@ const escapePart = (text: string): string =>
 const unescapePart = (text: string): string => decodeIfEncoded(text.replaceAll('~', '%'));
 
 /** Returns an item's name as used in URLs, such as `scenario/figure-8`. */
-export function playlistItemName(item: PlaylistItem): string {
+export function classItemName(item: ClassItem): string {
   if ('kind' in item) return [item.kind, item.title, item.text].map(escapePart).join('/');
   const name = builtInItemName(item);
   return item.title === undefined ? name : `${name}/${escapePart(item.title)}`;
@@ -63,29 +63,27 @@ function builtInItemName(item: BuiltInItem): string {
   return 'lesson' in item ? `lesson/${item.lesson}` : `scenario/${item.scenario}`;
 }
 
-export const ALL_PLAYLIST_ITEMS: readonly PlaylistItem[] = [
+export const ALL_CLASS_ITEMS: readonly ClassItem[] = [
   ...LESSON_NAMES.map((lesson) => ({ lesson })),
   ...SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)).map((scenario) => ({ scenario })),
   ...CAPABILITY_NAMES.map((comparison) => ({ comparison })),
 ];
 
-export function findPlaylistItem(name: string): PlaylistItem | undefined {
+export function findClassItem(name: string): ClassItem | undefined {
   const [kind, ...parts] = name.split('/').map(unescapePart);
   if (kind === 'run' || kind === 'logs') {
     const [title, text] = parts;
     return title && text ? { kind, title: title.slice(0, MAX_TITLE_LENGTH), text } : undefined;
   }
   const [id, title] = parts;
-  const item = ALL_PLAYLIST_ITEMS.find((one) => playlistItemName(one) === `${kind}/${id}`);
+  const item = ALL_CLASS_ITEMS.find((one) => classItemName(one) === `${kind}/${id}`);
   return item && title ? { ...item, title: title.slice(0, MAX_TITLE_LENGTH) } : item;
 }
 
-export function parsePlaylistHash(hash: string): LecturePlaylist {
-  const [names = '', ...options] = decodeIfEncoded(hash.slice(PLAYLIST_HASH_PREFIX.length)).split(
-    '&',
-  );
+export function parseClassHash(hash: string): ClassLink {
+  const [names = '', ...options] = decodeIfEncoded(hash.slice(CLASS_HASH_PREFIX.length)).split('&');
   const requested = names.split(',').filter((name) => name !== '');
-  const found = requested.map(findPlaylistItem);
+  const found = requested.map(findClassItem);
   const items = found.filter((item) => item !== undefined);
   const position = Number(new URLSearchParams(options.join('&')).get('at') ?? 1);
   return {

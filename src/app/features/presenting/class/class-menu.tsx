@@ -2,34 +2,34 @@ import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { MenuButton } from '../../../ui/menu.js';
-import { findPlaylistItem } from './class-items.js';
-import { usePlaylistTitleLookup } from './use-item-titles.js';
-import { isOnLectureDetour } from '../../../store/modes/class-item.js';
+import { findClassItem } from './class-items.js';
+import { useClassTitleLookup } from './use-item-titles.js';
+import { isOnClassDetour } from '../../../store/modes/class-item.js';
 import './class-menu.css';
 
-/** The titles of the current lecture's items, in order. */
-function usePlaylistTitles(): readonly string[] {
-  const titleFor = usePlaylistTitleLookup();
-  const names = useAppState((state) => state.lecture?.items) ?? [];
-  return names.flatMap((name) => findPlaylistItem(name) ?? []).map(titleFor);
+/** The titles of the current class's items, in order. */
+function useClassTitles(): readonly string[] {
+  const titleFor = useClassTitleLookup();
+  const names = useAppState((state) => state.activeClass?.items) ?? [];
+  return names.flatMap((name) => findClassItem(name) ?? []).map(titleFor);
 }
 
-/** The items of the lecture, with the current one marked. Pressing an item opens it. */
-export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }) {
-  const titles = usePlaylistTitles();
+/** The items of the class, with the current one marked. Pressing an item opens it. */
+export function ClassItemList({ onOpen }: { readonly onOpen?: () => void }) {
+  const titles = useClassTitles();
   const { presenterWindow } = useLocalizedCatalog(presenterWords);
-  const lecture = useAppState((state) => state.lecture);
-  if (lecture === null) return null;
+  const activeClass = useAppState((state) => state.activeClass);
+  if (activeClass === null) return null;
   return (
     <ol className="class-order row" aria-label={presenterWindow.order}>
       {titles.map((title, i) => (
         <li key={i}>
           <button
             type="button"
-            aria-current={i === lecture.at ? 'step' : undefined}
+            aria-current={i === activeClass.at ? 'step' : undefined}
             onClick={() => {
               onOpen?.();
-              lecture.openItem(i);
+              activeClass.openItem(i);
             }}
           >
             {i + 1}. {title}
@@ -40,20 +40,20 @@ export function LecturePlaylistView({ onOpen }: { readonly onOpen?: () => void }
   );
 }
 
-/** Shows the lecture's current item in the top bar, with a menu for skipping to another item. */
-export function LectureMenu() {
-  const titles = usePlaylistTitles();
+/** Shows the class's current item in the top bar, with a menu for skipping to another item. */
+export function ClassMenu() {
+  const titles = useClassTitles();
   const { presenterWindow, end } = useLocalizedCatalog(presenterWords);
   // Logs and comparisons cover the headline, which otherwise announces the end.
   const showsEnd = useAppState(
     (state) =>
-      (state.sheet ?? state.comparison) !== null && state.lecture?.slideAt(state) === 'end',
+      (state.sheet ?? state.comparison) !== null && state.activeClass?.slideAt(state) === 'end',
   );
-  const position = useAppState((state) => state.lecture?.at ?? 0);
+  const position = useAppState((state) => state.activeClass?.at ?? 0);
   return (
     <>
       <MenuButton
-        className="lecture-name plain"
+        className="class-name plain"
         label={presenterWindow.order}
         button={
           <>
@@ -65,10 +65,10 @@ export function LectureMenu() {
           </>
         }
       >
-        {(close) => <LecturePlaylistView onOpen={close} />}
+        {(close) => <ClassItemList onOpen={close} />}
       </MenuButton>
       {showsEnd && (
-        <p className="lecture-end section-title" role="alert">
+        <p className="class-end section-title" role="alert">
           {end}
         </p>
       )}
@@ -76,10 +76,10 @@ export function LectureMenu() {
   );
 }
 
-/** The title of the next item, or a note that the lecture is over. After a detour, the current item is next. */
-export function NextPlaylistItemTitle() {
+/** The title of the next item, or a note that the class is over. After a detour, the current item is next. */
+export function NextClassItemTitle() {
   const { end } = useLocalizedCatalog(presenterWords);
-  const position = useAppState((state) => state.lecture?.at ?? 0);
-  const isOnDetour = useAppState(isOnLectureDetour);
-  return <>{usePlaylistTitles()[isOnDetour ? position : position + 1] ?? end}</>;
+  const position = useAppState((state) => state.activeClass?.at ?? 0);
+  const isOnDetour = useAppState(isOnClassDetour);
+  return <>{useClassTitles()[isOnDetour ? position : position + 1] ?? end}</>;
 }

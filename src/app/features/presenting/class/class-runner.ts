@@ -6,33 +6,33 @@ import { currentStop } from '../../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../../store/playback/step-targets.js';
 import type { Raftarium } from '../../../store/store.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
-import { addStopsToOwnRun, openPlaylistItem } from './open-class-item.js';
+import { addStopsToOwnRun, openClassItem } from './open-class-item.js';
 import {
-  formatPlaylistHash,
-  ALL_PLAYLIST_ITEMS,
-  playlistItemName,
-  parsePlaylistHash,
-  type PlaylistItem,
+  formatClassHash,
+  ALL_CLASS_ITEMS,
+  classItemName,
+  parseClassHash,
+  type ClassItem,
 } from './class-items.js';
-import { resumeReturnToPlan } from './return-to-editor.js';
+import { resumeReturnToEditor } from './return-to-editor.js';
 import { replaceHash } from '../../../store/util/browser-address.js';
-import { isLectureItem, showsPlannedLogs } from '../../../store/modes/class-item.js';
+import { isClassItem, showsLogsOfClass } from '../../../store/modes/class-item.js';
 import { showsImpossibleLogs } from '../../explore/log-questions/answer-paging.js';
 
-/** A lecture's items, and the index and content of the current one. */
-interface LecturePosition extends LinkedContent {
-  readonly items: readonly PlaylistItem[];
+/** A class's items, and the index and content of the current one. */
+interface ClassPosition extends LinkedContent {
+  readonly items: readonly ClassItem[];
   readonly at: number;
 }
 
-/** Opens the first item of a lecture's link, or the one where the lecturer was. Returns false if it has no items. */
-export async function openLectureFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
-  const { items, at, unknown } = parsePlaylistHash(hash);
+/** Opens the first item of a class's link, or the one where the lecturer was. Returns false if it has no items. */
+export async function openClassFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
+  const { items, at, unknown } = parseClassHash(hash);
   if (items.length > 0) {
     raftarium.setPresenting(true);
     await openItem(raftarium, items, at, 1);
   }
-  const names = ALL_PLAYLIST_ITEMS.map(playlistItemName);
+  const names = ALL_CLASS_ITEMS.map(classItemName);
   if (unknown.length > 0)
     raftarium.showProblems(
       unknown.map((name) => ({
@@ -44,32 +44,32 @@ export async function openLectureFromHash(raftarium: Raftarium, hash: string): P
   return items.length > 0;
 }
 
-/** Continues a lecture whose current item is already open, as after a reload. */
-export async function resumeLectureFromHash(raftarium: Raftarium, hash: string): Promise<void> {
-  const { items, at } = parsePlaylistHash(hash);
+/** Continues a class whose current item is already open, as after a reload. */
+export async function resumeClassFromHash(raftarium: Raftarium, hash: string): Promise<void> {
+  const { items, at } = parseClassHash(hash);
   const item = items[at];
   if (item === undefined) return;
   const content = 'kind' in item ? await readLinkedItem(item) : {};
   await addStopsToOwnRun(raftarium, item, content);
   enterItem(raftarium, { items, at, ...content });
-  resumeReturnToPlan(raftarium);
+  resumeReturnToEditor(raftarium);
 }
 
 /** Makes the open run the current item, and shows the item's logs or comparison over it. */
-function enterItem(raftarium: Raftarium, position: LecturePosition): void {
-  raftarium.markAsLectureItem();
-  setLecturePosition(raftarium, position);
-  raftarium.returnToLectureItem();
+function enterItem(raftarium: Raftarium, position: ClassPosition): void {
+  raftarium.markAsClassItem();
+  setClassPosition(raftarium, position);
+  raftarium.returnToClassItem();
 }
 
 /** The fields of the state that determine which picture the class sees. */
 const PICTURE_FIELDS = ['moment', 'tool', 'lastStop', 'sheet', 'logSheet', 'comparison'] as const;
 
-function setLecturePosition(
+function setClassPosition(
   raftarium: Raftarium,
-  position: LecturePosition,
+  position: ClassPosition,
   /**
-   * The app state when the lecture's closing slide appeared. The slide stays until the picture changes.
+   * The app state when the class's closing slide appeared. The slide stays until the picture changes.
    */
   closedAt?: AppState,
 ): void {
@@ -77,29 +77,29 @@ function setLecturePosition(
   const item = items[at];
   const isClosed = (state: AppState) =>
     closedAt !== undefined && PICTURE_FIELDS.every((field) => state[field] === closedAt[field]);
-  raftarium.startLecture({
-    items: items.map(playlistItemName),
+  raftarium.startClass({
+    items: items.map(classItemName),
     at,
-    hash: formatPlaylistHash(position),
+    hash: formatClassHash(position),
     logSheet,
     comparison: item !== undefined && 'comparison' in item ? item.comparison : null,
     openItem: (to) => void openItem(raftarium, items, to, 1),
     stepToItem(direction) {
       const state = raftarium.store.getState();
-      if (!isLectureItem(state)) return false;
+      if (!isClassItem(state)) return false;
       if (isClosed(state)) {
         if (direction === -1) showSummary(raftarium, position);
-      } else if (logSheet !== null && !showsPlannedLogs(state)) raftarium.returnToLectureItem();
+      } else if (logSheet !== null && !showsLogsOfClass(state)) raftarium.returnToClassItem();
       else if (hasAnswerToStep(state, direction)) stepAnswers(raftarium, direction);
       else if (!isAtItemBoundary(raftarium, direction)) return false;
       else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
         showSummary(raftarium, position);
-      else if (at + direction === items.length) setLecturePosition(raftarium, position, state);
+      else if (at + direction === items.length) setClassPosition(raftarium, position, state);
       else void openItem(raftarium, items, at + direction, direction);
       return true;
     },
     slideAt(state) {
-      if (!state.presenting || state.playing || isOnDetour(state) || !isLectureItem(state))
+      if (!state.presenting || state.playing || isOnDetour(state) || !isClassItem(state))
         return null;
       if (isClosed(state)) return 'end';
       if (state.runDescription?.name == null) return null;
@@ -110,11 +110,11 @@ function setLecturePosition(
   });
 }
 
-/** Returns whether a step reveals an answer about the item's logs, or hides one that the plan had hidden. */
-function hasAnswerToStep({ lecture, logSheet }: AppState, direction: 1 | -1): boolean {
-  if (lecture?.logSheet == null || logSheet === null) return false;
+/** Returns whether a step reveals an answer about the item's logs, or hides one that the lecturer had hidden. */
+function hasAnswerToStep({ activeClass, logSheet }: AppState, direction: 1 | -1): boolean {
+  if (activeClass?.logSheet == null || logSheet === null) return false;
   const { length } = logSheet.hidden;
-  return direction === 1 ? length > 0 : length < lecture.logSheet.hidden.length;
+  return direction === 1 ? length > 0 : length < activeClass.logSheet.hidden.length;
 }
 
 /** Reveals or hides one answer. If the logs cannot occur, the other questions have no answers and need no press. */
@@ -127,27 +127,27 @@ function stepAnswers(raftarium: Raftarium, direction: 1 | -1): void {
  * Goes to a run's last stop, or reveals all answers about logs. A lesson stays where
  * it is, because it has its own conclusion.
  */
-function showSummary(raftarium: Raftarium, position: LecturePosition): void {
+function showSummary(raftarium: Raftarium, position: ClassPosition): void {
   const end = raftarium.store.getState().runDescription?.outline?.stops.at(-1);
   if (end !== undefined) raftarium.goToStop(end);
   enterItem(raftarium, position);
   if (position.logSheet !== undefined) raftarium.showLogSheet({ ...position.logSheet, hidden: [] });
 }
 
-/** Opens a lecture item at its start. If the lecturer is stepping backwards, the item opens at its last step. */
+/** Opens a class item at its start. If the lecturer is stepping backwards, the item opens at its last step. */
 async function openItem(
   raftarium: Raftarium,
-  items: readonly PlaylistItem[],
+  items: readonly ClassItem[],
   at: number,
   direction: 1 | -1,
 ): Promise<void> {
   const item = items[at];
   if (item === undefined) return;
-  await openPlaylistItem(raftarium, item, direction, (content) => {
+  await openClassItem(raftarium, item, direction, (content) => {
     const position = { ...content, items, at };
     if (direction === -1) showSummary(raftarium, position);
     else enterItem(raftarium, position);
-    replaceHash(formatPlaylistHash(position));
+    replaceHash(formatClassHash(position));
     // The sheet stays open between two items with logs, and would keep its scroll position.
     if (content.logSheet !== undefined)
       document.querySelector('.sheet')?.scrollTo({ top: 0, behavior: 'instant' });

@@ -5,10 +5,10 @@ import {
 } from '../../../../core/history/json-validators.js';
 import { checkboxDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 
-/** Set while a class that was started from the plan is being presented. */
-export const STARTED_FROM_PLAN = checkboxDraftKey('playlist.presented');
+/** Set while a class that was started from the editor is being presented. */
+export const STARTED_FROM_EDITOR = checkboxDraftKey('playlist.presented');
 
-/** Asks the plan to add the current run when it opens. */
+/** Asks the editor to add the current run when it opens. */
 export const ADDS_CURRENT_RUN = checkboxDraftKey('playlist.adding');
 
 const index = integerRangeValidator(0, 1000);

@@ -1,3 +1,3 @@
-export { LectureMenu } from './class-menu.js';
-export { LectureSlideHeadline } from './class-slide-headline.js';
-export { openLectureFromHash, resumeLectureFromHash } from './class-runner.js';
+export { ClassMenu } from './class-menu.js';
+export { ClassSlideHeadline } from './class-slide-headline.js';
+export { openClassFromHash, resumeClassFromHash } from './class-runner.js';

@@ -14,15 +14,15 @@ import { loadLessonFile } from '../../course/progress/syllabus.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
 import { draftStops } from './own-run-stops.js';
-import type { PlaylistItem } from './class-items.js';
+import type { ClassItem } from './class-items.js';
 
 /**
  * Opens an item's run, and then calls `onOpen`, unless the user has cancelled the loading. A lesson opens at its last
  * step if the lecturer is stepping backwards.
  */
-export async function openPlaylistItem(
+export async function openClassItem(
   raftarium: Raftarium,
-  item: PlaylistItem,
+  item: ClassItem,
   direction: 1 | -1,
   onOpen: (content: LinkedContent) => void,
 ): Promise<void> {
@@ -58,7 +58,7 @@ export async function openPlaylistItem(
  */
 export async function addStopsToOwnRun(
   raftarium: Raftarium,
-  item: PlaylistItem,
+  item: ClassItem,
   { document }: LinkedContent,
 ): Promise<boolean> {
   const own = raftarium.store.getState().runDescription;

@@ -7,10 +7,10 @@ import { capitalizeName } from '../../../ui/formatting.js';
 import { loadCourseLessons } from '../../course/progress/syllabus.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
-import type { PlaylistItem } from './class-items.js';
+import type { ClassItem } from './class-items.js';
 
 /** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
-export function usePlaylistTitleLookup(): (item: PlaylistItem) => string {
+export function useClassTitleLookup(): (item: ClassItem) => string {
   const words = useScenarioWords();
   const capabilities = useLocalizedCatalog(capabilityWords);
   const localize = useLocalizer();

@@ -5,10 +5,10 @@ import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { locateLessonStep } from '../../course/progress/step-lookup.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
 import { RunDescriptionCard } from '../../course/scenarios/run-description-card.js';
-import { LecturePlaylistView, NextPlaylistItemTitle } from '../class/class-menu.js';
+import { ClassItemList, NextClassItemTitle } from '../class/class-menu.js';
 import { lessonProgressOf } from '../../../store/state/app-state.js';
 
-/** Notes on the current scenario or lesson step, and on what follows in the lecture. */
+/** Notes on the current scenario or lesson step, and on what follows in the class. */
 export function PresenterNotes() {
   const { presenterWindow } = useLocalizedCatalog(presenterWords);
   const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
@@ -19,7 +19,7 @@ export function PresenterNotes() {
       {isLesson && !isDetour && <StepNotes />}
       {!isLesson && !isUsersRun && <RunDescriptionCard isNotes />}
       <Suspense>
-        <LecturePlaylistView />
+        <ClassItemList />
       </Suspense>
     </section>
   );
@@ -31,7 +31,7 @@ function StepNotes() {
   const localize = useLocalizer();
   const lesson = useAppState((state) => state.runDescription?.lesson);
   const stepIndex = useAppState((state) => lessonProgressOf(state.tool)?.step ?? 0);
-  const isInLecture = useAppState((state) => state.lecture !== null);
+  const isInClass = useAppState((state) => state.activeClass !== null);
   if (lesson === undefined) return null;
   const step = locateLessonStep(lesson, stepIndex)?.step;
   const next = locateLessonStep(lesson, stepIndex + 1)?.step;
@@ -50,10 +50,10 @@ function StepNotes() {
         <Note name={presenterWindow.whatItShows}>{localize(step.seen)}</Note>
       )}
       {nextText !== undefined && <Note name={presenterWindow.next}>{localize(nextText)}</Note>}
-      {next === undefined && isInLecture && (
+      {next === undefined && isInClass && (
         <Note name={presenterWindow.next}>
           <Suspense>
-            <NextPlaylistItemTitle />
+            <NextClassItemTitle />
           </Suspense>
         </Note>
       )}

@@ -1,14 +1,14 @@
 import { LESSON_HASH_PREFIX } from '../../../urls/page-urls.js';
-import { openPlaylistItem } from '../../presenting/class/open-class-item.js';
-import type { PlaylistItem } from '../../presenting/class/class-items.js';
+import { openClassItem } from '../../presenting/class/open-class-item.js';
+import type { ClassItem } from '../../presenting/class/class-items.js';
 import type { HandOutPart } from './hand-out-pages.js';
 
 /** Returns an item of a class as a part of its hand-out. Answers that the item hides stay hidden. */
-export function playlistPart(item: PlaylistItem, title: string): HandOutPart {
+export function handOutPartOfItem(item: ClassItem, title: string): HandOutPart {
   return {
     title,
     open: (scratch) =>
-      openPlaylistItem(scratch, item, 1, ({ logSheet, problems }) => {
+      openClassItem(scratch, item, 1, ({ logSheet, problems }) => {
         if (problems !== undefined) throw new Error(JSON.stringify(problems));
         if (logSheet !== undefined) scratch.showLogSheet(logSheet);
         if ('comparison' in item) scratch.setComparison(item.comparison);

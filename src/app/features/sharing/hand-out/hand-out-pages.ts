@@ -8,7 +8,7 @@ import { showStop } from '../export/scratch-page.js';
 import { captureInlineSvg } from '../export/stop-pictures.js';
 import { createStopLinker } from './stop-links.js';
 
-/** A run, a lesson, a comparison or typed logs. `playlistPart` makes one for an item of a class. */
+/** A run, a lesson, a comparison or typed logs. `handOutPartOfItem` makes one for an item of a class. */
 export interface HandOutPart {
   readonly title: string;
   /** Opens the part on a scratch store, which starts as a copy of the page's run. Throws if the part is damaged. */

@@ -12,13 +12,13 @@ import {
   withAnswersHidden,
 } from '../../presenting/class/linked-item.js';
 import {
-  MAX_PLAYLIST_LENGTH,
+  MAX_CLASS_LINK_LENGTH,
   MAX_TITLE_LENGTH,
-  playlistItemName,
+  classItemName,
 } from '../../presenting/class/class-items.js';
 import '../../../ui/check.css';
 
-const LINK_DRAFT = textDraftKey('playlist.link', MAX_PLAYLIST_LENGTH);
+const LINK_DRAFT = textDraftKey('playlist.link', MAX_CLASS_LINK_LENGTH);
 const TITLE_DRAFT = textDraftKey('playlist.title', MAX_TITLE_LENGTH);
 
 interface Props {
@@ -31,9 +31,9 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Adds the lecturer's own run, logs or lesson to the playlist, or says why its link cannot be added. */
+/** Adds the lecturer's own run, logs or lesson to the class, or says why its link cannot be added. */
 export function AddLinkForm({ usedLength, onAdd }: Props) {
-  const { ownItem: words, plan } = useLocalizedCatalog(presenterWords);
+  const { ownItem: words, editor } = useLocalizedCatalog(presenterWords);
   const problemWords = useLocalizedCatalog(fileProblemWords);
   const localize = useLocalizer();
   const [link = '', setLink] = usePersistedDraft(LINK_DRAFT);
@@ -51,12 +51,12 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
     const item = {
       ...pasted,
       title:
-        pasted.title || localize(document?.runDescription?.title ?? '') || plan.kinds[pasted.kind],
+        pasted.title ||
+        localize(document?.runDescription?.title ?? '') ||
+        editor.kinds[pasted.kind],
     };
-    const name = playlistItemName(
-      logSheet && hidesAnswers ? withAnswersHidden(item, logSheet) : item,
-    );
-    if (usedLength + name.length >= MAX_PLAYLIST_LENGTH) return words.tooLong;
+    const name = classItemName(logSheet && hidesAnswers ? withAnswersHidden(item, logSheet) : item);
+    if (usedLength + name.length >= MAX_CLASS_LINK_LENGTH) return words.tooLong;
     onAdd(name);
     setLink(undefined);
     setTitle(undefined);

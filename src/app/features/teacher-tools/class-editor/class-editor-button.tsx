@@ -3,13 +3,13 @@ import { useApp, useWords } from '../../../ui/app-context.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { SheetToggleButton } from '../../../ui/sheet-button.js';
-import { loadDraftPlaylist } from '../../presenting/class/stored-item-names.js';
+import { loadStoredItemNames } from '../../presenting/class/stored-item-names.js';
 
-const hasPlan = (): boolean => !isEmbedded() && loadDraftPlaylist().length > 0;
+const hasClass = (): boolean => !isEmbedded() && loadStoredItemNames().length > 0;
 
-/** Switches between the run and Plan a class. Only a user who has begun a plan sees it. */
-export function ClassPlanButton(): Markup {
+/** Switches between the run and Plan a class. Only a user who has begun a class sees it. */
+export function ClassEditorButton(): Markup {
   const { myClass } = useWords().top;
-  const isShown = useSyncExternalStore(useApp().raftarium.drafts.subscribe, hasPlan, () => false);
+  const isShown = useSyncExternalStore(useApp().raftarium.drafts.subscribe, hasClass, () => false);
   return isShown ? <SheetToggleButton sheet="class">{myClass}</SheetToggleButton> : null;
 }

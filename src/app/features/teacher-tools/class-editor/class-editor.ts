@@ -10,9 +10,14 @@ import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 import type { Raftarium } from '../../../store/store.js';
 import { LEFT_CLASS_AT } from '../../presenting/class/editor-drafts.js';
-import { findPlaylistItem, playlistItemName } from '../../presenting/class/class-items.js';
-import { itemOfEntry, loadPlanEntries, savePlanEntries, type PlanEntry } from './class-storage.js';
-import { editableStopsOf, openPlanEntry, unpackedDocumentOf } from './open-entry.js';
+import { findClassItem, classItemName } from '../../presenting/class/class-items.js';
+import {
+  itemOfEntry,
+  loadClassEntries,
+  saveClassEntries,
+  type ClassEntry,
+} from './class-storage.js';
+import { editableStopsOf, openClassEntry, unpackedDocumentOf } from './open-entry.js';
 
 const SELECTED_ITEM = textDraftKey('playlist.item');
 const SELECTED_STOP: DraftKey<number> = {
@@ -20,31 +25,31 @@ const SELECTED_STOP: DraftKey<number> = {
   validate: integerRangeValidator(0, 1000),
 };
 
-/** Earlier releases kept a separate plan in each tab. */
-const PLAN_OF_TAB: DraftKey<readonly string[]> = {
+/** Earlier releases kept a separate class in each tab. */
+const CLASS_OF_TAB: DraftKey<readonly string[]> = {
   name: 'playlist',
   validate: listValidator(Infinity, boundedStringValidator(Infinity)),
 };
 
-type PlanNotice = keyof PresenterWords['plan']['notices'];
+type EditorNotice = keyof PresenterWords['editor']['notices'];
 
-/** Neighbouring items of the plan, or stops of the item with this ID. */
-export type PlanPart =
-  | { readonly entries: readonly PlanEntry[]; readonly index: number }
+/** Neighbouring items of the class, or stops of the item with this ID. */
+export type ClassSection =
+  | { readonly entries: readonly ClassEntry[]; readonly index: number }
   | { readonly id: string; readonly stops: readonly StoryStop[] };
 
 /** A part that was removed or added. Undo reverses only that, so text that was typed since stays. */
-type PlanChange = PlanPart & { readonly isAddition?: true };
+type ClassChange = ClassSection & { readonly isAddition?: true };
 
-interface PlanState {
-  readonly entries: readonly PlanEntry[];
-  readonly selected: PlanEntry | undefined;
+interface EditorState {
+  readonly entries: readonly ClassEntry[];
+  readonly selected: ClassEntry | undefined;
   /** The store that has the selected item open; null while it loads. */
   readonly scratch: Raftarium | null;
-  readonly changes: readonly PlanChange[];
+  readonly changes: readonly ClassChange[];
   /** The additions that Undo has taken out, and that Redo puts back. */
-  readonly undone: readonly PlanPart[];
-  readonly notice: PlanNotice | null;
+  readonly undone: readonly ClassSection[];
+  readonly notice: EditorNotice | null;
   /** The IDs of the entries whose edits do not fit into a link. */
   readonly oversized: readonly string[];
 }
@@ -52,8 +57,8 @@ interface PlanState {
 export const randomId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 /** The lecturer's list of items, and the selection in it. Every change is saved at once. */
-export class ClassPlan {
-  readonly store = createStore<PlanState>()(() => ({
+export class ClassEditor {
+  readonly store = createStore<EditorState>()(() => ({
     entries: [],
     selected: undefined,
     scratch: null,
@@ -70,7 +75,7 @@ export class ClassPlan {
     this.page = page;
   }
 
-  get state(): PlanState {
+  get state(): EditorState {
     return this.store.getState();
   }
 
@@ -79,9 +84,9 @@ export class ClassPlan {
     return this.page.drafts.read(SELECTED_STOP) ?? 0;
   }
 
-  /** Reads the stored plan, and reopens the selected item if another tab has edited it. After a class, selects its last shown stop. */
+  /** Reads the stored class, and reopens the selected item if another tab has edited it. After a class, selects its last shown stop. */
   async load(): Promise<void> {
-    this.#adoptPlanOfTab();
+    this.#adoptClassOfTab();
     const entries = this.#latestEntries();
     const before = this.state.selected;
     const selected =
@@ -101,7 +106,7 @@ export class ClassPlan {
     this.store.setState({ selected, scratch: null });
     drafts.write(SELECTED_ITEM, id);
     drafts.write(SELECTED_STOP, stopIndex);
-    const opening = selected && openPlanEntry(this.page, selected);
+    const opening = selected && openClassEntry(this.page, selected);
     this.#opening = opening;
     const scratch = await opening;
     if (scratch === undefined || opening !== this.#opening) return;
@@ -122,35 +127,35 @@ export class ClassPlan {
     return this.insert(entries, Infinity);
   }
 
-  insert(added: readonly PlanEntry[], index: number): Promise<void> {
+  insert(added: readonly ClassEntry[], index: number): Promise<void> {
     this.notify(null);
     this.#save(this.#latestEntries().toSpliced(index, 0, ...added));
     return this.select(added[0]?.id);
   }
 
-  move(entry: PlanEntry, to: number): void {
+  move(entry: ClassEntry, to: number): void {
     this.#save(this.#entriesWithout([entry]).toSpliced(to, 0, entry));
   }
 
-  remove(entry: PlanEntry): Promise<void> {
+  remove(entry: ClassEntry): Promise<void> {
     const index = this.state.entries.findIndex(({ id }) => id === entry.id);
     this.notify('itemRemoved', { entries: [entry], index });
     return this.takeOut([entry], index);
   }
 
   /** Removes items without recording that for Undo, and selects the item at an index. */
-  takeOut(entries: readonly PlanEntry[], index: number): Promise<void> {
+  takeOut(entries: readonly ClassEntry[], index: number): Promise<void> {
     const rest = this.#entriesWithout(entries);
     this.#save(rest);
     return this.select((rest[index] ?? rest.at(-1))?.id);
   }
 
-  replace(entry: PlanEntry): void {
+  replace(entry: ClassEntry): void {
     this.#save(this.#latestEntries().map((one) => (one.id === entry.id ? entry : one)));
   }
 
   /** Shows a notice, and records what Undo can reverse. */
-  notify(notice: PlanNotice | null, ...latest: readonly PlanChange[]): void {
+  notify(notice: EditorNotice | null, ...latest: readonly ClassChange[]): void {
     this.store.setState(({ changes }) => ({ notice, changes: [...changes, ...latest] }));
   }
 
@@ -166,34 +171,34 @@ export class ClassPlan {
       const latest = this.#latestEntries().find(({ id }) => id === entry.id);
       if (text === null) oversized.push(entry.id);
       else if (latest?.file === file)
-        this.replace({ ...packed, name: playlistItemName({ ...item, text }) });
+        this.replace({ ...packed, name: classItemName({ ...item, text }) });
     }
     this.store.setState({ oversized });
     return oversized.length === 0;
   }
 
-  /** Appends the items that only this tab's earlier plan has. */
-  #adoptPlanOfTab(): void {
-    const names = this.page.drafts.read(PLAN_OF_TAB);
+  /** Appends the items that only this tab's earlier class has. */
+  #adoptClassOfTab(): void {
+    const names = this.page.drafts.read(CLASS_OF_TAB);
     if (names === undefined) return;
     const entries = this.#latestEntries();
     const missing = names.filter(
-      (name) => findPlaylistItem(name) && !entries.some((entry) => entry.name === name),
+      (name) => findClassItem(name) && !entries.some((entry) => entry.name === name),
     );
     this.#save([...entries, ...missing.map((name) => ({ id: randomId(), name }))]);
-    if (this.#isSaved) this.page.drafts.write(PLAN_OF_TAB, undefined);
+    if (this.#isSaved) this.page.drafts.write(CLASS_OF_TAB, undefined);
   }
 
-  #latestEntries(): readonly PlanEntry[] {
-    return this.#isSaved ? loadPlanEntries() : this.state.entries;
+  #latestEntries(): readonly ClassEntry[] {
+    return this.#isSaved ? loadClassEntries() : this.state.entries;
   }
 
-  #entriesWithout(entries: readonly PlanEntry[]): readonly PlanEntry[] {
+  #entriesWithout(entries: readonly ClassEntry[]): readonly ClassEntry[] {
     return this.#latestEntries().filter(({ id }) => entries.every((entry) => entry.id !== id));
   }
 
-  #save(entries: readonly PlanEntry[]): void {
-    this.#isSaved = savePlanEntries(entries);
+  #save(entries: readonly ClassEntry[]): void {
+    this.#isSaved = saveClassEntries(entries);
     this.store.setState({
       entries,
       selected: entries.find(({ id }) => id === this.state.selected?.id),

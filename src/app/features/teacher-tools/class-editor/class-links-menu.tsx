@@ -8,32 +8,32 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { LocalLinkNote } from '../../../ui/local-link-note.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { pageBaseUrl, RUN_HASH_PREFIX } from '../../../urls/page-urls.js';
-import { formatPlaylistHash, MAX_PLAYLIST_LENGTH } from '../../presenting/class/class-items.js';
-import { usePlaylistTitleLookup } from '../../presenting/class/use-item-titles.js';
+import { formatClassHash, MAX_CLASS_LINK_LENGTH } from '../../presenting/class/class-items.js';
+import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { documentWithStops } from '../../course/scenarios/document-with-stops.js';
 import { formatIframeCode } from '../../../urls/iframe-code.js';
-import type { ClassPlan } from './class-editor.js';
-import { itemOfEntry, type PlanEntry } from './class-storage.js';
+import type { ClassEditor } from './class-editor.js';
+import { itemOfEntry, type ClassEntry } from './class-storage.js';
 import { editableStopsOf } from './open-entry.js';
 
-export const classLinkOf = (entries: readonly PlanEntry[]): string =>
-  `${pageBaseUrl()}${formatPlaylistHash({ items: entries.map(itemOfEntry), at: 0 })}`;
+export const classLinkOf = (entries: readonly ClassEntry[]): string =>
+  `${pageBaseUrl()}${formatClassHash({ items: entries.map(itemOfEntry), at: 0 })}`;
 
 /** Offers the link to the class, and the link and embed code of the selected run. */
-export function PlanLinksMenu({ plan }: { readonly plan: ClassPlan }): Markup {
-  const { links } = useLocalizedCatalog(presenterWords).plan;
+export function ClassLinksMenu({ editor }: { readonly editor: ClassEditor }): Markup {
+  const { links } = useLocalizedCatalog(presenterWords).editor;
   return (
     <MenuButton label={links} button={links}>
-      {() => <PlanLinks plan={plan} />}
+      {() => <ClassLinks editor={editor} />}
     </MenuButton>
   );
 }
 
-function PlanLinks({ plan }: { readonly plan: ClassPlan }): Markup {
-  const words = useLocalizedCatalog(presenterWords).plan;
+function ClassLinks({ editor }: { readonly editor: ClassEditor }): Markup {
+  const words = useLocalizedCatalog(presenterWords).editor;
   const preferences = useAppState((state) => state.preferences);
-  const titleOf = usePlaylistTitleLookup();
-  const { entries, selected, scratch } = useStore(plan.store);
+  const titleOf = useClassTitleLookup();
+  const { entries, selected, scratch } = useStore(editor.store);
   const title = selected ? titleOf(itemOfEntry(selected)) : '';
   const [runText, setRunText] = useState<string | null>(null);
   const [copied, setCopied] = useState('');
@@ -59,8 +59,8 @@ function PlanLinks({ plan }: { readonly plan: ClassPlan }): Markup {
     </fieldset>
   );
   return (
-    <div className="plan-menu stack">
-      {link.length > MAX_PLAYLIST_LENGTH ? (
+    <div className="class-editor-menu stack">
+      {link.length > MAX_CLASS_LINK_LENGTH ? (
         <p role="alert">{words.notices.classTooLong}</p>
       ) : (
         field(words.link, link, words.copy)

@@ -1,4 +1,4 @@
-/* All tabs edit one plan. It is stored as a list of item names, and what only the editor needs is stored beside it. */
+/* All tabs edit one class. It is stored as a list of item names, and what only the editor needs is stored beside it. */
 import {
   boundedStringValidator,
   mergeValidators,
@@ -8,12 +8,15 @@ import {
   type Validator,
 } from '../../../../core/history/json-validators.js';
 import { readStored, writeStored } from '../../../store/util/browser-storage.js';
-import { loadDraftPlaylist, saveDraftPlaylist } from '../../presenting/class/stored-item-names.js';
-import { findPlaylistItem, type PlaylistItem } from '../../presenting/class/class-items.js';
+import {
+  loadStoredItemNames,
+  saveStoredItemNames,
+} from '../../presenting/class/stored-item-names.js';
+import { findClassItem, type ClassItem } from '../../presenting/class/class-items.js';
 
 const STORAGE_KEY = 'raftarium.class-edits';
 
-export interface PlanEntry {
+export interface ClassEntry {
   readonly id: string;
   /** The item as it appears in the class's link. */
   readonly name: string;
@@ -27,7 +30,7 @@ export interface PlanEntry {
 }
 
 const text = boundedStringValidator(Infinity);
-const entryValidator: Validator<PlanEntry> = mergeValidators(
+const entryValidator: Validator<ClassEntry> = mergeValidators(
   objectValidator({ id: text, name: text }),
   optionalFieldsValidator({
     file: text,
@@ -36,12 +39,12 @@ const entryValidator: Validator<PlanEntry> = mergeValidators(
 );
 
 /** Returns an entry's item. Entries with unknown names are never loaded. */
-export const itemOfEntry = ({ name }: PlanEntry): PlaylistItem => findPlaylistItem(name)!;
+export const itemOfEntry = ({ name }: ClassEntry): ClassItem => findClassItem(name)!;
 
-export function loadPlanEntries(): readonly PlanEntry[] {
+export function loadClassEntries(): readonly ClassEntry[] {
   const stored = readStored('local', STORAGE_KEY);
-  return loadDraftPlaylist()
-    .filter((name) => findPlaylistItem(name) !== undefined)
+  return loadStoredItemNames()
+    .filter((name) => findClassItem(name) !== undefined)
     .map((name, i) => {
       const entry = tryValidate((ctx) =>
         entryValidator(Array.isArray(stored) ? stored[i] : null, '', ctx),
@@ -52,6 +55,7 @@ export function loadPlanEntries(): readonly PlanEntry[] {
     });
 }
 
-/** Saves the plan. Returns false if the browser refuses. */
-export const savePlanEntries = (entries: readonly PlanEntry[]): boolean =>
-  writeStored('local', STORAGE_KEY, entries) && saveDraftPlaylist(entries.map(({ name }) => name));
+/** Saves the class. Returns false if the browser refuses. */
+export const saveClassEntries = (entries: readonly ClassEntry[]): boolean =>
+  writeStored('local', STORAGE_KEY, entries) &&
+  saveStoredItemNames(entries.map(({ name }) => name));

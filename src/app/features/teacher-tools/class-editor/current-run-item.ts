@@ -9,9 +9,9 @@ import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
 import {
-  findPlaylistItem,
+  findClassItem,
   MAX_TITLE_LENGTH,
-  type PlaylistItem,
+  type ClassItem,
 } from '../../presenting/class/class-items.js';
 
 const ACTIONS_IN_TITLE = 2;
@@ -32,10 +32,10 @@ const TOPICS: readonly RunOutcome['kind'][] = [
 export async function itemOfCurrentRun(
   page: Raftarium,
   takenTitles: readonly string[] = [],
-): Promise<PlaylistItem | 'notSimulated' | 'runTooLong'> {
+): Promise<ClassItem | 'notSimulated' | 'runTooLong'> {
   const { liveSource, runDescription, branch } = page.store.getState();
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
-  const scenario = findPlaylistItem(`scenario/${runDescription?.name}`);
+  const scenario = findClassItem(`scenario/${runDescription?.name}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const document = toRunDocument(page);
   const title = distinctTitle(defaultTitleOf(page), takenTitles);
@@ -67,7 +67,7 @@ function defaultTitleOf({ store }: Raftarium): string {
     preferences: { language },
   } = store.getState();
   const { commandLabels } = loadedWords(language);
-  const { separator, untitled, topics, runTitle } = presenterWords[language].plan;
+  const { separator, untitled, topics, runTitle } = presenterWords[language].editor;
   const latest = branch.actions.slice(-ACTIONS_IN_TITLE);
   // A request in the title would read as the subject of the outcome, which can be an earlier write.
   const named = latest.filter(({ timed }) => timed.command.do !== 'request');

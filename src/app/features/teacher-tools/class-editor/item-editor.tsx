@@ -14,7 +14,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { createAnnouncer } from '../../../ui/screen-reader-announcer.js';
 import { goToStoryItem } from '../../../ui/use-story-items.js';
 import { useTimelineItems } from '../../controls/playback/use-timeline-items.js';
-import type { ClassPlan } from './class-editor.js';
+import type { ClassEditor } from './class-editor.js';
 import { LivePicture } from './live-picture.js';
 import { addStopAtPlayhead } from './class-actions.js';
 import { editableStopsOf } from './open-entry.js';
@@ -39,14 +39,14 @@ const stillFramesOf = (scratch: Raftarium): FrameLoop => ({
 
 /** Shows the selected item. The components inside read the scratch store instead of the page's. */
 export function ItemEditor({
-  plan,
+  editor,
   scratch,
 }: {
-  readonly plan: ClassPlan;
+  readonly editor: ClassEditor;
   readonly scratch: Raftarium;
 }): Markup {
   const { root } = useApp();
-  const { withoutStops } = useLocalizedCatalog(presenterWords).plan;
+  const { withoutStops } = useLocalizedCatalog(presenterWords).editor;
   const problemWords = useLocalizedCatalog(fileProblemWords);
   const preferences = useAppState((state) => state.preferences);
   useLayoutEffect(() => scratch.updatePreferences(preferences), [scratch, preferences]);
@@ -63,7 +63,7 @@ export function ItemEditor({
   const { sheet, problems } = scratch.store.getState();
   if (!hasStops && sheet !== 'logs')
     return (
-      <p className="plan-placeholder muted">
+      <p className="class-editor-placeholder muted">
         {problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ') ||
           withoutStops}
       </p>
@@ -71,36 +71,40 @@ export function ItemEditor({
   return (
     <AppProvider value={app}>
       <LivePicture />
-      {hasStops ? <StopEditor plan={plan} /> : <p className="plan-fields muted">{withoutStops}</p>}
+      {hasStops ? (
+        <StopEditor editor={editor} />
+      ) : (
+        <p className="class-editor-fields muted">{withoutStops}</p>
+      )}
     </AppProvider>
   );
 }
 
-function StopEditor({ plan }: { readonly plan: ClassPlan }): Markup {
+function StopEditor({ editor }: { readonly editor: ClassEditor }): Markup {
   const { raftarium: scratch } = useApp();
-  const words = useLocalizedCatalog(presenterWords).plan;
+  const words = useLocalizedCatalog(presenterWords).editor;
   const stop = useAppState(currentStop);
   const timelineItems = useTimelineItems();
   const fields = useRef<HTMLDivElement>(null);
   function addStop(): void {
-    flushSync(() => addStopAtPlayhead(plan));
+    flushSync(() => addStopAtPlayhead(editor));
     fields.current?.querySelector('textarea')?.focus();
   }
   return (
     <>
-      <StopStrip plan={plan} />
-      <div className="plan-fields stack scrolling" ref={fields}>
+      <StopStrip editor={editor} />
+      <div className="class-editor-fields stack scrolling" ref={fields}>
         {stop === null ? (
           <p className="muted">{words.betweenStops}</p>
         ) : (
-          <StopFields plan={plan} stop={stop} />
+          <StopFields editor={editor} stop={stop} />
         )}
       </div>
       {/* The timeline has a button for each stop, so it comes last in the tab order. */}
-      <div className="plan-steps row">
+      <div className="class-editor-steps row">
         <button
           type="button"
-          className="plan-step"
+          className="class-editor-step"
           aria-label={words.stepBack}
           title={words.stepBack}
           onClick={() => scratch.stepOver(-1)}
@@ -109,7 +113,7 @@ function StopEditor({ plan }: { readonly plan: ClassPlan }): Markup {
         </button>
         <button
           type="button"
-          className="plan-step"
+          className="class-editor-step"
           aria-label={words.stepForward}
           title={words.stepForward}
           onClick={() => scratch.stepOver(1)}
@@ -119,7 +123,7 @@ function StopEditor({ plan }: { readonly plan: ClassPlan }): Markup {
         <button type="button" disabled={stop !== null} onClick={addStop}>
           {words.addStop}
         </button>
-        <div className="plan-timeline">
+        <div className="class-editor-timeline">
           <Timeline {...timelineItems} onPress={(item) => goToStoryItem(scratch, item)} />
         </div>
       </div>

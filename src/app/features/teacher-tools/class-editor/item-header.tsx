@@ -4,43 +4,43 @@ import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { MAX_TITLE_LENGTH } from '../../presenting/class/class-items.js';
-import { usePlaylistTitleLookup } from '../../presenting/class/use-item-titles.js';
-import type { ClassPlan } from './class-editor.js';
+import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
+import type { ClassEditor } from './class-editor.js';
 import { continueRun, renameItem } from './class-actions.js';
-import { itemOfEntry, type PlanEntry } from './class-storage.js';
+import { itemOfEntry, type ClassEntry } from './class-storage.js';
 import { editableStopsOf } from './open-entry.js';
 import { useTypedText } from './use-typed-text.js';
 
 /** Renames, continues, moves and removes the selected item. */
 export function ItemHeader({
-  plan,
+  editor,
   entry,
 }: {
-  readonly plan: ClassPlan;
-  readonly entry: PlanEntry;
+  readonly editor: ClassEditor;
+  readonly entry: ClassEntry;
 }): Markup {
-  const { plan: words, ownItem } = useLocalizedCatalog(presenterWords);
-  const { entries, scratch } = useStore(plan.store);
+  const { editor: words, ownItem } = useLocalizedCatalog(presenterWords);
+  const { entries, scratch } = useStore(editor.store);
   const item = itemOfEntry(entry);
-  const title = usePlaylistTitleLookup()(item);
-  const field = useTypedText(plan, title, MAX_TITLE_LENGTH, (text) => renameItem(plan, text));
+  const title = useClassTitleLookup()(item);
+  const field = useTypedText(editor, title, MAX_TITLE_LENGTH, (text) => renameItem(editor, text));
   const index = entries.indexOf(entry);
   const hasStops = scratch !== null && editableStopsOf(scratch.store.getState()).length > 0;
   const buttons = [
-    [ArrowUp, words.earlier(title), index === 0, () => plan.move(entry, index - 1)],
+    [ArrowUp, words.earlier(title), index === 0, () => editor.move(entry, index - 1)],
     [
       ArrowDown,
       words.later(title),
       index === entries.length - 1,
-      () => plan.move(entry, index + 1),
+      () => editor.move(entry, index + 1),
     ],
-    [Trash2, words.remove(title), false, () => void plan.remove(entry)],
+    [Trash2, words.remove(title), false, () => void editor.remove(entry)],
   ] as const;
   return (
-    <div className="plan-title row">
+    <div className="class-editor-title row">
       <input aria-label={ownItem.title} readOnly={scratch === null} {...field} />
       {hasStops && (
-        <button type="button" onClick={() => void continueRun(plan)}>
+        <button type="button" onClick={() => void continueRun(editor)}>
           {words.openAsRun}
         </button>
       )}

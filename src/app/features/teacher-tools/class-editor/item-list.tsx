@@ -16,38 +16,38 @@ import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { countLessonSteps } from '../../course/progress/step-lookup.js';
 import { loadCourseLessons } from '../../course/progress/syllabus.js';
 import {
-  ALL_PLAYLIST_ITEMS,
-  playlistItemName,
-  type PlaylistItem,
+  ALL_CLASS_ITEMS,
+  classItemName,
+  type ClassItem,
 } from '../../presenting/class/class-items.js';
-import { usePlaylistTitleLookup } from '../../presenting/class/use-item-titles.js';
+import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import { AddLinkForm } from './add-link-form.js';
-import type { ClassPlan } from './class-editor.js';
+import type { ClassEditor } from './class-editor.js';
 import { addCurrentRun, continuedEntryOf, putRunBack } from './class-actions.js';
 import { classLinkOf } from './class-links-menu.js';
-import { itemOfEntry, type PlanEntry } from './class-storage.js';
+import { itemOfEntry, type ClassEntry } from './class-storage.js';
 import { useStopCounts } from './use-stop-counts.js';
 
-const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_PLAYLIST_ITEMS.map(playlistItemName));
+const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_CLASS_ITEMS.map(classItemName));
 
-function kindOf(item: PlaylistItem): 'run' | 'logs' | 'lesson' | 'scenario' | 'comparison' {
+function kindOf(item: ClassItem): 'run' | 'logs' | 'lesson' | 'scenario' | 'comparison' {
   if ('kind' in item) return item.kind;
   if ('lesson' in item) return 'lesson';
   return 'scenario' in item ? 'scenario' : 'comparison';
 }
 
 /** The items of the class, and the ways to add one. */
-export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
-  const { plan: words, presenterWindow } = useLocalizedCatalog(presenterWords);
-  const titleOf = usePlaylistTitleLookup();
-  const { entries, selected } = useStore(plan.store);
-  const continued = continuedEntryOf(plan.page, entries);
-  const openItems = useAppState(({ lecture }) => lecture?.items) ?? [];
+export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
+  const { editor: words, presenterWindow } = useLocalizedCatalog(presenterWords);
+  const titleOf = useClassTitleLookup();
+  const { entries, selected } = useStore(editor.store);
+  const continued = continuedEntryOf(editor.page, entries);
+  const openItems = useAppState(({ activeClass }) => activeClass?.items) ?? [];
   const missing = openItems.filter((name) => entries.every((entry) => entry.name !== name));
   const course = use(loadCourseLessons());
-  const stopCountOf = useStopCounts(plan);
-  function captionOf(entry: PlanEntry): string {
+  const stopCountOf = useStopCounts(editor);
+  function captionOf(entry: ClassEntry): string {
     const item = itemOfEntry(entry);
     const kind = words.kinds[kindOf(item)];
     const lesson = 'lesson' in item ? course[LESSON_NAMES.indexOf(item.lesson)]?.lesson : undefined;
@@ -57,15 +57,15 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
   }
   const plus = <Plus size={16} aria-hidden="true" />;
   return (
-    <div className="plan-items stack scrolling">
+    <div className="class-editor-items stack scrolling">
       <ol aria-label={presenterWindow.order}>
         {entries.map((entry, i) => (
           <li key={entry.id}>
             <button
               type="button"
-              className="plan-item text-button"
+              className="class-editor-item text-button"
               aria-current={entry.id === selected?.id}
-              onClick={() => void plan.select(entry.id)}
+              onClick={() => void editor.select(entry.id)}
             >
               <b>
                 {i + 1}. {titleOf(itemOfEntry(entry))}
@@ -76,11 +76,15 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
         ))}
       </ol>
       {continued && (
-        <button type="button" className="primary" onClick={() => void putRunBack(plan, continued)}>
+        <button
+          type="button"
+          className="primary"
+          onClick={() => void putRunBack(editor, continued)}
+        >
           {words.putBack(titleOf(itemOfEntry(continued)))}
         </button>
       )}
-      <button type="button" onClick={() => void addCurrentRun(plan)}>
+      <button type="button" onClick={() => void addCurrentRun(editor)}>
         {plus} {words.addRun}
       </button>
       <MenuButton
@@ -94,10 +98,10 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
         {(close) => {
           function add(name: string): void {
             close();
-            void plan.add([name]);
+            void editor.add([name]);
           }
           return (
-            <div className="plan-menu stack">
+            <div className="class-editor-menu stack">
               <AddItemField titleFor={titleOf} onAdd={add} />
               <AddLinkForm usedLength={classLinkOf(entries).length} onAdd={add} />
             </div>
@@ -105,7 +109,7 @@ export function ItemList({ plan }: { readonly plan: ClassPlan }): Markup {
         }}
       </MenuButton>
       {missing.length > 0 && (
-        <button type="button" onClick={() => void plan.add(missing)}>
+        <button type="button" onClick={() => void editor.add(missing)}>
           {plus} {words.addOpenClass}
         </button>
       )}
@@ -117,24 +121,26 @@ function AddItemField({
   titleFor,
   onAdd,
 }: {
-  readonly titleFor: (item: PlaylistItem) => string;
+  readonly titleFor: (item: ClassItem) => string;
   readonly onAdd: (name: string) => void;
 }) {
-  const { plan } = useLocalizedCatalog(presenterWords);
+  const { editor } = useLocalizedCatalog(presenterWords);
   const words = useScenarioWords();
-  const [selected = playlistItemName(ALL_PLAYLIST_ITEMS[0] as PlaylistItem), setSelected] =
+  const [selected = classItemName(ALL_CLASS_ITEMS[0] as ClassItem), setSelected] =
     usePersistedDraft(NEXT_ITEM_DRAFT);
   const id = useId();
-  const option = (item: PlaylistItem) => (
-    <option key={playlistItemName(item)} value={playlistItemName(item)}>
+  const option = (item: ClassItem) => (
+    <option key={classItemName(item)} value={classItemName(item)}>
       {titleFor(item)}
     </option>
   );
   return (
     <p className="row">
-      <label htmlFor={id}>{plan.what}</label>
+      <label htmlFor={id}>{editor.what}</label>
       <select id={id} value={selected} onChange={(event) => setSelected(event.target.value)}>
-        <optgroup label={plan.lessons}>{LESSON_NAMES.map((lesson) => option({ lesson }))}</optgroup>
+        <optgroup label={editor.lessons}>
+          {LESSON_NAMES.map((lesson) => option({ lesson }))}
+        </optgroup>
         {(Object.keys(SCENARIOS_BY_TOPIC) as ScenarioTopic[]).map((topic) => (
           <optgroup key={topic} label={words.topics[topic]}>
             {SCENARIOS_BY_TOPIC[topic].map((scenario) => option({ scenario }))}
@@ -145,7 +151,7 @@ function AddItemField({
         </optgroup>
       </select>
       <button type="button" onClick={() => onAdd(selected)}>
-        {plan.add}
+        {editor.add}
       </button>
     </p>
   );

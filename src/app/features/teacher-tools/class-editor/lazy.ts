@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../../ui/lazy-component.js';
 
-export const ClassPlanSheet = lazyComponent(
-  async () => (await import('./class-editor-sheet.js')).ClassPlanSheet,
+export const ClassEditorSheet = lazyComponent(
+  async () => (await import('./class-editor-sheet.js')).ClassEditorSheet,
 );

@@ -15,7 +15,7 @@ const BORDER_PX = 4;
 /** Shows the current moment as it will be printed. A scaled frame gives it that layout in a window of any size. */
 export const LivePicture = memo(function LivePicture(): Markup {
   const app = useApp();
-  const { picture } = useLocalizedCatalog(presenterWords).plan;
+  const { picture } = useLocalizedCatalog(presenterWords).editor;
   const { theme, language } = useAppState((state) => state.preferences);
   const [box, { width, height }] = useElementSize<HTMLDivElement>();
   const [page, setPage] = useState<Document | null>(null);
@@ -31,7 +31,7 @@ export const LivePicture = memo(function LivePicture(): Markup {
       : loadCapabilities());
     if (frame.contentDocument === null) return;
     copyStyles(frame.contentDocument);
-    frame.contentDocument.body.className = 'plan-picture-root';
+    frame.contentDocument.body.className = 'class-editor-picture-root';
     setPage(frame.contentDocument);
   }
   const scale = Math.min(
@@ -39,7 +39,7 @@ export const LivePicture = memo(function LivePicture(): Markup {
     (height - BORDER_PX) / PICTURE_SIZE_PX.height,
   );
   return (
-    <div className="plan-picture" ref={box} inert>
+    <div className="class-editor-picture" ref={box} inert>
       {/* oxlint-disable-next-line react/iframe-missing-sandbox -- The frame holds only the page's own components. */}
       <iframe
         title={picture}

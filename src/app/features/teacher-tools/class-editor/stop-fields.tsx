@@ -9,7 +9,7 @@ import { CopyPictureButton } from '../../sharing/hand-out/copy-picture-button.js
 import { MAX_TITLE_LENGTH } from '../../presenting/class/class-items.js';
 import { introductionOf } from '../../course/scenarios/document-with-stops.js';
 import { useLocalizedText, useRunTitle } from '../../course/scenarios/words.js';
-import type { ClassPlan } from './class-editor.js';
+import type { ClassEditor } from './class-editor.js';
 import { deleteStop, renameItem, restoreText, saveStop, startAtStop } from './class-actions.js';
 import { editableStopsOf } from './open-entry.js';
 import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-editing.js';
@@ -34,14 +34,14 @@ function useStartText(): {
 
 /** The text of the selected stop, and its buttons. */
 export function StopFields({
-  plan,
+  editor,
   stop,
 }: {
-  readonly plan: ClassPlan;
+  readonly editor: ClassEditor;
   readonly stop: StoryStop;
 }): Markup {
   const { raftarium: scratch } = useApp();
-  const words = useLocalizedCatalog(presenterWords).plan;
+  const words = useLocalizedCatalog(presenterWords).editor;
   const pageWords = useWords();
   const stops = useAppState(editableStopsOf);
   const startText = useStartText();
@@ -51,11 +51,11 @@ export function StopFields({
   const limits = isStart
     ? { title: renames ? MAX_TITLE_LENGTH : SCENARIO_LIMITS.watch, why: SCENARIO_LIMITS.watch }
     : STOP_TEXT_LIMITS;
-  const title = useTypedText(plan, shown.title, limits.title, (text) =>
-    renames ? renameItem(plan, text) : saveStop(plan, withTypedText(stop, 'title', text)),
+  const title = useTypedText(editor, shown.title, limits.title, (text) =>
+    renames ? renameItem(editor, text) : saveStop(editor, withTypedText(stop, 'title', text)),
   );
-  const why = useTypedText(plan, shown.why ?? '', limits.why, (text) =>
-    saveStop(plan, withTypedText(stop, 'why', text)),
+  const why = useTypedText(editor, shown.why ?? '', limits.why, (text) =>
+    saveStop(editor, withTypedText(stop, 'why', text)),
   );
   const index = indexOfStop(stops, stop);
   return (
@@ -74,18 +74,18 @@ export function StopFields({
         <button
           type="button"
           disabled={isStart || !hasTypedText(stop)}
-          onClick={() => restoreText(plan, stop)}
+          onClick={() => restoreText(editor, stop)}
         >
           {words.restore}
         </button>
-        <button type="button" onClick={() => deleteStop(plan, index)}>
+        <button type="button" onClick={() => deleteStop(editor, index)}>
           {words.deleteStop}
         </button>
         <button
           type="button"
           title={words.startHereHint}
           disabled={stop.number <= 1}
-          onClick={() => startAtStop(plan, index)}
+          onClick={() => startAtStop(editor, index)}
         >
           {words.startHere}
         </button>
@@ -94,8 +94,8 @@ export function StopFields({
       {(stop.watch ?? stop.name) !== undefined && (
         <details key={stopKeyOf(stop)}>
           <summary>{words.moreText}</summary>
-          <ShortTextField plan={plan} stop={stop} field="watch" />
-          <ShortTextField plan={plan} stop={stop} field="name" />
+          <ShortTextField editor={editor} stop={stop} field="watch" />
+          <ShortTextField editor={editor} stop={stop} field="name" />
         </details>
       )}
     </>
@@ -104,18 +104,18 @@ export function StopFields({
 
 /** Edits a text that only a written scenario has, so that all of it can be translated. */
 function ShortTextField({
-  plan,
+  editor,
   stop,
   field,
 }: {
-  readonly plan: ClassPlan;
+  readonly editor: ClassEditor;
   readonly stop: StoryStop;
   readonly field: 'watch' | 'name';
 }): Markup {
-  const label = useLocalizedCatalog(presenterWords).plan.shortTexts[field];
+  const label = useLocalizedCatalog(presenterWords).editor.shortTexts[field];
   const saved = useLocalizedText(stop[field] ?? null) ?? '';
-  const props = useTypedText(plan, saved, STOP_TEXT_LIMITS[field], (text) =>
-    saveStop(plan, { ...stop, [field]: text }),
+  const props = useTypedText(editor, saved, STOP_TEXT_LIMITS[field], (text) =>
+    saveStop(editor, { ...stop, [field]: text }),
   );
   return stop[field] === undefined ? null : (
     <label className="stack">

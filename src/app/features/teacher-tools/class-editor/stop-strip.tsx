@@ -5,7 +5,7 @@ import type { PresenterWords } from '../../../../i18n/en/presenter.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import type { ClassPlan } from './class-editor.js';
+import type { ClassEditor } from './class-editor.js';
 import { deleteStop } from './class-actions.js';
 import { editableStopsOf } from './open-entry.js';
 import { countNumberedStops, indexOfStop, stopKeyOf } from './stop-editing.js';
@@ -15,21 +15,25 @@ import { useStopThumbnails } from './use-stop-thumbnails.js';
 export const stopLabelOf = (
   { place, number }: StoryStop,
   stops: readonly StoryStop[],
-  words: PresenterWords['plan'],
+  words: PresenterWords['editor'],
 ): string =>
   place === 'between' ? words.stopOf(number, countNumberedStops(stops)) : words.places[place];
 
 const Thumbnail = memo(function Thumbnail({ svg }: { readonly svg: string }): Markup {
   // The picture export has escaped all text in the SVG.
   return (
-    <span className="plan-thumbnail" aria-hidden="true" dangerouslySetInnerHTML={{ __html: svg }} />
+    <span
+      className="class-editor-thumbnail"
+      aria-hidden="true"
+      dangerouslySetInnerHTML={{ __html: svg }}
+    />
   );
 });
 
 /** A picture of each stop. The arrow keys, Home and End select a stop, and Delete deletes it. */
-export function StopStrip({ plan }: { readonly plan: ClassPlan }): Markup {
+export function StopStrip({ editor }: { readonly editor: ClassEditor }): Markup {
   const { raftarium: scratch } = useApp();
-  const words = useLocalizedCatalog(presenterWords).plan;
+  const words = useLocalizedCatalog(presenterWords).editor;
   const stops = useAppState(editableStopsOf);
   const isAtStop = useAppState((state) => state.isAtStop);
   const index = useAppState(({ lastStop }) =>
@@ -49,13 +53,14 @@ export function StopStrip({ plan }: { readonly plan: ClassPlan }): Markup {
     };
     const target = stops[targets[event.key] ?? -1];
     if (target !== undefined) flushSync(() => scratch.goToStop(target));
-    else if (['Delete', 'Backspace'].includes(event.key)) flushSync(() => deleteStop(plan, index));
+    else if (['Delete', 'Backspace'].includes(event.key))
+      flushSync(() => deleteStop(editor, index));
     else return;
     event.preventDefault();
     focusSelected();
   }
   return (
-    <div className="plan-strip" role="toolbar" aria-label={words.stops} ref={strip}>
+    <div className="class-editor-strip" role="toolbar" aria-label={words.stops} ref={strip}>
       {stops.map((stop, i) => (
         <button
           key={stopKeyOf(stop)}

@@ -1,5 +1,5 @@
 import { useState, type ChangeEvent } from 'react';
-import type { ClassPlan } from './class-editor.js';
+import type { ClassEditor } from './class-editor.js';
 
 interface FieldProps {
   readonly value: string;
@@ -13,7 +13,7 @@ interface FieldProps {
  * one, which differs if the field is empty.
  */
 export function useTypedText(
-  plan: ClassPlan,
+  editor: ClassEditor,
   saved: string,
   maxLength: number,
   save: (text: string) => void,
@@ -27,7 +27,7 @@ export function useTypedText(
       const text = target.value.slice(0, maxLength);
       setTyped(text);
       save(text);
-      if (text.length === maxLength) plan.notify('textFull');
+      if (text.length === maxLength) editor.notify('textFull');
     },
     onBlur: () => setTyped(null),
   };

@@ -18,7 +18,7 @@ import { loadBestChallengeScores } from '../../../../../src/app/features/course/
 import { partsHiddenByLesson } from '../../../../../src/app/store/modes/lesson-view.js';
 import { visibleHighlight } from '../../../../../src/app/store/playback/visible-highlight.js';
 import { toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
-import { lessonGoalOf, type Lecture } from '../../../../../src/app/store/state/app-state.js';
+import { lessonGoalOf, type ActiveClass } from '../../../../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { endOfTurn } from '../../../../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS } from '../../../../../src/teaching/scenarios/lesson-goals.js';
@@ -120,7 +120,9 @@ it('A planned class and a teacher’s lesson offer no goal', async () => {
   const state = (await openLastStep('majority')).store.getState();
   const { runDescription } = state;
   const lesson = { ...runDescription!.lesson!, name: null };
-  expect(goalOfferedBy({ ...state, presenting: true, lecture: {} as Lecture })).toBeUndefined();
+  expect(
+    goalOfferedBy({ ...state, presenting: true, activeClass: {} as ActiveClass }),
+  ).toBeUndefined();
   expect(
     goalOfferedBy({
       ...state,

@@ -15,13 +15,13 @@ import { handleEscapeKey } from '../../../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../../../src/app/features/controls/predict/prediction-mode.js';
 import { openRelatedScenario } from '../../../../../src/app/features/course/scenarios/open-related-scenario.js';
 import {
-  formatPlaylistHash,
-  ALL_PLAYLIST_ITEMS,
-  parsePlaylistHash,
+  formatClassHash,
+  ALL_CLASS_ITEMS,
+  parseClassHash,
 } from '../../../../../src/app/features/presenting/class/class-items.js';
 import {
-  openLectureFromHash,
-  resumeLectureFromHash,
+  openClassFromHash,
+  resumeClassFromHash,
 } from '../../../../../src/app/features/presenting/class/class-runner.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { lessonProgressOf } from '../../../../../src/app/store/state/app-state.js';
@@ -33,8 +33,8 @@ const LINK = '#class=scenario/replication,lesson/leader,scenario/split-vote';
 
 const newPage = () => createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
 const currentItem = (raftarium: Raftarium) => {
-  const { lecture, runDescription } = raftarium.store.getState();
-  return [lecture?.at, runDescription?.name ?? runDescription?.lesson?.name];
+  const { activeClass, runDescription } = raftarium.store.getState();
+  return [activeClass?.at, runDescription?.name ?? runDescription?.lesson?.name];
 };
 
 /** Presses the clicker until another item is open. */
@@ -49,7 +49,7 @@ async function stepToAdjacentItem(raftarium: Raftarium, direction: 1 | -1): Prom
 /** Opens a class at the third step of a lesson. */
 async function openAtLessonStep(): Promise<Raftarium> {
   const raftarium = newPage();
-  await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
+  await openClassFromHash(raftarium, '#class=lesson/leader,lesson/write');
   while (lessonProgressOf(raftarium.store.getState().tool)?.step !== 2) raftarium.stepOver(1);
   return raftarium;
 }
@@ -59,7 +59,7 @@ function visibleState({ store }: Raftarium) {
   return { tool: tool?.name, progress: lessonProgressOf(tool), tab, branch: branch.id };
 }
 
-function placeInLecture(raftarium: Raftarium) {
+function placeInClass(raftarium: Raftarium) {
   const { presenting, sheet, comparison, lastStop } = raftarium.store.getState();
   return [currentItem(raftarium), visibleState(raftarium), presenting, sheet, comparison, lastStop];
 }
@@ -71,7 +71,7 @@ const TOOLS = Object.entries({
   togglePredictionMode,
 });
 
-describe('A lecture', () => {
+describe('A class', () => {
   const replaceState = vi.fn<(data: unknown, unused: string, url: string) => void>();
 
   beforeEach(() => {
@@ -85,20 +85,20 @@ describe('A lecture', () => {
     replaceState.mockReset();
   });
 
-  it('round-trips its playlist and position through its link, and reports unknown items', () => {
-    expect(parsePlaylistHash(formatPlaylistHash({ items: ALL_PLAYLIST_ITEMS, at: 3 }))).toEqual({
-      items: ALL_PLAYLIST_ITEMS,
+  it('round-trips its class and position through its link, and reports unknown items', () => {
+    expect(parseClassHash(formatClassHash({ items: ALL_CLASS_ITEMS, at: 3 }))).toEqual({
+      items: ALL_CLASS_ITEMS,
       at: 3,
       unknown: [],
     });
-    const { items, at, unknown } = parsePlaylistHash('#class=scenario/split-vote,lesson/nope&at=9');
+    const { items, at, unknown } = parseClassHash('#class=scenario/split-vote,lesson/nope&at=9');
     expect(items).toEqual([{ scenario: 'split-vote' }]);
     expect([at, unknown]).toEqual([0, ['lesson/nope']]);
   });
 
   it('reports a name with a stray percent sign as unknown, and keeps the other items', () => {
-    expect(parsePlaylistHash('#class=%')).toEqual({ items: [], at: 0, unknown: ['%'] });
-    expect(parsePlaylistHash('#class=scenario/split-vote,100%')).toEqual({
+    expect(parseClassHash('#class=%')).toEqual({ items: [], at: 0, unknown: ['%'] });
+    expect(parseClassHash('#class=scenario/split-vote,100%')).toEqual({
       items: [{ scenario: 'split-vote' }],
       at: 0,
       unknown: ['100%'],
@@ -110,7 +110,7 @@ describe('A lecture', () => {
     { tags: 'slow' },
     async () => {
       const raftarium = newPage();
-      expect(await openLectureFromHash(raftarium, LINK)).toBe(true);
+      expect(await openClassFromHash(raftarium, LINK)).toBe(true);
       const { presenting, playing, tab } = raftarium.store.getState();
       expect([presenting, playing, tab]).toEqual([true, false, 'story']);
       expect(currentItem(raftarium)).toEqual([0, 'replication']);
@@ -128,7 +128,7 @@ describe('A lecture', () => {
     { tags: 'slow' },
     async () => {
       const raftarium = newPage();
-      await openLectureFromHash(raftarium, LINK);
+      await openClassFromHash(raftarium, LINK);
       const { runDescription } = raftarium.store.getState();
       let left: unknown;
       const unsubscribe = raftarium.store.subscribe((state) => {
@@ -143,18 +143,18 @@ describe('A lecture', () => {
 
   it('keeps its last comparison on screen when it ends', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(raftarium, '#class=comparison/pre-vote');
-    raftarium.store.getState().lecture?.stepToItem(1);
+    await openClassFromHash(raftarium, '#class=comparison/pre-vote');
+    raftarium.store.getState().activeClass?.stepToItem(1);
     const state = raftarium.store.getState();
-    expect([state.lecture?.slideAt(state), state.comparison]).toEqual(['end', 'pre-vote']);
+    expect([state.activeClass?.slideAt(state), state.comparison]).toEqual(['end', 'pre-vote']);
   });
 
   it('shows the title slide after skipping to an item, and the closing slide after the last item', async () => {
     const raftarium = newPage();
     const state = () => raftarium.store.getState();
-    const slide = () => state().lecture?.slideAt(state());
-    await openLectureFromHash(raftarium, LINK);
-    state().lecture?.openItem(2);
+    const slide = () => state().activeClass?.slideAt(state());
+    await openClassFromHash(raftarium, LINK);
+    state().activeClass?.openItem(2);
     expect([...currentItem(raftarium), slide()]).toEqual([2, 'split-vote', 'title']);
     raftarium.stepOver(1);
     expect(slide()).toBeNull();
@@ -171,7 +171,7 @@ describe('A lecture', () => {
     async (step) => {
       const raftarium = newPage();
       const state = () => raftarium.store.getState();
-      await openLectureFromHash(raftarium, '#class=scenario/replication,scenario/leader-crash');
+      await openClassFromHash(raftarium, '#class=scenario/replication,scenario/leader-crash');
       for (let i = 0; i < 100 && currentStop(state())?.place !== 'end'; i++) raftarium[step](1);
       expect([...currentItem(raftarium), currentStop(state())?.place]).toEqual([
         0,
@@ -188,7 +188,7 @@ describe('A lecture', () => {
     { tags: 'slow' },
     async () => {
       const raftarium = newPage();
-      await openLectureFromHash(raftarium, '#class=lesson/leader,lesson/write');
+      await openClassFromHash(raftarium, '#class=lesson/leader,lesson/write');
       const steps = new Set<number | undefined>();
       for (let i = 0; i < 999 && currentItem(raftarium)[0] === 0; i++) {
         steps.add(lessonProgressOf(raftarium.store.getState().tool)?.step);
@@ -206,7 +206,7 @@ describe('A lecture', () => {
     { tags: 'slow' },
     async (item) => {
       const raftarium = newPage();
-      await openLectureFromHash(raftarium, `#class=${item},lesson/leader`);
+      await openClassFromHash(raftarium, `#class=${item},lesson/leader`);
       const { runDescription } = raftarium.store.getState();
       raftarium.stepOver(-1);
       await loadCourseLessons();
@@ -243,7 +243,7 @@ describe('A lecture', () => {
 
   it('cancels the partition tool at the next step', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(raftarium, '#class=scenario/figure-8');
+    await openClassFromHash(raftarium, '#class=scenario/figure-8');
     startPartitionTool(raftarium);
     raftarium.dispatch({ do: 'kill', node: 'S2' });
     raftarium.stepOver(1);
@@ -252,7 +252,7 @@ describe('A lecture', () => {
 
   it('moves to a related scenario’s item only when that item is adjacent', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(
+    await openClassFromHash(
       raftarium,
       '#class=scenario/without-pre-vote,scenario/with-pre-vote,lesson/write,scenario/figure-8',
     );
@@ -264,27 +264,27 @@ describe('A lecture', () => {
 
   it('resumes at the same item after a reload, and keeps the URL’s options', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(raftarium, `${LINK}&at=2`);
+    await openClassFromHash(raftarium, `${LINK}&at=2`);
     const reloaded = newPage();
     reloaded.setPresenting(true);
     const address = new URL(replaceState.mock.lastCall?.[2] ?? '', 'https://raftarium.example/');
-    await resumeLectureFromHash(reloaded, address.hash);
+    await resumeClassFromHash(reloaded, address.hash);
     // With the options of its link.
     expect(address.search).toBe('?lang=zh');
-    expect(reloaded.store.getState().lecture?.at).toBe(1);
+    expect(reloaded.store.getState().activeClass?.at).toBe(1);
   });
 
   it('stays on the same site when the page’s path starts with two slashes', async () => {
     const location = new URL('https://raftarium.example//raft/');
     vi.stubGlobal('window', { history: { replaceState }, location });
-    await openLectureFromHash(newPage(), LINK);
+    await openClassFromHash(newPage(), LINK);
     const address = new URL(replaceState.mock.lastCall?.[2] ?? '', location);
     expect([address.origin, address.pathname]).toEqual([location.origin, '//raft/']);
   });
 
   it('reports a misspelled item in its link, and opens the other items', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(raftarium, '#class=scenario/split-voet,lesson/leader');
+    await openClassFromHash(raftarium, '#class=scenario/split-voet,lesson/leader');
     expect(raftarium.store.getState().problems).toEqual([
       { kind: 'unknown', path: '"scenario/split-voet"', nearest: 'scenario/split-vote' },
     ]);
@@ -307,21 +307,21 @@ describe('A lecture', () => {
       )('keeps steps inside %s, and returns with one Exit', async (_, open) => {
         const raftarium = newPage();
         const ownRun = raftarium.run();
-        await openLectureFromHash(
+        await openClassFromHash(
           raftarium,
           `#class=scenario/replication,${item},scenario/replication&at=2`,
         );
         if (raftarium.store.getState().runDescription !== null)
           for (let i = 0; i < 4; i++) raftarium.stepByStop(1);
         raftarium.pause();
-        const before = placeInLecture(raftarium);
+        const before = placeInClass(raftarium);
         open(raftarium);
         const detour = raftarium.run();
         for (const direction of [-1, 1] as const)
           for (let i = 0; i < 25; i++) raftarium.stepByStop(direction);
         expect(raftarium.run() === detour).toBe(true);
         raftarium.exit();
-        expect(placeInLecture(raftarium)).toEqual(before);
+        expect(placeInClass(raftarium)).toEqual(before);
         raftarium.exitAll();
         expect(raftarium.run() === ownRun).toBe(true);
       });
@@ -330,13 +330,13 @@ describe('A lecture', () => {
 
   it('needs only one press for the answers about logs that cannot occur', async () => {
     const raftarium = newPage();
-    await openLectureFromHash(
+    await openClassFromHash(
       raftarium,
       '#class=logs/T/1~2c2~2f2~2c2~2f1~26hide~3doccur~2celect~2csafe',
     );
     vi.stubGlobal('document', { querySelector: () => ({}) });
     const hiddenAfter = (direction: 1 | -1) => {
-      raftarium.store.getState().lecture?.stepToItem(direction);
+      raftarium.store.getState().activeClass?.stepToItem(direction);
       return raftarium.store.getState().logSheet?.hidden.length;
     };
     expect([hiddenAfter(1), hiddenAfter(-1)]).toEqual([0, 3]);
@@ -346,7 +346,7 @@ describe('A lecture', () => {
     const items = [
       { kind: 'logs', title: '谁, a/b & 100% ~2c', text: '1,2/1&names=a%2Cb' },
     ] as const;
-    expect(parsePlaylistHash(formatPlaylistHash({ items, at: 0 })).items).toEqual(items);
+    expect(parseClassHash(formatClassHash({ items, at: 0 })).items).toEqual(items);
   });
 
   it(
@@ -359,13 +359,10 @@ describe('A lecture', () => {
       author.seekEvent(0);
       const text = await encodeRunLink(toRunDocument(author));
       const raftarium = newPage();
-      await openLectureFromHash(
-        raftarium,
-        `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`,
-      );
+      await openClassFromHash(raftarium, `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`);
       const state = raftarium.store.getState();
       expect([currentStop(state)?.place, state.runDescription?.title]).toEqual(['start', 'Mine']);
-      while (!state.lecture?.stepToItem(1)) raftarium.stepEvent();
+      while (!state.activeClass?.stepToItem(1)) raftarium.stepEvent();
       const { world } = raftarium.playhead().moment;
       expect(world.events).toBeGreaterThan(events);
       expect(world.servers.some(({ node }) => node.leadership)).toBe(true);
@@ -374,9 +371,9 @@ describe('A lecture', () => {
       );
       raftarium.stepByStop(1);
       expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
-      await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
+      await openClassFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
       raftarium.stepByStop(-1);
-      await vi.waitFor(() => expect(raftarium.store.getState().lecture?.at).toBe(0));
+      await vi.waitFor(() => expect(raftarium.store.getState().activeClass?.at).toBe(0));
       expect(raftarium.playhead().moment.world.events).toBeGreaterThanOrEqual(world.events);
     },
   );
@@ -387,7 +384,7 @@ describe('A lecture', () => {
     async () => {
       const text = await encodeRunLink(toRunDocument(await openAtLessonStep()));
       const raftarium = newPage();
-      await openLectureFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote`);
+      await openClassFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote`);
       expect(visibleState(raftarium).progress?.step).toBe(0);
       await stepToAdjacentItem(raftarium, 1);
       expect(currentItem(raftarium)).toEqual([1, 'split-vote']);
@@ -395,11 +392,11 @@ describe('A lecture', () => {
   );
 
   it('does not open when its link has no items', async () => {
-    expect(await openLectureFromHash(newPage(), '#class=')).toBe(false);
+    expect(await openClassFromHash(newPage(), '#class=')).toBe(false);
   });
 });
 
-it('A lecture offers the second part of a split lesson, unless it has that part already', async () => {
+it('A class offers the second part of a split lesson, unless it has that part already', async () => {
   const course = await loadCourseLessons();
   const offered = (items: readonly string[]) =>
     course.flatMap(

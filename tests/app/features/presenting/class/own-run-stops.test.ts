@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stopHeadlineOf } from '../../../../../src/app/diagrams/headline/stop-headline.js';
 import {
-  openLectureFromHash,
-  resumeLectureFromHash,
+  openClassFromHash,
+  resumeClassFromHash,
 } from '../../../../../src/app/features/presenting/class/class-runner.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
@@ -142,7 +142,7 @@ async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): 
 
 async function openClass(...links: readonly string[]): Promise<Raftarium> {
   const page = newPage();
-  await openLectureFromHash(page, `#class=${links.map((link) => `run/Mine/${link}`).join()}`);
+  await openClassFromHash(page, `#class=${links.map((link) => `run/Mine/${link}`).join()}`);
   return page;
 }
 
@@ -181,7 +181,9 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
       const links = await Promise.all(entries.map(([, one], i) => linkOf(one, seed + i)));
       const page = await openClass(...links);
       for (const [i, [name]] of entries.entries()) {
-        await vi.waitFor(() => expect(page.store.getState().lecture?.at).toBe(i), { interval: 5 });
+        await vi.waitFor(() => expect(page.store.getState().activeClass?.at).toBe(i), {
+          interval: 5,
+        });
         const headlines = clickThrough(page);
         expect(headlines.at(-1)?.split('|')[0]).not.toContain('?');
         const text = headlines.join().replaceAll(/\s/g, ' ');
@@ -192,7 +194,7 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
         page.stepByStop(1);
       }
       const state = page.store.getState();
-      expect(state.lecture?.slideAt(state)).toBe('end');
+      expect(state.activeClass?.slideAt(state)).toBe('end');
     },
   );
 
@@ -220,7 +222,7 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
     const reloaded = newPage();
     reloaded.setPresenting(true);
     await openRunDocumentWithProgress(reloaded, toRunDocument(page), undefined, false);
-    await resumeLectureFromHash(reloaded, `#class=run/Mine/${link}`);
+    await resumeClassFromHash(reloaded, `#class=run/Mine/${link}`);
     reloaded.goToBranch(0);
     expect(activeStops(reloaded.store.getState())).toEqual(stops);
   });

@@ -8,7 +8,7 @@ import {
   stopsToPrint,
   type HandOutPart,
 } from '../../../../../src/app/features/sharing/hand-out/hand-out-pages.js';
-import { playlistPart } from '../../../../../src/app/features/sharing/hand-out/class-part.js';
+import { handOutPartOfItem } from '../../../../../src/app/features/sharing/hand-out/class-part.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { createStopLinker } from '../../../../../src/app/features/sharing/hand-out/stop-links.js';
@@ -68,7 +68,7 @@ test('links a drafted stop to its moment and its headline', async () => {
 
 test('gives typed logs one page, and keeps their hidden answers hidden', async () => {
   const scratch = await opened(
-    playlistPart({ kind: 'logs', title: 'Logs', text: '1,1/1/1&hide=safe' }, 'Logs'),
+    handOutPartOfItem({ kind: 'logs', title: 'Logs', text: '1,1/1/1&hide=safe' }, 'Logs'),
   );
   expect(stopsToPrint(scratch)).toEqual([null]);
   expect(scratch.store.getState()).toMatchObject({ sheet: 'logs', logSheet: { hidden: ['safe'] } });
@@ -77,12 +77,14 @@ test('gives typed logs one page, and keeps their hidden answers hidden', async (
 test('gives a lesson one page, and saves no progress in it', async () => {
   const setItem = vi.fn<Storage['setItem']>();
   vi.stubGlobal('localStorage', { getItem: () => null, setItem });
-  expect(stopsToPrint(await opened(playlistPart({ lesson: 'leader' }, 'Lesson')))).toEqual([null]);
+  expect(stopsToPrint(await opened(handOutPartOfItem({ lesson: 'leader' }, 'Lesson')))).toEqual([
+    null,
+  ]);
   expect(setItem).not.toHaveBeenCalled();
 });
 
 test('refuses a damaged item instead of printing an empty cluster', async () => {
   await expect(
-    opened(playlistPart({ kind: 'run', title: 'Run', text: 'x' }, 'Run')),
+    opened(handOutPartOfItem({ kind: 'run', title: 'Run', text: 'x' }, 'Run')),
   ).rejects.toThrow('damaged');
 });
