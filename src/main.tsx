@@ -13,13 +13,13 @@ import { planStartup } from './app/shell/startup-rules.js';
 import './app/ui/styles/fonts.css';
 import './app/shell/index.css';
 
-// Do not start without the root element. In a browser that is too old, `index.html` has replaced it with a notice.
+// Do not start without the root element. In a browser that is too old, an inline script has replaced it with a notice.
 if (document.getElementById('root') !== null) startApp().catch(startup.reportFailedStart);
 
 /**
  * Starts the page. This is a function because a top-level `await` would block all modules that import from this one.
  *
- * After any error here, `index.html` reports a failed start, so an optional part must catch its own errors.
+ * After any error here, an inline script reports a failed start, so an optional part must catch its own errors.
  */
 async function startApp(): Promise<void> {
   const firstHash = window.location.hash;

@@ -29,7 +29,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'model-check',
     'timeouts',
   ],
-  app: ['store', 'ui', 'urls', 'diagrams', 'features', 'navigation', 'shell'],
+  app: ['store', 'ui', 'urls', 'diagrams', 'features', 'navigation', 'inline-scripts', 'shell'],
   node: [
     'terminal',
     'transport',

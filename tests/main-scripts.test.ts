@@ -1,9 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { inlineScripts } from '../scripts/build/inline-scripts.js';
 
 const SCRIPTS = ['entry.js', 'react.js'];
-const HEAD_SCRIPT = /<script>(.*?)<\/script>/s.exec(readFileSync('index.html', 'utf8'))?.[1] ?? '';
+let headScript = '';
+
+beforeAll(async () => {
+  const [head = ''] = readFileSync('index.html', 'utf8').split('<body>');
+  headScript = /<script>(.*?)<\/script>/s.exec(await inlineScripts(head))![1]!;
+});
 
 /** Runs the script in the head of `index.html`, and returns the files that it requests. */
 function listEarlyRequests({
@@ -15,21 +21,23 @@ function listEarlyRequests({
   const requested: string[] = [];
   const baseURI = 'https://raftarium.example/';
   const window = {};
-  runInNewContext(HEAD_SCRIPT, {
+  const scriptList = { content: JSON.stringify(SCRIPTS), dataset: {} };
+  runInNewContext(headScript, {
     URL,
     URLSearchParams,
     window,
     parent: window,
     location: new URL(address, baseURI),
     performance: { getEntriesByType: () => [{ requestStart: 500 }], now: () => 500 + responseMs },
+    navigator: { language: 'en' },
     matchMedia: () => ({ matches: false }),
     document: {
       baseURI,
       hidden,
       documentElement: { dataset: {}, style: { setProperty: () => {} } },
-      getElementById: () => ({ content: JSON.stringify(SCRIPTS) }),
+      getElementById: () => scriptList,
       createElement: () => ({}),
-      head: { appendChild: ({ href }: { href: string }) => requested.push(href) },
+      head: { dataset: {}, appendChild: ({ href }: { href: string }) => requested.push(href) },
     },
     ...globals,
   });

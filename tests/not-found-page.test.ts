@@ -18,7 +18,7 @@ it.each([
   expect(targets).toEqual([SITE + expected]);
 });
 
-it.each(['index.html', 'src/app/ui/lazy-component.tsx'])(
+it.each(['src/app/inline-scripts/failed-start.ts', 'src/app/ui/lazy-component.tsx'])(
   '%s does not fetch a bare path, which could start with two slashes and name another host',
   (file) => {
     expect(readFileSync(file, 'utf8')).not.toMatch(/fetch\(\s*(?:window\.)?location\.pathname/);

@@ -5,6 +5,7 @@ export async function buildClassicScript(
   entry: string,
   name: string,
   target: string,
+  { minify = true } = {},
 ): Promise<string> {
   const output = await build({
     configFile: false,
@@ -13,7 +14,14 @@ export async function buildClassicScript(
     define: { 'process.env.NODE_ENV': '"production"' },
     // The page's own JSX runtime would bring all of React with it.
     oxc: { jsx: { importSource: 'react' } },
-    build: { target, write: false, copyPublicDir: false, lib: { entry, name, formats: ['iife'] } },
+    build: {
+      target,
+      minify,
+      write: false,
+      copyPublicDir: false,
+      lib: { entry, name, formats: ['iife'] },
+      rolldownOptions: { experimental: { attachDebugInfo: 'none' }, output: { comments: false } },
+    },
   });
   const [chunk] = [output].flat().flatMap((one) => ('output' in one ? one.output : []));
   if (chunk?.type !== 'chunk') throw new Error(`${entry} was not built`);

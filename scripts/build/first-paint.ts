@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGE_NAMES } from '../../src/i18n/languages.js';
 import { buildClassicScript } from './classic-script.js';
+import { inlineScriptsPlugin } from './inline-scripts.js';
 
 /** Replaces CSS imports with empty modules, because prerendering needs only the markup. */
 const withoutStyles: Plugin = {
@@ -13,7 +14,7 @@ const withoutStyles: Plugin = {
 
 /**
  * Puts the bar, headline, controls and opening cluster into the built HTML, so that they appear before any other file
- * has loaded. The normal components draw them; `index.html` chooses among the templates.
+ * has loaded. The normal components draw them; `first-view.inline.ts` chooses among the templates.
  */
 const prerenderPlugin: Plugin = {
   name: 'first-paint',
@@ -42,7 +43,7 @@ const prerenderPlugin: Plugin = {
 
 const LESSON_FILE = /\/scenarios\/(?:lessons|tests|questions)\/([\w-]+)\.json$/;
 
-/** The modules that the page will import, by the reason for it. `index.html` chooses among the reasons. */
+/** The modules that the page will import, by the reason for it. `first-view.inline.ts` chooses among the reasons. */
 const MODULES_BY_NEED: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     Object.keys(LANGUAGE_NAMES).map((language) => [language, `/src/i18n/${language}/words.ts`]),
@@ -105,8 +106,8 @@ const MAIN_SCRIPT_TAG =
   /<(?:script type="module"|link rel="modulepreload")[^>]* (?:src|href)="([^"]*)">(?:<\/script>)?/g;
 
 /**
- * Replaces Vite's tags for the main scripts with a list, so that `index.html` decides when to request them. The
- * browser's preload scanner would request the file of any tag at once.
+ * Replaces Vite's tags for the main scripts with a list, so that the inline scripts decide when to request them.
+ * The browser's preload scanner would request the file of any tag at once.
  */
 const mainScriptsPlugin: Plugin = {
   name: 'main-scripts',
@@ -122,4 +123,9 @@ const mainScriptsPlugin: Plugin = {
   },
 };
 
-export const firstPaintPlugins = [prerenderPlugin, preloadPlugin, mainScriptsPlugin];
+export const firstPaintPlugins = [
+  inlineScriptsPlugin,
+  prerenderPlugin,
+  preloadPlugin,
+  mainScriptsPlugin,
+];

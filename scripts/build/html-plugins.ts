@@ -1,23 +1,13 @@
 import { createHash } from 'node:crypto';
-import { minifySync, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
 
-/**
- * Minifies the HTML and its inline classic scripts, which Vite leaves as they are. Top-level names are not mangled,
- * because the scripts share them.
- */
+/** Removes comments and indentation from the HTML, which Vite leaves as it is. */
 export const minifyHtmlPlugin: Plugin = {
   name: 'minify-html',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
-    handler: (html) =>
-      html
-        .replaceAll(/<!-- \w.*? -->/g, '')
-        .replaceAll(/\n\s+/g, '\n')
-        .replaceAll(
-          /(?<=<script>)[\s\S]*?(?=<\/script>)/g,
-          (code) => minifySync('page.js', code, { mangle: { toplevel: false } }).code,
-        ),
+    handler: (html) => html.replaceAll(/<!-- \w.*? -->/g, '').replaceAll(/\n\s+/g, '\n'),
   },
 };
 

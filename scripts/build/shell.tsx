@@ -102,7 +102,7 @@ function OtherVisitPage() {
     <div className="page" data-actions-in-bar>
       <TopBar />
       <main className="regions">
-        {/* `index.html` fills in the title of a lesson or a scenario. */}
+        {/* `first-view.inline.ts` fills in the title of a lesson or a scenario. */}
         <section className="headline-bar">
           <div className="headline">
             <h1 id="first-title"> </h1>

@@ -16,7 +16,7 @@ test('A first visit starts after its prerendered picture', async ({ anyBrowser, 
   const page = await anyBrowser.newPage({ viewport: LAPTOP, permissions: [] });
   await page.goto(`${baseURL}/`);
   await expect.poll(() => page.evaluate(() => 'raftarium' in window, undefined)).toBe(true);
-  // `index.html` has moved the content of the template that it chose into the page.
+  // `first-view.inline.ts` has moved the content of the template that it chose into the page.
   const template = await page.evaluate((id) => document.getElementById(id)?.innerHTML, 'first-en');
   expect(template).toBe('');
 });

@@ -44,7 +44,8 @@ export function renderPage(
 }
 
 /**
- * Replays a click that `index.html` recorded before the app had loaded, if a button with the same label still exists.
+ * Replays a click that `first-view.inline.ts` recorded before the app had loaded, if a button with the same label
+ * still exists.
  */
 export function replayEarlyClick(): void {
   const { pressed } = document.getElementById('root')?.dataset ?? {};

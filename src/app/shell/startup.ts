@@ -1,4 +1,5 @@
 /* The effects of starting the page. `startup-rules.ts` makes the decisions. */
+import { dispatchFailedStart } from '../inline-scripts/failed-start.js';
 import { startFirstVisitGreeting } from '../diagrams/headline/start-greeting.js';
 import {
   savePresenterMode,
@@ -34,10 +35,10 @@ export function warnOfInvalidUrlOptions(): void {
     console.warn(`Unknown in this address: ${option}. Known: ${validValues.join(', ')}`);
 }
 
-/** Logs the error, and asks `index.html` to say that the page could not be loaded. */
+/** Logs the error, and asks an inline script to say that the page could not be loaded. */
 export function reportFailedStart(error: unknown): void {
   console.error(error);
-  window.dispatchEvent(new Event('raftarium:start-failed'));
+  dispatchFailedStart();
 }
 
 export function createStoreFor(plan: StartupPlan, preferences: Preferences): Raftarium {

@@ -48,8 +48,8 @@ export function renderLessonPage(html: string, { title, watch }: LessonLinkPrevi
 }
 
 /**
- * Adapts the page's HTML to a URL two folders below the site's root, and sets its title and description. `index.html`
- * shows the title in the visitor's language until the scripts have loaded.
+ * Adapts the page's HTML to a URL two folders below the site's root, and sets its title and description.
+ * `first-view.inline.ts` shows the title in the visitor's language until the scripts have loaded.
  */
 function renderNestedPage(html: string, titles: Titles, about: string): string {
   const title = escapeHtml(`${titles.en} · Raftarium`);
