@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { parse } from 'acorn';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -11,6 +12,14 @@ function hideTab(): void {
 async function expectStart(page: Pick<Page, 'evaluate'>): Promise<void> {
   await expect.poll(() => page.evaluate(() => 'raftarium' in window)).toBe(true);
 }
+
+test('The notice for old browsers has a script in ES5 syntax', async ({ request }) => {
+  const html = await (await request.get('/')).text();
+  const scripts = html.match(/(?<=<script>).*?(?=<\/script>)/gs) ?? [];
+  const notices = scripts.filter((code) => code.includes('old-browser'));
+  expect(notices).toHaveLength(1);
+  expect(() => parse(notices[0]!, { ecmaVersion: 5 })).not.toThrow();
+});
 
 test.describe('Without animation frames', () => {
   test.beforeEach(({ page }) => page.addInitScript('requestAnimationFrame = () => 0'));
