@@ -84,11 +84,13 @@ describe('raftarium survives --json', () => {
 
 describe('raftarium logs --json', () => {
   it('answers with the released fields', async () => {
-    const runs = ['1 1 2 | 1 1 | 1 3', '1 | 2 | 3'].map((logs) => [logs, '--json']);
+    const runs = ['1 1 2 | 1 1 | 1 3', '1 | 2 | 3', 'S1 (our leader): 1 | S2: 1 | S3: 1'].map(
+      (logs) => [logs, '--json'],
+    );
     const answers = await collectJson(runLogsCommand, runs);
     // The run is a scenario file, whose format has its own tests.
     expect(listFieldPaths(answers, ['run'])).toBe(
-      '$.safe[]: index term\n$: electable possible reason run safe\n',
+      '$.safe[]: index term\n$: assumed electable possible reason run safe\n',
     );
   });
 });

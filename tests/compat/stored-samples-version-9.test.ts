@@ -1,7 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { activeStepAtPlayhead } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { openClassFromHash } from '../../src/app/features/presenting/class/class-runner.js';
 import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { exitPageMode } from '../../src/app/shell/exit-page-mode.js';
@@ -13,7 +12,13 @@ import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { documentOf, installSamplesOf, openWithoutNotes } from './stored-samples.js';
+import {
+  documentOf,
+  installSamplesOf,
+  openItemOfLink,
+  openWithoutNotes,
+  stubAddress,
+} from './stored-samples.js';
 
 /* Files, links, results and browser storage of release 7cff5ffc. Every later release must read them in the same way. */
 
@@ -21,22 +26,6 @@ const readSample = installSamplesOf('7cff5ffc');
 const classLink = () => readSample('class-link.txt').trim();
 const open = (text: string) => openWithoutNotes(documentOf(parseRunFile(text, 0)));
 const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
-
-/** Provides the parts of a browser window that read and replace its address. */
-function stubAddress(hash: string): void {
-  const location = new URL(`https://raftarium.example/${hash}`);
-  const window = Object.assign(new EventTarget(), { location, history: { replaceState() {} } });
-  vi.stubGlobal('window', Object.assign(window, { parent: window }));
-  vi.stubGlobal('document', { baseURI: location.href, querySelector: () => null });
-}
-
-async function openClassItem(at: number): Promise<Raftarium> {
-  stubAddress('');
-  const page = newPage();
-  await openClassFromHash(page, `${classLink()}&at=${at}`);
-  expect(page.store.getState()).toMatchObject({ presenting: true, problems: [] });
-  return page;
-}
 
 function summarize(page: Raftarium) {
   const world = page.playhead().moment.world;
@@ -91,7 +80,7 @@ it('reads the titles in the class link', () => {
 });
 
 it('opens the pasted run in the class link at its start', async () => {
-  const page = await openClassItem(1);
+  const page = await openItemOfLink(classLink(), 1);
   expect(page.playhead().time).toBe(0);
   page.seekEvent(RUN_OF_VERSION_9.events);
   page.seekBy(RUN_OF_VERSION_9.time - page.playhead().time);
@@ -99,7 +88,7 @@ it('opens the pasted run in the class link at its start', async () => {
 });
 
 it('opens the pasted logs in the class link with their commands, and hides the answers', async () => {
-  const { sheet, logSheet } = (await openClassItem(2)).store.getState();
+  const { sheet, logSheet } = (await openItemOfLink(classLink(), 2)).store.getState();
   expect(sheet).toBe('logs');
   expect(logSheet).toMatchObject({
     hidden: ['occur', 'elect', 'safe'],
@@ -119,7 +108,9 @@ it('opens the pasted logs in the class link with their commands, and hides the a
 });
 
 it('opens the teacher’s lesson in the class link', async () => {
-  expect(summarize(await openClassItem(3))).toMatchObject(FIRST_STEP_OF_TEACHERS_LESSON);
+  expect(summarize(await openItemOfLink(classLink(), 3))).toMatchObject(
+    FIRST_STEP_OF_TEACHERS_LESSON,
+  );
 });
 
 it('gives the result its mark', () => {

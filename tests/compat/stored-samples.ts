@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
 import { buildLessonResult } from '../../src/app/features/course/submit-result/submit-result.js';
+import { openClassFromHash } from '../../src/app/features/presenting/class/class-runner.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';
@@ -16,10 +17,30 @@ export function documentOf(read: ValidationResult<ScenarioDocument>): ScenarioDo
 }
 
 /** Opens a run on a new page, which must report no problem and no difference from the saved run. */
-export function openWithoutNotes(document: ScenarioDocument): Raftarium {
+export function openWithoutNotes(
+  document: ScenarioDocument,
+  descriptionOf?: Parameters<typeof openRunDocument>[2],
+): Raftarium {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  expect(openRunDocument(page, document)).toEqual([]);
+  expect(openRunDocument(page, document, descriptionOf)).toEqual([]);
   expect(page.store.getState().loadNotes).toBeNull();
+  return page;
+}
+
+/** Provides the parts of a browser window that read and replace its address. */
+export function stubAddress(hash: string): void {
+  const location = new URL(`https://raftarium.example/${hash}`);
+  const window = Object.assign(new EventTarget(), { location, history: { replaceState() {} } });
+  vi.stubGlobal('window', Object.assign(window, { parent: window }));
+  vi.stubGlobal('document', { baseURI: location.href, querySelector: () => null });
+}
+
+/** Opens a class link at an item, counted from 1. The page must be presenting, and report no problem. */
+export async function openItemOfLink(link: string, at: number): Promise<Raftarium> {
+  stubAddress('');
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  await openClassFromHash(page, `${link}&at=${at}`);
+  expect(page.store.getState()).toMatchObject({ presenting: true, problems: [] });
   return page;
 }
 
@@ -28,19 +49,18 @@ export function progressIn(read: ValidationResult<ScenarioDocument>): object {
   return { ...loadLessonProgress(lesson), ...scoreLessonResult(buildLessonResult(lesson, String)) };
 }
 
+/** Replaces `localStorage` and `sessionStorage` with the contents of a sample. */
+export function stubBrowserStorage(json: string): void {
+  const stored = JSON.parse(json) as Record<string, Record<string, string>>;
+  for (const [name, items] of Object.entries(stored))
+    vi.stubGlobal(name, new MemoryStorage(Object.entries(items)));
+}
+
 /** Gives each test the browser storage that a release saved. Returns a function that reads that release's files. */
 export function installSamplesOf(release: string): (name: string) => string {
   const readSample = (name: string): string =>
     readFileSync(`tests/compat/stored-${release}/${name}`, 'utf8');
-  beforeEach(() => {
-    const stored = JSON.parse(readSample('browser-storage.json')) as Record<
-      string,
-      Record<string, string>
-    >;
-    for (const [name, items] of Object.entries(stored))
-      vi.stubGlobal(name, new MemoryStorage(Object.entries(items)));
-  });
-
+  beforeEach(() => stubBrowserStorage(readSample('browser-storage.json')));
   afterEach(() => void vi.unstubAllGlobals());
 
   return readSample;
