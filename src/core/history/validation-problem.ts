@@ -36,6 +36,7 @@ export type ExpectedValueKind =
   | 'nodes'
   | 'page-part'
   | 'diagram'
+  | 'entry-detail'
   | 'picture-mark'
   | 'stop-explanation'
   | 'goal';

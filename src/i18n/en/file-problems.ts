@@ -177,6 +177,7 @@ export const enFileProblems = {
     nodes: 'a list of servers, such as ["S1", "S2"], or a number of servers',
     diagram: '"cluster" or "logs"',
     'stop-explanation': '"event" or "result"',
+    'entry-detail': '"terms" or "commands"',
     'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
     'page-part': 'a part of the page, such as "log",',
     goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',

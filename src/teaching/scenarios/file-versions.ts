@@ -2,6 +2,7 @@ import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
 import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
+import type { PictureNeeds } from './picture-needs.js';
 import type { LessonPart, RunDescription } from './run-description.js';
 import { listStopsAtEvents } from './scenario-stops.js';
 
@@ -41,10 +42,7 @@ const DESCRIPTION_VERSIONS: readonly {
   {
     // A step or a stop that says what its picture needs
     version: 11,
-    isNeededBy: ({ lesson, stops = [], end }) =>
-      [...(lesson?.parts ?? []).flatMap(({ steps }) => steps), ...stops, end].some(
-        (one) => one?.picture !== undefined,
-      ),
+    isNeededBy: (description) => picturesOf(description).length > 0,
   },
   {
     // A stop with generated or replaced text, and more stops than older releases accept
@@ -58,7 +56,18 @@ const DESCRIPTION_VERSIONS: readonly {
     version: 11,
     isNeededBy: ({ headline }) => headline !== undefined,
   },
+  {
+    // A picture that chooses what its entries show
+    version: 12,
+    isNeededBy: (description) =>
+      picturesOf(description).some(({ entries }) => entries !== undefined),
+  },
 ];
+
+const picturesOf = ({ lesson, stops = [], end }: Description): readonly PictureNeeds[] =>
+  [...(lesson?.parts ?? []).flatMap(({ steps }) => steps), ...stops, end].flatMap(
+    (one) => one?.picture ?? [],
+  );
 
 export const fileVersionOfDescription = (description: Description): number =>
   Math.max(

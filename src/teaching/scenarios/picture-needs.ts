@@ -8,6 +8,7 @@ import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 
 const DIAGRAMS = ['cluster', 'logs'] as const;
+const ENTRY_DETAILS = ['terms', 'commands'] as const;
 const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
 
 export type DiagramName = (typeof DIAGRAMS)[number];
@@ -25,6 +26,8 @@ export interface MessageRoute {
 export interface PictureNeeds {
   /** The diagram that gets all the room on a phone. */
   readonly diagram?: DiagramName;
+  /** What log entries show, until a later step or stop chooses otherwise. */
+  readonly entries?: (typeof ENTRY_DETAILS)[number];
   /** The messages under discussion. */
   readonly messages?: readonly MessageRoute[];
   readonly marks?: readonly PictureMark[];
@@ -37,6 +40,7 @@ export function pictureNeedsValidator(nodes: number): Validator<PictureNeeds> {
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
   return optionalFieldsValidator({
     diagram: enumValidator(DIAGRAMS, 'diagram'),
+    entries: enumValidator(ENTRY_DETAILS, 'entry-detail'),
     messages: listValidator(nodes * nodes, optionalFieldsValidator({ from: node, to: node })),
     marks: listValidator(MARKS.length, enumValidator(MARKS, 'picture-mark')),
     clients: listValidator(nodes, node),
