@@ -6,15 +6,15 @@ import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 
-test('A saved picture has the stripes that tell terms 1, 7 and 13 apart', async ({ app, page }) => {
+test('A saved picture has the bands that tell terms 1, 7 and 13 apart', async ({ app, page }) => {
   await app.open('/#logs=1,1,1/1,7,7/1,7,13');
   await page.getByRole('button', { name: 'Continue from here' }).click();
-  await expect(page.locator('.cell.striped')).toHaveCount(4);
+  await expect(page.locator('.cell.banded')).toHaveCount(4);
   await app.openShare('picture');
   const svg = (await downloadWith(page, words.export.svg)).toString();
-  const stripes = svg.match(/d="(M[-\d.,]+Z){3,}"/g);
-  expect(stripes).toHaveLength(4);
-  expect(new Set(stripes).size).toBe(2);
+  const bands = svg.match(/d="M-[-\d.,]+h[\d.]+v\d(\.\d+)?h[-\d.]+Z"/g);
+  expect(bands).toHaveLength(4);
+  expect(new Set(bands).size).toBe(2);
 });
 
 test('A Space-time picture of a run by hand names every leader and every stored entry', async ({

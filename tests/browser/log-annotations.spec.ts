@@ -57,7 +57,7 @@ test('Annotations and verdicts cover no text, and move no row', async ({ app, pa
       for (const time of FIGURE_8_STOPS) {
         await app.seek(time);
         await expect(page.locator('.log-verdict').first()).toBeVisible();
-        await expect(page.locator('.log .badge').first()).toBeVisible();
+        await expect(page.locator('.log :is(.badge, .gained)').first()).toBeVisible();
         expect(await page.locator('.log').evaluate(findCoveredTexts)).toEqual([]);
         expect(await firstColumn()).toEqual(before);
       }

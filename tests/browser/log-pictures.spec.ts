@@ -26,14 +26,11 @@ test('The first lessons draw only what they have introduced', async ({ app, page
   });
 });
 
-test('A deleted entry without room in its row is listed under the logs, and then goes', async ({
-  app,
-  page,
-}) => {
+test('Deleted entries are crossed out in their row, and then go', async ({ app, page }) => {
   await app.open('/#scenario=conflicting-tail');
   await expect(app.logRow('S1')).toContainText('y=2');
   await page.evaluate('raftarium.pause(); raftarium.seek(157)');
-  await expect(page.locator('.deleted-entries code')).toHaveText(['x=2', 'y=2']);
+  await expect(app.logRow('S1').locator('.struck')).toContainText(['x=2', 'y=2']);
   await expect(app.logRow('S1').locator('.cell').last()).toContainText('x=3', {
     useInnerText: true,
   });

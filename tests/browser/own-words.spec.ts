@@ -52,8 +52,9 @@ for (const { name, presents, ...viewport } of SCREENS) {
         await expect(app.logRow('S1').locator('.struck')).toHaveCount(2);
         await expect(
           page
-            .locator('.struck:not(.listed, .in-slot), .deleted-entries')
-            .filter({ hasText: lost }),
+            .locator('.struck:not(.marked, .in-slot), .deleted-entries')
+            .filter({ hasText: lost })
+            .first(),
         ).toBeVisible();
         await expect(app.logRow('S1')).toContainText(kept, visible);
 

@@ -58,3 +58,14 @@ test('A scenario prints as one light 16:9 page for each stop, which links to tha
   await expect(page.getByRole('heading', { name: `Now: ${TYPED}` })).toBeVisible();
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
+
+test('Figure 7 has all twelve columns on every printed page', async ({ app, page }) => {
+  await app.open('/scenario/figure-7/?play=no');
+  await page.evaluate(() => void (window.print = () => {}));
+  const menu = await app.openShare('pdf');
+  await menu.getByRole('button', { name: words.export.handOut.print }).click();
+  const pages = page.locator('.hand-out > section > svg');
+  await pages.first().waitFor({ state: 'attached' });
+  for (const text of await pages.allTextContents())
+    expect(text.replaceAll(/\s/g, '')).toContain('123456789101112');
+});

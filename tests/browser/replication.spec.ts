@@ -147,8 +147,6 @@ for (const [device, viewport] of Object.entries({
     })()`);
     const entry = (index: number) =>
       app.entry('S9', logCellName(index, `SET x = ${index}`, 1, 'committed'));
-    // On a phone, entry 1 gives its room to the command that the headline names.
-    const firstHidden = device === 'phone' ? 1 : 2;
     for (const index of [199, 200]) await expect(entry(index)).toBeInViewport({ ratio: 1 });
     await expect(entry(2)).toHaveCount(0);
     const overflow = await app.log
@@ -161,9 +159,8 @@ for (const [device, viewport] of Object.entries({
 
     await app
       .logRow('S9')
-      .getByRole('button', { name: textPattern(words.page.log.fold(firstHidden, ANY_VALUE)) })
+      .getByRole('button', { name: textPattern(words.page.log.fold(1, ANY_VALUE)) })
       .click();
-    for (const index of [1, firstHidden, firstHidden + 1, 200])
-      await expect(entry(index)).toBeInViewport({ ratio: 1 });
+    for (const index of [1, 2, 3, 200]) await expect(entry(index)).toBeInViewport({ ratio: 1 });
   });
 }

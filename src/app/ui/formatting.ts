@@ -1,20 +1,13 @@
 import type { Words } from '../../i18n/en/words.js';
 import { isFieldKnown, roleOrStatusOf, type RaftServer } from '../../core/server/raft-server.js';
-import type { Stripes } from './stripes.js';
 
 const TERM_COLOR_COUNT = 6;
-/** The stripe patterns for terms. log-entry.css has a class for each of these angles and widths. */
-const TERM_STRIPES: readonly Stripes[] = [5, 2].flatMap((width) =>
-  [135, 90, 45, 0].map((degrees) => ({ degrees, width })),
-);
+const TERM_BANDS = [['bottom'], ['top'], ['top', 'bottom']] as const;
 
-/**
- * Returns the stripe pattern that distinguishes a term from others of the same colour. Terms 1 to 6 have none, and
- * later combinations repeat every 48 terms.
- */
-export function termStripes(term: number): Stripes | undefined {
+/** Returns the edges at which an entry has a band, which sets its term apart from others of the same colour. Terms 1 to 6 have none. */
+export function termBands(term: number): readonly ('top' | 'bottom')[] {
   const round = Math.floor((term - 1) / TERM_COLOR_COUNT);
-  return round < 1 ? undefined : TERM_STRIPES[(round - 1) % TERM_STRIPES.length];
+  return TERM_BANDS[(round - 1) % TERM_BANDS.length] ?? [];
 }
 
 /** Returns the CSS class for a term's hue. Terms cycle through six hues, and term 0 is grey. */
@@ -22,13 +15,11 @@ export function termHueClass(term: number): string {
   return `t${term === 0 ? 0 : ((term - 1) % TERM_COLOR_COUNT) + 1}`;
 }
 
-/** Returns the CSS classes for a term's hue and stripe pattern. Only log entries display the stripes. */
+/** Returns the CSS classes for a term's hue and bands. Only log entries display the bands. */
 export function termColorClass(term: number): string {
   const color = termHueClass(term);
-  const stripes = termStripes(term);
-  return stripes
-    ? `${color} striped stripes-${stripes.degrees}deg stripes-${stripes.width}px`
-    : color;
+  const bands = termBands(term);
+  return bands.length > 0 ? `${color} banded bands-${bands.join('-')}` : color;
 }
 
 /** A node as text: its name, role and term, and optional details such as the remaining time. */

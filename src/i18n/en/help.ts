@@ -94,10 +94,13 @@ export const enHelp = {
         spot: 'Yellow: the server or entry that the event is about',
         compare:
           'A line joins two things that a server compared. A tick means accepted, and a cross means rejected.',
+        check:
+          'Frames: the entry that AppendEntries checks. Yellow marks the entries that the follower then stores.',
         count: 'Ticks on a line: the copies that were counted for a commit',
         hollow: 'Hollow ticks: these copies do not commit the entry',
         fill: 'An entry turns solid once its server knows that it is committed.',
-        strike: 'Crossed out: deleted, and replaced by the leader’s entry',
+        strike:
+          'Crossed out: deleted. If there is no room, its replacement gets a red corner instead.',
       },
     },
     roles: {
@@ -157,11 +160,11 @@ export const enHelp = {
     },
     terms: {
       title: 'Terms',
-      note: 'The terms cycle through six colours. From term 7 on, entries also have stripes, which change with each cycle.',
+      note: 'The terms cycle through six colours. From term 7 on, entries also have a band at the top or the bottom, which changes with each cycle.',
     },
     log: {
       title: 'Log',
-      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. An entry is hollow and dashed until this server learns that it is committed, and is then filled in. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Each also appears when the text is about it. Click a collapsed part of a long log to expand it.',
+      note: 'Each row shows a server’s term, vote and log, and ends with its commitIndex. In an entry, t2 means term 2. If the commands do not fit, older entries show only their terms. An entry is pale and dashed until this server learns that it is committed, and is then solid. A crashed server’s row fades. Select the leader to see each follower’s matchIndex as a line and its nextIndex as a triangle. Each also appears when the text is about it. Click a collapsed part of a long log to expand it.',
     },
     laneEvents: {
       title: 'Events in Space-time',

@@ -269,6 +269,7 @@ export const en = {
 
   messageLabels: enMessageLabels,
   messages: {
+    andMore: (count: number) => `and ${count} more`,
     dropAll: 'Drop all',
     lost: 'lost on the way',
     refused: 'connection refused',
@@ -304,7 +305,12 @@ export const en = {
     memoryOnly: 'only in memory',
     behind: (entries: number) => `${entries} behind`,
     folded: (count: number) => `${count} ${count === 1 ? 'entry' : 'entries'}`,
-    foldedShort: (count: number) => `${count} more`,
+    endsAt: (index: number) => `ends at ${index}`,
+    endsAtShort: (index: number) => `to ${index}`,
+    entryAt: (index: number) => `entry ${index}:`,
+    deletedBy: (ids: readonly string[]) => `${ids.join(', ')} deleted`,
+    andMore: (count: number) => `and ${count} more`,
+    numberIsTerm: 'cells show terms',
     fold: (from: number, to: number) => `entries ${from} to ${to}, folded: show them`,
     commit: 'commit',
     match: 'match',

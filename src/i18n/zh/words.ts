@@ -246,6 +246,7 @@ export const zh: Words = {
 
   messageLabels: zhMessageLabels,
   messages: {
+    andMore: (count) => `及另外 ${count} 个条目`,
     dropAll: '全部丢弃',
     lost: '途中丢失',
     refused: '连接被拒绝',
@@ -281,7 +282,12 @@ export const zh: Words = {
     memoryOnly: '只在内存中',
     behind: (entries) => `落后 ${entries} 条`,
     folded: (count) => `${count} 个条目`,
-    foldedShort: (count) => `${count} 条`,
+    endsAt: (index) => `到 ${index} 为止`,
+    endsAtShort: (index) => `到 ${index}`,
+    entryAt: (index) => `条目 ${index}：`,
+    deletedBy: (ids) => `${ids.join('、')} 删除了`,
+    andMore: (count) => `及另外 ${count} 个`,
+    numberIsTerm: '格中数字是任期',
     fold: (from, to) => `条目 ${from} 到 ${to}，已折叠：展开`,
     commit: '提交',
     match: '匹配位置',

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { layOutColumns } from '../../../src/app/diagrams/log/log-columns.js';
-import { findImportantLogIndexes } from '../../../src/app/diagrams/log/log-landmarks.js';
+import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
 import { placeHighlight } from '../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 import { layOutVerdicts } from '../../../src/app/diagrams/log/verdict-layout.js';
@@ -31,7 +30,7 @@ const span = { left: 0, width: 400 };
 const geometry = {
   logs: servers.map(({ id, node }) => ({ node: id, length: node.log.length })),
   rows: layOutRows(300, 14, servers.length),
-  columns: layOutColumns(findImportantLogIndexes(servers, []), span.width, 14),
+  columns: layOutPanelColumns({ servers }, { width: span.width, em: 14, maxLines: 2 }),
   spans: { term: span, vote: span, cells: span, row: span },
   em: 14,
 };
@@ -111,4 +110,12 @@ it.each([
     text,
     values: { from: 1, to: lost.length },
   });
+});
+
+it('highlights what a follower gained, and frames the checked entry in two logs without a line', () => {
+  const stored = nextHighlight('append-accepted', playWithLeader([write(1), 150, write(2)]));
+  const [checked, gained] = [0, 1].map((index) => ({ x: geometry.columns.x(index) }));
+  expect(placeHighlight(stored, geometry).events).toMatchObject([
+    { gains: [gained], frames: [checked, checked], spots: [], lines: [] },
+  ]);
 });

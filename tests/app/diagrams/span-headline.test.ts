@@ -252,15 +252,12 @@ describe('While the clock stands still', () => {
     );
   });
 
-  it('answered clients and deleted entries disappear after some more deliveries', () => {
+  it('answered clients disappear after some more deliveries', () => {
     const page = settle(withOldLeader(), beat('S3'));
-    const countShown = () => [
-      visibleClientRequests(page.playhead().moment).length,
-      page.store.getState().struckOutEntries.length,
-    ];
-    expect(countShown()).not.toContain(0);
+    const countShown = () => visibleClientRequests(page.playhead().moment).length;
+    expect(countShown()).not.toBe(0);
     settle(page, beat('S3'), beat('S3'), beat('S3'));
-    expect(countShown()).toEqual([0, 0]);
+    expect(countShown()).toBe(0);
   });
 });
 

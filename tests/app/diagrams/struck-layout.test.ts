@@ -1,91 +1,73 @@
 import { range } from 'd3';
 import { expect, it } from 'vitest';
-import { layOutCell } from '../../../src/app/diagrams/log/cell-layout.js';
 import {
-  layOutColumns,
-  placeColumns,
-  singleIndex,
-} from '../../../src/app/diagrams/log/log-columns.js';
-import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
-import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
+  fitCaption,
+  listCommands,
+  listDeletedEntries,
+} from '../../../src/app/diagrams/log/caption-entries.js';
+import { layOutCell } from '../../../src/app/diagrams/log/cell-layout.js';
+import { placeColumns, singleIndex } from '../../../src/app/diagrams/log/log-columns.js';
 import { layOutStruckOutEntries } from '../../../src/app/diagrams/log/struck-layout.js';
-import { Log } from '../../../src/core/raft/log.js';
+import { en } from '../../../src/i18n/en/words.js';
 import { shortCommand } from '../../../src/i18n/short-command-formats.js';
-import { scenarioAt } from '../../support/opened-scenario.js';
+import type { DeletionAnnotation } from '../../../src/teaching/annotations/annotation-types.js';
+import { serverWithLog, writesOfTerm } from '../../support/drawn-logs.js';
 
-const EM = 14;
-const [strike] = scenarioAt('conflicting-tail', 200).store.getState().struckOutEntries;
+/** S1 has deleted entries 2 and 3, and only entry 2 has a replacement. */
+const strike = {
+  node: 'S1',
+  index: 2,
+  entry: { term: 2, command: 'SET x = 2' },
+  following: [{ term: 2, command: 'SET y = 2' }],
+} as unknown as DeletionAnnotation;
+const serverWith = (command: string) => serverWithLog(writesOfTerm(3, 2, command));
 
-/** A log that ends with the entry that replaced the first deleted one. */
-const logWith = (command: string) => Log.of(range(strike!.index).map(() => ({ term: 3, command })));
-
-it.each([
-  [5, true, 'hanging x=2 t2,in-slot y=2 t2'],
-  [5, false, 'listed x=2 t2,in-slot y=2 t2'],
-  [2, true, 'listed t2,in-slot t2'],
-  [2, false, 'listed t2,in-slot t2'],
-])('Slots of %s em (tall: %s) show all deleted entries', (slotEm, isTall, forms) => {
-  const columns = layOutColumns(
-    { length: 6, compacted: 0, pinned: [], breaks: [] },
-    6 * slotEm * EM,
-    EM,
-  );
-  const placed = layOutStruckOutEntries(strike!, logWith('SET x = 3'), {
-    columns,
-    maxLines: 1,
-    isTall,
-    canHang: isTall,
-    em: EM,
-  });
-  expect(placed.map(({ form, text }) => `${form} ${text}`).join()).toBe(forms);
+const rowOf = (slotEm: number, maxLines: number, commandsFrom = 1) => ({
+  columns: placeColumns([1, 2, 3].map(singleIndex), () => 1, 3 * slotEm, commandsFrom),
+  maxLines,
+  em: 1,
+  disks: [],
 });
 
-it.each([true, false])(
-  'A column with room shows a deleted entry beside its replacement (tall: %s)',
-  (isTall) => {
-    const { moment, struckOutEntries: strikes } = scenarioAt(
-      'conflicting-tail',
-      200,
-    ).store.getState();
-    const columns = layOutPanelColumns(
-      {
-        servers: moment.world.servers,
-        initialDisks: [],
-        mentioned: [],
-        discussed: [],
-        strikes,
-        opened: null,
-      },
-      { ...layOutRows(isTall ? 20 : 5, 1, 3), width: 34 * EM, em: EM, isPicture: false },
-    );
-    const [placed] = layOutStruckOutEntries(strike!, logWith('SET x = 3'), {
-      columns,
-      maxLines: 1,
-      isTall,
-      canHang: isTall,
-      em: EM,
-    });
-    expect(placed).toMatchObject({ form: 'side-by-side', text: 'x=2 t2' });
+it.each([
+  [5, 2, 1, 'side-by-side x=2,in-slot y=2 t2', []],
+  [5, 1, 1, 'side-by-side t2,in-slot y=2 t2', ['x=2', 'y=2']],
+  [4, 1, 1, 'marked 2,in-slot y=2 t2', ['x=2', 'y=2']],
+  [3, 1, Infinity, 'side-by-side 2,in-slot 2', []],
+  [1.3, 1, Infinity, 'marked 2,in-slot 2', ['t2', 't2']],
+])(
+  'Slots of %s em with %i lines and commands from %s show %s, and the caption %j',
+  (slotEm, lines, commandsFrom, forms, named) => {
+    const [server, row] = [serverWith('SET x = 3'), rowOf(slotEm, lines, commandsFrom)];
+    const placed = layOutStruckOutEntries(strike, server.node.log, row);
+    expect(placed.map(({ form, text }) => `${form} ${text}`).join()).toBe(forms);
+    const caption = listDeletedEntries([strike], [server], row, commandsFrom === Infinity, en.log);
+    expect(caption.flatMap(({ labels }) => labels.map(({ text }) => text))).toEqual(named);
   },
 );
+
+it('A caption counts the entries that do not fit', () => {
+  const groups = listCommands([4], () => range(6).map((term) => ({ text: 'x=1', term })), en.log);
+  expect(fitCaption(groups, 40, en.log)).toEqual(groups);
+  expect(fitCaption(groups, 18, en.log)).toMatchObject([
+    { labels: [{ text: 'x=1 t0' }, { text: 'x=1 t1' }], omitted: 4 },
+  ]);
+});
 
 it.each(['SET d = 5', 'SET x = 100', 'SET owner = alice', ''])(
   'The live entry "%s" shares its slot only if its command and term stay whole',
   { tags: 'slow' },
   (command) => {
     const text = shortCommand(command);
-    for (const rowEm of [1.2, 2.4, 4])
+    for (const maxLines of [1, 2, 3])
       for (const slotEm of range(1, 24, 0.13)) {
-        const rows = layOutRows(rowEm, 1, 1);
-        const columns = placeColumns([1, 2].map(singleIndex), () => 1, 2 * slotEm);
-        const { taken } = layOutStruckOutEntries(strike!, logWith(command), {
-          ...rows,
-          columns,
-          em: 1,
-          canHang: rows.isTall,
-        })[0]!;
+        const { taken } = layOutStruckOutEntries(
+          strike,
+          serverWith(command).node.log,
+          rowOf(slotEm, maxLines),
+        )[0]!;
         if (taken === 0) continue;
-        const { className, lines } = layOutCell(text, 3, { ...rows, widthEm: slotEm - taken });
+        const { className, lines } = layOutCell(text, 3, { maxLines, widthEm: slotEm - taken });
         expect(lines.join('')).toBe(text);
         expect(className).not.toMatch(/term-only|no-term/);
       }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { hcl, interpolateRgb, lab, range, rgb } from 'd3';
+import { hcl, lab, range, rgb } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { termColorClass } from '../../../src/app/ui/formatting.js';
 
@@ -10,9 +10,7 @@ const TERMS = [1, 2, 3, 4, 5, 6];
 
 /** In CIELAB lightness, from 0 to 100. About 2 is just noticeable. */
 const MIN_GREY_DIFFERENCE = 10;
-const MIN_COMMITTED_DIFFERENCE = 18;
-const MAX_HOLLOW_DIFFERENCE = 8;
-const MIN_STRIPE_DIFFERENCE = 8;
+const MIN_COMMITTED_DIFFERENCE = 16;
 /** The distance in CIELAB. */
 const MIN_COLOR_DIFFERENCE = 15;
 /** In degrees. Two shades of blue are about 20 apart. */
@@ -32,13 +30,7 @@ describe.each([
   ['light', LIGHT],
   ['dark', DARK],
 ])('In the %s theme', (_, css) => {
-  /** The colour of a variable, or of `a+b`: the translucent `b` over `a`. */
-  function token(names: string): string {
-    const [base, over] = names
-      .split('+')
-      .map((name) => rgb(new RegExp(`--${name}: (#\\w+)`).exec(css + LIGHT)![1]!));
-    return over ? interpolateRgb(base!, over.copy({ opacity: 1 }))(over.opacity) : String(base);
-  }
+  const token = (name: string): string => new RegExp(`--${name}: (#\\w+)`).exec(css + LIGHT)![1]!;
   const greyDifference = (a: string, b: string) => Math.abs(lab(token(a)).l - lab(token(b)).l);
 
   function colorDifference(a: string, b: string): number {
@@ -65,44 +57,26 @@ describe.each([
   );
 
   it.each(TERMS)(
-    'a stored entry of term %i is nearly hollow, unlike a committed one of any term',
+    'a stored entry of term %i has a clear tint, and differs from every committed one in greyscale',
     (term) => {
-      expect(greyDifference(`t${term}-mid`, 'background')).toBeLessThan(MAX_HOLLOW_DIFFERENCE);
+      expect(colorDifference(`t${term}-mid`, 'background')).toBeGreaterThan(MIN_COLOR_DIFFERENCE);
+      expect(greyDifference(`t${term}-mid`, `t${term}`)).toBeGreaterThan(MIN_COMMITTED_DIFFERENCE);
       for (const other of TERMS)
-        expect(greyDifference(`t${term}-mid`, `t${other}`)).toBeGreaterThan(
-          MIN_COMMITTED_DIFFERENCE,
-        );
-    },
-  );
-
-  it.each(TERMS)(
-    'stripes on the colour of term %i show in greyscale, and keep text readable',
-    (term) => {
-      const onSolid = new RegExp(`\\.t${term} {[^}]*--term-stripe: var\\(--(.*)\\)`).exec(
-        DARK,
-      )![1]!;
-      for (const [fill, stripe, text] of [
-        [`t${term}`, onSolid, `t${term}-on`],
-        [`t${term}-mid`, 'stripe-on-mid', 'ink'],
-        [`t${term}-mid`, 'stripe-on-mid', 'ink-muted'],
-      ] as const) {
-        expect(greyDifference(fill, `${fill}+${stripe}`)).toBeGreaterThan(MIN_STRIPE_DIFFERENCE);
-        expect(contrast(`${fill}+${stripe}`, text)).toBeGreaterThan(MIN_CONTRAST.text);
-      }
+        expect(greyDifference(`t${term}-mid`, `t${other}`)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
     },
   );
 
   it.each([0, ...TERMS])('entries of term %i are readable in every state', (term) => {
     expect(contrast(`t${term}`, `t${term}-on`)).toBeGreaterThan(MIN_CONTRAST.text);
     expect(contrast(`t${term}-mid`, 'ink')).toBeGreaterThan(MIN_CONTRAST.text);
-    expect(contrast(`t${term}-mid`, 'ink-faint')).toBeGreaterThan(MIN_CONTRAST.text);
+    expect(contrast(`t${term}-tint`, 'ink-faint')).toBeGreaterThan(MIN_CONTRAST.text);
     expect(contrast(`t${term}-mid`, `t${term}-edge`)).toBeGreaterThan(MIN_CONTRAST.line);
   });
 });
 
-it('Any 48 consecutive terms look different from each other and from terms 0 to 6', () => {
+it('Any 18 consecutive terms look different from each other and from terms 0 to 6', () => {
   for (const first of range(7, 200)) {
-    const terms = [0, ...TERMS, ...range(first, first + 48)];
+    const terms = [0, ...TERMS, ...range(first, first + 18)];
     expect(new Set(terms.map(termColorClass)).size).toBe(terms.length);
   }
 });

@@ -48,7 +48,7 @@ export async function findCoveredEntries(scenarios: readonly string[]): Promise<
         document.dispatchEvent(new KeyboardEvent('keydown', { key }));
       await frame();
       if (has('.log-mark.next')) marked++;
-      const texts = '.log-cells :is(.cell, .struck:not(.listed)) :is(code, small, b)';
+      const texts = '.log-cells :is(.cell, .struck:not(.marked)) :is(code, small, b)';
       const found = [
         ...coveredBy('.log-mark b', `${texts}, .log-vote b, .log-verdict b`, lettersOf),
         ...coveredBy('.log-mark.next', texts, lettersOf),

@@ -128,9 +128,9 @@ describe('A highlight', () => {
     expect(highlight && verdictsOf(highlight)[0]?.tone).toBe('bug');
   });
 
-  it('keeps a struck-out entry visible for 200 ms, even during later highlights', () => {
-    expect(struckOutEntriesAt(356)).toMatchObject([{ node: 'S1', index: 2 }]);
-    expect(struckOutEntriesAt(357)).toEqual([]);
+  it('keeps a struck-out entry visible until the next major event', () => {
+    expect(struckOutEntriesAt(160)).toMatchObject([{ node: 'S1', index: 2 }]);
+    expect(struckOutEntriesAt(300)).toEqual([]);
   });
 });
 

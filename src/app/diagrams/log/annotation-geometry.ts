@@ -7,7 +7,7 @@ import type {
   LogDiagramCellRef,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { Box, Point } from '../stage/geometry.js';
-import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import { findColumn, indexRangePixelBounds, type LogColumns } from './log-columns.js';
 import { annotationSymbolPositions, type CheckSymbolPosition } from './annotation-places.js';
 import type { RowLayout } from './row-layout.js';
 
@@ -36,6 +36,10 @@ export interface CheckSymbolBadge extends Point {
 /** The shapes of one event's annotations, in px. */
 interface DrawnAnnotations {
   readonly spots: readonly Box[];
+  /** The entries that a follower has just stored. */
+  readonly gains: readonly Box[];
+  /** The entries of a consistency check. */
+  readonly frames: readonly Box[];
   /** Compared slots that have no entry. */
   readonly emptySlots: readonly Box[];
   readonly lines: readonly (readonly Point[])[];
@@ -85,7 +89,7 @@ function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box 
       width: Math.min(columns.x(1), EMPTY_LOG_WIDTH_EM * em),
       ...vertical,
     };
-  const range = columns.ranges.find(({ from, to }) => from <= index && index <= to);
+  const range = findColumn(columns, index);
   if (range === undefined) return null;
   const { left, width } = indexRangePixelBounds(columns, range);
   return { x: spans.cells.left + left, width, ...vertical };
@@ -150,31 +154,50 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
     typeof column === 'number' &&
     Math.max(1, column) > (logs.find((log) => log.node === node)?.length ?? 0);
   const rows = logs.map(({ node }) => node);
-  const chains = annotations.map((annotation) => annotationSymbolPositions(annotation, rows).signs);
-  const placed = chains.map((chain) =>
-    chain.flatMap((place) => {
-      const box = boxOf(place, geometry);
-      return box === null ? [] : [{ ...place, box }];
-    }),
-  );
+  const places = annotations.map((annotation) => annotationSymbolPositions(annotation, rows));
+  const withBox = (place: CheckSymbolPosition) => {
+    const box = boxOf(place, geometry);
+    return box === null ? [] : [{ ...place, box }];
+  };
+  const placed = places.map(({ signs }) => signs.flatMap(withBox));
   const all = placed.flat();
-  const plainSpots = annotations
-    .flatMap((annotation) => annotationSymbolPositions(annotation, rows).spots ?? [])
-    .flatMap((place) => boxOf(place, geometry) ?? []);
+  const framed = places.flatMap(({ frames = [] }) => frames.flatMap(withBox));
+  const plainSpots = places.flatMap(({ spots = [] }) =>
+    spots.flatMap((place) => boxOf(place, geometry) ?? []),
+  );
   const margin = Math.min(SPOT_MARGIN_PX, (geometry.rows.row - geometry.rows.cell) / 2 - 1);
+  const withMargin = (box: Box): Box => ({
+    ...box,
+    y: box.y - margin,
+    height: box.height + 2 * margin,
+  });
   return {
-    spots: [...all.map(({ box }) => box), ...plainSpots].map((box) => ({
-      ...box,
-      y: box.y - margin,
-      height: box.height + 2 * margin,
-    })),
-    emptySlots: all.filter(isEmpty).map(({ box }) => box),
+    spots: [...all.map(({ box }) => box), ...plainSpots].map(withMargin),
+    gains: contradiction ? [] : gainedBoxesOf(event, geometry).map(withMargin),
+    frames: framed.map(({ box }) => box),
+    emptySlots: [...all, ...framed].filter(isEmpty).map(({ box }) => box),
     lines: placed.flatMap((chain) => {
       const [first, last] = [chain[0], chain.at(-1)];
       return first && last && first !== last ? [lineBetween(first.box, last.box)] : [];
     }),
-    badges: all.map(({ box, sign }) => badgeAt(box, sign, geometry)),
+    badges: [...all, ...framed.filter(({ sign }) => sign !== 'dot')].map(({ box, sign }) =>
+      badgeAt(box, sign, geometry),
+    ),
   };
+}
+
+function gainedBoxesOf(
+  { annotations, exchange }: AnnotatedEvent,
+  geometry: LogGeometry,
+): readonly Box[] {
+  return annotations.flatMap((annotation) => {
+    if (annotation.kind !== 'land' || exchange?.path !== '/append_entries') return [];
+    const { node, from, to } = annotation;
+    // An entry that the follower has compacted in the same event is not new.
+    const isNew = node === exchange.to && from > exchange.request.prevLogIndex;
+    const [first, last] = [from, to].map((column) => boxOf({ node, column }, geometry));
+    return isNew && first && last ? { ...first, width: last.x + last.width - first.x } : [];
+  });
 }
 
 export function placeHighlight(highlight: Highlight, geometry: LogGeometry): PlacedHighlight {
@@ -188,7 +211,7 @@ export function placeHighlight(highlight: Highlight, geometry: LogGeometry): Pla
   };
 }
 
-/** Returns the log indexes that a highlight refers to. They are never collapsed. */
+/** Returns the log indexes that a highlight refers to. Long logs keep them unfolded. */
 export function annotatedIndexesOf({ events }: Highlight): readonly number[] {
   const columns = events
     .flatMap(({ annotations }) => annotations)

@@ -18,7 +18,7 @@ export function SpotlightLayer({ checkedColumn, events }: PlacedHighlight) {
   );
 }
 
-function EventSpots({ spots, isLatest }: EventAnnotations) {
+function EventSpots({ spots, gains, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   return (
     <g className="phase spots" ref={ref}>
@@ -32,6 +32,9 @@ function EventSpots({ spots, isLatest }: EventAnnotations) {
           height={height}
           rx="7"
         />
+      ))}
+      {gains.map((box) => (
+        <rect key={`${box.x} ${box.width}`} className="spot gained" {...box} rx="7" />
       ))}
     </g>
   );
@@ -69,7 +72,7 @@ function EventLines({ lines, isLatest }: EventAnnotations) {
 /** The minimum width of an empty slot that has room for its label, in em. */
 const SLOT_WORD_EM = 4;
 
-function EventBadges({ badges, emptySlots, isLatest }: EventAnnotations) {
+function EventBadges({ badges, frames, emptySlots, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   const { noEntry } = useWords().log;
   const em = useRootFontSizePx();
@@ -84,6 +87,17 @@ function EventBadges({ badges, emptySlots, isLatest }: EventAnnotations) {
             </text>
           )}
         </g>
+      ))}
+      {frames.map((box) => (
+        <rect
+          key={box.y}
+          className="checked-frame"
+          x={box.x + 0.5}
+          y={box.y - 1}
+          width={box.width - 1}
+          height={box.height + 2}
+          rx="3"
+        />
       ))}
       {badges.map((badge) => (
         <CheckSymbolBadgeShape key={`${badge.x} ${badge.y}`} {...badge} />

@@ -18,6 +18,8 @@ interface AnnotationPlaces {
   readonly signs: readonly CheckSymbolPosition[];
   /** Positions that get only a yellow background. */
   readonly spots?: readonly LogDiagramCellRef[];
+  /** The entries of a consistency check, which get a frame. No line joins them, because it would cross other logs. */
+  readonly frames?: readonly CheckSymbolPosition[];
   /** Columns that must not be collapsed. */
   readonly columns: readonly LogDiagramCellRef['column'][];
 }
@@ -64,9 +66,10 @@ const ANNOTATION_PLACES: {
       return { signs: [], columns: [] };
     const verdict = passes ? 'tick' : 'cross';
     const own: CheckSymbolPosition = { node, column, sign: passes === null ? 'dot' : verdict };
-    return other === null
-      ? { signs: [own], columns: [column] }
-      : { signs: [{ ...other, sign: 'dot' }, own], columns: [column, other.column] };
+    const both = other === null ? [own] : [{ ...other, sign: 'dot' } as const, own];
+    const columns = both.map((place) => place.column);
+    const isConsistencyCheck = typeof column === 'number' && logEnds === undefined;
+    return isConsistencyCheck ? { signs: [], frames: both, columns } : { signs: both, columns };
   },
   contradiction: ({ places, acts }) => ({
     signs: places.map(({ node, column }) => ({ node, column, sign: 'cross' })),
@@ -81,14 +84,7 @@ const ANNOTATION_PLACES: {
       .map((node) => ({ node, column, sign: isEnough ? 'tick' : 'hollow' })),
     columns: [column],
   }),
-  strike: ({ node: follower, leader, index }) => ({
-    signs: (leader === null ? [] : [leader, follower]).map((node) => ({
-      node,
-      column: index,
-      sign: 'dot',
-    })),
-    columns: [index],
-  }),
+  strike: ({ index }) => ({ signs: [], columns: [index] }),
 };
 
 export function annotationSymbolPositions<Kind extends Annotation['kind']>(

@@ -1,6 +1,5 @@
-import { min, range } from 'd3';
-import type { RaftServer } from '../../../core/server/raft-server.js';
-import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { min } from 'd3';
+import { unnamedCommandAt } from '../../../core/history/placeholder-command.js';
 import {
   commandLines,
   shortestCommand,
@@ -10,8 +9,11 @@ import {
 } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
-import { CELL_WIDTH_EM } from './log-columns.js';
+import type { LogColumns } from './log-columns.js';
 import type { CellHeight } from './row-layout.js';
+
+/** Widths of a cell in em. At the usual text size, `min` is the 24 px that WCAG 2.5.8 asks of a target. */
+export const CELL_WIDTH_EM = { max: 6, min: 1.72, figure: 1.05 } as const;
 
 /** The room in a cell. */
 export interface CellSpace extends CellHeight {
@@ -31,7 +33,7 @@ interface CellForm extends CellLayout {
 
 /* The largest font size, and the minimum width of each cell layout, in em. */
 const LARGE_TEXT_EM = 1.1;
-const MIN_WIDTH_EM = { beside: 4.25, above: 2, term: 1.6 } as const;
+const MIN_WIDTH_EM = { beside: 4.25, above: 2 } as const;
 /**
  * The width in a cell that text cannot use: gap, border and padding, plus the term's “t” if it is beside the command. A
  * wide cell also reserves room for a tick.
@@ -55,7 +57,8 @@ export function layOutCell(
   space: CellSpace,
   rivals: readonly string[] = [],
 ): CellLayout {
-  const { widthEm, isTall } = space;
+  const { widthEm } = space;
+  const hasTwoLines = space.maxLines > 1;
   const lines = [text];
   const textEm = smallWidthEm(text);
   const isWide = widthEm >= MIN_WIDTH_EM.beside;
@@ -64,7 +67,7 @@ export function layOutCell(
     restEm - (widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM ? SPARE_EM.wide : SPARE_EM.narrow);
   const aboveEm = widthEm - SPARE_EM.above;
   const fitsBeside = textEm <= besideEm;
-  const fitsAbove = isTall && widthEm >= MIN_WIDTH_EM.above && textEm <= aboveEm;
+  const fitsAbove = hasTwoLines && widthEm >= MIN_WIDTH_EM.above && textEm <= aboveEm;
   if (isWide && textWidth(text, LARGE_TEXT_EM, 'mono') <= restEm - SPARE_EM.wide)
     return { className: 'beside', lines };
   if (fitsAbove && !(isWide && fitsBeside)) return { className: 'above', lines };
@@ -73,14 +76,34 @@ export function layOutCell(
     (isWide ? isKeyValueText(text) : isLongCommand(text)) &&
     layOutDenseCell(text, term, space, rivals);
   if (dense) return dense;
-  const fitsTerm = widthEm >= Math.max(MIN_WIDTH_EM.term, smallWidthEm(`t${term}`));
-  if (!isWide) return { className: fitsTerm ? 'term-only' : 'term-only number-only', lines };
+  if (!isWide) return layOutTermCell(text, term, widthEm);
   // Names such as “config” have narrower letters and no value, so CSS truncates them.
-  const fits = (short: string) => smallWidthEm(short) <= (isTall ? aboveEm : besideEm);
+  const fits = (short: string) => smallWidthEm(short) <= (hasTwoLines ? aboveEm : besideEm);
   return {
-    className: isTall ? 'above' : 'beside small-text',
+    className: hasTwoLines ? 'above' : 'beside small-text',
     lines: text.includes('=') ? [shortenCommand(text, fits)] : lines,
   };
+}
+
+/** Lays out the cell at an index as its column requires. Without any command, it has a plain number, as in the paper. */
+export function layOutCellInColumn(
+  text: string,
+  term: number,
+  index: number,
+  space: CellSpace,
+  { commandsFrom, rivals }: LogColumns,
+): CellLayout {
+  if (commandsFrom === Infinity || text === unnamedCommandAt(index))
+    return { className: 'term-only number-only bare-term', lines: [text] };
+  return index < commandsFrom
+    ? layOutTermCell(text, term, space.widthEm)
+    : layOutCell(text, term, space, rivals?.get(index));
+}
+
+/** Lays out a cell that shows its command only while it is pointed at. */
+function layOutTermCell(text: string, term: number, widthEm: number): CellLayout {
+  const fitsLetter = widthEm >= smallWidthEm(`t${term}`) + SPARE_EM.above;
+  return { className: fitsLetter ? 'term-only' : 'term-only number-only', lines: [text] };
 }
 
 /**
@@ -135,15 +158,19 @@ export interface CellWidths {
 }
 
 /** Keeps rounding errors from making a cell too narrow for the text that it was measured for. */
-export const TOLERANCE_EM = 0.01;
+const TOLERANCE_EM = 0.01;
 
 const narrowestOf = (forms: readonly CellForm[]): number =>
-  min(forms, ({ widthEm }) => widthEm) ?? 0;
+  (min(forms, ({ widthEm }) => widthEm) ?? 0) + TOLERANCE_EM;
 
 export function cellWidthsFor(text: string, term: number, height: CellHeight): CellWidths {
+  if (text === '') return { value: 0, command: 0, entry: 0 };
   if (!isLongCommand(text)) {
-    const spareEm = height.isTall ? SPARE_EM.above : SPARE_EM.narrow + smallWidthEm(`${term}`);
-    const entry = Math.min(CELL_WIDTH_EM.max, smallWidthEm(text) + spareEm);
+    const spareEm =
+      height.maxLines > 1 ? SPARE_EM.above : SPARE_EM.narrow + smallWidthEm(`${term}`);
+    const textEm = Math.max(smallWidthEm(text), smallWidthEm(`t${term}`));
+    const entry =
+      Math.min(CELL_WIDTH_EM.max, Math.max(MIN_WIDTH_EM.above, textEm + spareEm)) + TOLERANCE_EM;
     return { value: entry, command: entry, entry };
   }
   const command = narrowestOf(formsWithoutTerm(text, height));
@@ -152,24 +179,4 @@ export function cellWidthsFor(text: string, term: number, height: CellHeight): C
     command,
     entry: narrowestOf(formsWithTerm(text, term, height)),
   };
-}
-
-/** How many of each log's newest entries are measured. No row has room for more commands. */
-export const MEASURED_ENTRIES = 20;
-const WIDTH_STEP_EM = 0.1;
-
-/**
- * Returns the smallest cell width in em that shows the newest commands in full, capped at about the maximum cell width.
- */
-export function cellWidthForCommands(servers: readonly RaftServer[], height: CellHeight): number {
-  const entries = servers.flatMap(({ node: { log } }) =>
-    log.slice(Math.max(log.start, log.length - MEASURED_ENTRIES) + 1),
-  );
-  const tooNarrow = range(CELL_WIDTH_EM.min, CELL_WIDTH_EM.max, WIDTH_STEP_EM).findLast((widthEm) =>
-    entries.some(({ command, term }) => {
-      const { className, lines } = layOutCell(shortCommand(command), term, { ...height, widthEm });
-      return /term-only|dense/.test(className) || lines[0] !== shortCommand(command);
-    }),
-  );
-  return (tooNarrow ?? CELL_WIDTH_EM.min) + WIDTH_STEP_EM;
 }

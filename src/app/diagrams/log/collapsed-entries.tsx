@@ -11,22 +11,31 @@ interface Props extends IndexRange {
   readonly log: Log;
   /** The state of the last entry, so that the range looks committed only if all of its entries are. */
   readonly state: CellState;
+  /** True if the log ends before the fold's column does. */
+  readonly endsEarly: boolean;
   readonly widthEm: number;
   readonly onOpen: ((index: number) => void) | undefined;
 }
 
 /** Renders collapsed entries as one box. It is grey if they are from several terms. */
-export function CollapsedEntries({ node, log, from, to, state, widthEm, onOpen }: Props) {
+export function CollapsedEntries({
+  node,
+  log,
+  from,
+  to,
+  state,
+  endsEarly,
+  widthEm,
+  onOpen,
+}: Props) {
   const words = useWords().log;
   const [first, last] = [log.at(from).term, log.at(to).term];
   const count = to - from + 1;
   const terms = first === last ? `t${last}` : `t${first}–${last}`;
-  const texts = [
-    ...(first < 0 ? [] : [`${words.folded(count)}, ${terms}`]),
-    words.folded(count),
-    words.foldedShort(count),
-    `+${count}`,
-  ];
+  // A count always has its noun, because a number alone would read as a term.
+  const texts = endsEarly
+    ? [words.endsAt(to), words.endsAtShort(to)]
+    : [...(first < 0 ? [] : [`${words.folded(count)}, ${terms}`]), words.folded(count), '···'];
   const label = words.fold(from, to);
   return (
     <span
@@ -38,7 +47,8 @@ export function CollapsedEntries({ node, log, from, to, state, widthEm, onOpen }
       {...buttonPressProps(() => onOpen?.(from))}
     >
       <small>
-        {texts.find((text) => textWidth(text, SMALL_TEXT_EM, 'bold') + 0.6 <= widthEm) ?? '…'}
+        {texts.find((text) => textWidth(text, SMALL_TEXT_EM, 'bold') + 0.6 <= widthEm) ??
+          texts.at(-1)}
       </small>
     </span>
   );

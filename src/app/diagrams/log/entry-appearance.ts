@@ -1,6 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { VotesAndLogAnnotationsWords } from '../../../i18n/en/votes-and-log-annotations.js';
-import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
   isJointConfiguration,
@@ -10,6 +9,7 @@ import {
 } from '../../../core/raft/configuration.js';
 import { configurationOf } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
+import { cellLabelOf, type CellLabel } from './cell-labels.js';
 import { createIsSkippedDuplicate } from './skipped-duplicate-entries.js';
 import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 
@@ -20,48 +20,60 @@ export interface EntryAppearance {
   readonly description: string;
 }
 
+const isPlainWords = (command: string): boolean =>
+  /^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok;
+
 /**
- * Returns a function that gives the appearance of a server's entry by index. With `showsNumbers`, a cell begins with
- * its client and sequence number, which a narrow cell shows in place of the command.
+ * Returns what the cell of a server's entry says. With `showsNumbers`, it begins with the entry's client and sequence
+ * number, which a narrow cell shows in place of the command.
  */
+export function entryLabelOf(
+  { node }: RaftServer,
+  index: number,
+  moment: Moment,
+  words: VotesAndLogAnnotationsWords,
+  showsNumbers: boolean,
+): CellLabel {
+  const entry = node.log.at(index);
+  const { session, configuration } = entry;
+  const { text, term } = cellLabelOf(entry, index, moment.initialDisks);
+  if (session && showsNumbers)
+    return { term, text: `${session.client}#${session.sequence} ${text}` };
+  if (configuration === undefined || isPlainWords(entry.command)) return { term, text };
+  // Fall back to any server's initial configuration, because a server that joined later does not know the original
+  // members.
+  const candidates = [
+    configurationOf(node, index - 1),
+    ...moment.world.servers.map((item) => configurationOf(item.node, 0)),
+  ];
+  const before = candidates.find((item) => membersOf(item).length > 0);
+  return { term, text: formatMembershipChange(before ?? configuration, configuration, words) };
+}
+
+/** Returns a function that gives the appearance of a server's entry by index. */
 export function createEntryAppearanceLookup(
   server: RaftServer,
   moment: Moment,
   words: VotesAndLogAnnotationsWords,
   showsNumbers = false,
 ): (index: number) => EntryAppearance {
-  const { node } = server;
   const isSkipped = createIsSkippedDuplicate(server, moment);
   return (index) => {
-    const entry = node.log.at(index);
-    const { session, configuration } = entry;
-    const { command } = shownEntryOf(entry, index, moment.initialDisks);
-    const text = shortCommand(command);
-    const isPlainWords = /^\S+( \p{L}+)+$/u.test(command) && !parseKvCommand(command).ok;
-    if (isPlainWords) {
-      const className = configuration ? 'worded members-entry' : 'worded';
-      return { className, text, description: command };
-    }
-    if (configuration !== undefined) {
-      // Fall back to any server's initial configuration, because a server that joined later does not know the original
-      // members.
-      const candidates = [
-        configurationOf(node, index - 1),
-        ...moment.world.servers.map((item) => configurationOf(item.node, 0)),
-      ];
-      const before = candidates.find((item) => membersOf(item).length > 0);
-      const change = formatMembershipChange(before ?? configuration, configuration, words);
-      return { className: 'worded members-entry', text: change, description: command };
-    }
+    const { command, session, configuration } = shownEntryOf(
+      server.node.log.at(index),
+      index,
+      moment.initialDisks,
+    );
+    const text = entryLabelOf(server, index, moment, words, showsNumbers).text || command;
+    if (configuration) return { className: 'worded members-entry', text, description: command };
+    if (isPlainWords(command)) return { className: 'worded', text, description: command };
     if (command === '') return { className: 'worded no-op', text, description: text };
     const description = session
       ? words.numbered(command, session.client, session.sequence)
       : command;
-    const numbered =
-      session && showsNumbers ? `${session.client}#${session.sequence} ${text}` : text;
     return isSkipped(index)
-      ? { className: 'skipped', text: numbered, description: words.skipped(description) }
-      : { className: '', text: numbered, description };
+      ? { className: 'skipped', text, description: words.skipped(description) }
+      : { className: '', text, description };
   };
 }
 

@@ -2,7 +2,12 @@ import {
   textInFirstLanguage,
   type LocalizedText,
 } from '../../../teaching/scenarios/localized-text.js';
-import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import {
+  currentLessonStep,
+  partsHiddenByLesson,
+  stepsOfOpenRun,
+} from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
 
 /** What the logs draw differently in a lesson, so that the learner can find what the text mentions. */
@@ -12,6 +17,9 @@ export interface LessonAids {
   /** True if each row shows the values that its server has applied. */
   readonly showsValues?: boolean;
   readonly marksDisk?: boolean;
+  /** These two are true if any step of the same run has that aid. Its room is kept, so that nothing moves. */
+  readonly hasValueColumn?: boolean;
+  readonly hasDiskRow?: boolean;
 }
 
 /** The number of slots that are drawn for an empty log while logs are introduced. */
@@ -21,14 +29,24 @@ export const INTRODUCED_SLOTS = 3;
 const mentions = (topic: RegExp, texts: readonly (LocalizedText | undefined)[]): boolean =>
   texts.some((text = '') => topic.test(textInFirstLanguage(text)));
 
+const TOPICS = { values: /appl(y|ie)|state machine|应用|状态机/i, disk: /disk|磁盘/i } as const;
+
 export function lessonAidsOf(state: AppState): LessonAids {
   if (state.tool?.name !== 'lesson' || state.viewpoint !== null) return {};
-  const { say, ask, seen } = currentLessonStep(state) ?? {};
-  const texts = [state.runDescription?.title ?? undefined, say, ask, seen];
+  const textsOf = (step: LessonStep | undefined) => [
+    state.runDescription?.title ?? undefined,
+    step?.say,
+    step?.ask,
+    step?.seen,
+  ];
+  const ofStep = textsOf(currentLessonStep(state));
+  const ofRun = [...ofStep, ...stepsOfOpenRun(state).flatMap(textsOf)];
   const introducesLogs = partsHiddenByLesson(state).includes('acts');
   return {
     introducesLogs,
-    showsValues: introducesLogs || mentions(/appl(y|ie)|state machine|应用|状态机/i, texts),
-    marksDisk: mentions(/disk|磁盘/i, texts),
+    showsValues: introducesLogs || mentions(TOPICS.values, ofStep),
+    hasValueColumn: introducesLogs || mentions(TOPICS.values, ofRun),
+    marksDisk: mentions(TOPICS.disk, ofStep),
+    hasDiskRow: mentions(TOPICS.disk, ofRun),
   };
 }

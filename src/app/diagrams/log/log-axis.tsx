@@ -26,7 +26,7 @@ export function LogAxis({
   length = Infinity,
   trackRef,
   introducesLogs,
-  showsValues,
+  hasValueColumn,
 }: Props) {
   const { log } = useWords();
   const hasFigure2Names = useAppState(showsFigure2Names);
@@ -35,7 +35,7 @@ export function LogAxis({
   return (
     <div className={hasFigure2Names ? 'log-axis figure-2-names' : 'log-axis'} aria-hidden="true">
       <span />
-      {showsValues && <span className="log-value">{log.value}</span>}
+      {hasValueColumn && <span className="log-value">{log.value}</span>}
       {introducesLogs ? (
         <span className="log-title">{log.index}</span>
       ) : (

@@ -1,13 +1,14 @@
 import type { Words } from '../../../i18n/en/words.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { isUnnamedEntry, shownEntryOf } from '../../../core/history/placeholder-command.js';
+import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useWords } from '../../ui/app-context.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { layOutCell, type CellLayout, type CellSpace } from './cell-layout.js';
+import type { LogColumns } from './log-columns.js';
+import { layOutCellInColumn, type CellLayout, type CellSpace } from './cell-layout.js';
 import type { EntryAppearance } from './entry-appearance.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
@@ -20,7 +21,7 @@ interface Props {
   readonly index: number;
   readonly state: CellState;
   readonly room: CellSpace;
-  readonly rivals: readonly string[] | undefined;
+  readonly columns: LogColumns;
   readonly appearance?: EntryAppearance | undefined;
 }
 
@@ -46,14 +47,13 @@ export function CellText({ lines, term }: Pick<CellLayout, 'lines'> & Pick<Entry
 }
 
 /** An entry in a log. Pressing it highlights its causes, unless the active tool handles the press. */
-export function LogCell({ node, entry, index, state, room, rivals, appearance }: Props) {
+export function LogCell({ node, entry, index, state, room, columns, appearance }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
   const { loadCauses } = useDiagramLayers();
   const { command } = shownEntryOf(entry, index, useInitialDisks());
   const text = appearance?.text ?? shortCommand(command);
-  const { className, lines } = layOutCell(text, entry.term, room, rivals);
-  const isBareTerm = isUnnamedEntry({ command }, index);
+  const { className, lines } = layOutCellInColumn(text, entry.term, index, room, columns);
   const label = words.log.cell(
     index,
     appearance?.description ?? command,
@@ -66,7 +66,7 @@ export function LogCell({ node, entry, index, state, room, rivals, appearance }:
   });
   return (
     <span
-      className={`cell ${state} ${termColorClass(entry.term)} ${isBareTerm ? 'term-only number-only bare-term' : className} ${appearance?.className ?? ''}`}
+      className={`cell ${state} ${termColorClass(entry.term)} ${className} ${appearance?.className ?? ''}`}
       role="button"
       tabIndex={-1}
       aria-label={words.log.cellOf(node, label)}
@@ -77,7 +77,7 @@ export function LogCell({ node, entry, index, state, room, rivals, appearance }:
         // Only the position of this entry is known.
         <b>?</b>
       ) : (
-        <CellText lines={isBareTerm ? [text] : lines} term={entry.term} />
+        <CellText lines={lines} term={entry.term} />
       )}
     </span>
   );

@@ -39,7 +39,7 @@ interface Props extends CellHeight {
 /** Renders a log in its columns: the snapshot, then single and collapsed entries. */
 export function LogEntries(props: Props) {
   const { server, columns, log = server.node.log, renderMissing, onOpenFold } = props;
-  const { isTall, maxLines, moving = [], struck = [] } = props;
+  const { maxLines, moving = [], struck = [] } = props;
   const isAfterCheck = moving.some(({ kind }) => ['compare', 'count', 'strike'].includes(kind));
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
@@ -63,7 +63,7 @@ export function LogEntries(props: Props) {
     const from = Math.max(column.from, log.start + 1);
     if (from > column.to) return null;
     const to = from > log.length ? column.to : Math.min(column.to, log.length);
-    const slot = indexRangePixelBounds(columns, { from, to });
+    const slot = indexRangePixelBounds(columns, { from, to: column.to });
     const taken = struck.find(({ index }) => index === to)?.taken ?? 0;
     const box = { left: slot.left + taken, width: slot.width - taken };
     const widthEm = box.width / em;
@@ -87,15 +87,20 @@ export function LogEntries(props: Props) {
     const isFold = column.from < column.to;
     const renderAs = (state: CellState) =>
       isFold ? (
-        <CollapsedEntries node={id} {...{ state, log, from, to, widthEm }} onOpen={onOpenFold} />
+        <CollapsedEntries
+          node={id}
+          {...{ state, log, from, to, widthEm }}
+          endsEarly={to < column.to}
+          onOpen={onOpenFold}
+        />
       ) : (
         <LogCell
           node={id}
           state={state}
           entry={log.at(to)}
           index={to}
-          room={{ widthEm, isTall, maxLines }}
-          rivals={columns.rivals?.get(to)}
+          room={{ widthEm, maxLines }}
+          columns={columns}
           appearance={appearanceOf?.(to)}
         />
       );
@@ -113,7 +118,7 @@ export function LogEntries(props: Props) {
     return (
       <span
         key={column.from}
-        style={box}
+        style={{ ...box, '--width': `${box.width}px` }}
         className={classes.filter(Boolean).join(' ') || undefined}
       >
         {renderAs(stateAt(to))}

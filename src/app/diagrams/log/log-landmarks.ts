@@ -1,66 +1,57 @@
-import { greatest, min } from 'd3';
-import { isSameEntry, Log } from '../../../core/raft/log.js';
-import type { RaftServer } from '../../../core/server/raft-server.js';
+import { max, min } from 'd3';
+import { isSameEntry, type Log } from '../../../core/raft/log.js';
+import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
-import type { ImportantLogIndexes } from './log-columns.js';
 
-/** The maximum number of term boundaries to find. No screen has room for more collapsed ranges. */
-const MAX_TERM_BREAKS = 12;
+/** What decides which entries may be folded. */
+export interface LogLandmarks {
+  /** The length of the longest log. */
+  readonly length: number;
+  /** The last index that snapshots have replaced in every log. */
+  readonly compacted: number;
+  /** The last index of each snapshot. */
+  readonly snapshotEnds: readonly number[];
+  /** The last index of the committed beginning that the running servers share. */
+  readonly shared: number;
+  /** The indexes that stay visible in logs that do not fit even as terms. */
+  readonly pinned: readonly number[];
+  readonly highestTerm: number;
+}
 
-/**
- * Finds the indexes that decide which entries may be collapsed, such as conflicts between logs. Entries at the
- * `mentioned` indexes always stay visible.
- */
-export function findImportantLogIndexes(
+/** Finds the landmarks of the servers' logs. It pins each log's end, the first conflict and the `mentioned` indexes. */
+export function findLogLandmarks(
   servers: readonly RaftServer[],
   mentioned: readonly number[],
-): ImportantLogIndexes {
+): LogLandmarks {
   const logs = servers.map(({ node }) => node.log).filter(({ length }) => length > 0);
-  const longest = greatest(logs, ({ length }) => length) ?? Log.empty;
-  const conflicts = logs.flatMap((a, i) =>
-    logs.slice(i + 1).flatMap((b) => firstConflictOf(a, b) ?? []),
-  );
-  const { length } = longest;
+  const running = servers.filter(isServerRunning).map(({ node }) => node.log);
   return {
-    length,
+    length: max(logs, ({ length }) => length) ?? 0,
     compacted: min(logs, ({ start }) => start) ?? 0,
+    snapshotEnds: logs.map(({ start }) => start),
+    shared: Math.min(
+      max(servers, ({ node }) => node.commitIndex) ?? 0,
+      firstConflictAmong(running) - 1,
+      ...running.map(({ length }) => length),
+    ),
     pinned: [
-      length - 1,
-      length,
       ...logs.filter((log) => log.length > log.start).map((log) => log.length),
-      min(conflicts) ?? length,
+      firstConflictAmong(logs),
       ...mentioned,
     ],
-    breaks: [
-      ...logs.map(({ start }) => start),
-      ...servers.map(({ node }) => node.commitIndex),
-      ...logs.flatMap(({ configured }) =>
-        configured ? [configured.index - 1, configured.index] : [],
-      ),
-      ...lastIndexesOfTerms(longest),
-    ],
+    highestTerm: max(logs, (log) => log.last()?.term) ?? 0,
   };
 }
 
-/** The first index at which two logs have different entries, or null. */
-function firstConflictOf(a: Log, b: Log): number | null {
-  const end = Math.min(a.length, b.length) + 1;
-  // A binary search works, because by the Log Matching Property all entries after a difference also differ.
-  const index = binarySearch(
-    Math.max(a.start, b.start) + 1,
-    end,
-    (i) => a.at(i).term >= 0 && b.at(i).term >= 0 && !isSameEntry(a.at(i), b.at(i)),
-  );
-  return index < end ? index : null;
-}
+/** Returns the first index at which two of the logs have different entries, or Infinity. */
+const firstConflictAmong = (logs: readonly Log[]): number =>
+  Math.min(...logs.flatMap((a, i) => logs.slice(i + 1).map((b) => firstConflictOf(a, b))));
 
-/** Returns the last index of each of the log's earlier terms, newest first. */
-function lastIndexesOfTerms(log: Log): readonly number[] {
-  const indexes: number[] = [];
-  for (let last = log.length; last > log.start && indexes.length < MAX_TERM_BREAKS;) {
-    const { term } = log.at(last);
-    last = binarySearch(log.start + 1, last, (i) => log.at(i).term === term) - 1;
-    indexes.push(last);
-  }
-  return indexes;
+function firstConflictOf(a: Log, b: Log): number {
+  const last = Math.min(a.length, b.length);
+  const differAt = (i: number) =>
+    a.at(i).term >= 0 && b.at(i).term >= 0 && !isSameEntry(a.at(i), b.at(i));
+  // By the Log Matching Property, all entries after a difference also differ.
+  if (!a.has(last) || !b.has(last) || !differAt(last)) return Infinity;
+  return binarySearch(Math.max(a.start, b.start) + 1, last, differAt);
 }

@@ -4,7 +4,13 @@ import { GlossaryTerm } from '../../ui/glossary-term.js';
 const CELL_STATES = ['stored', 'committed'] as const;
 
 /** Explains dashed and solid entries. Items that do not fit are left out. */
-export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }) {
+export function CellStateLegend({
+  tabIndex = 0,
+  explainsNumbers = false,
+}: {
+  readonly tabIndex?: number;
+  readonly explainsNumbers?: boolean;
+}) {
   const { log } = useWords();
   return (
     <ul>
@@ -16,6 +22,7 @@ export function CellStateLegend({ tabIndex = 0 }: { readonly tabIndex?: number }
           </GlossaryTerm>
         </li>
       ))}
+      {explainsNumbers && <li>{log.numberIsTerm}</li>}
     </ul>
   );
 }

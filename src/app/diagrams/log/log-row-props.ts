@@ -15,7 +15,7 @@ export interface LogRowProps extends CellHeight {
   /** True if the gap under the row has room for the names of the marks. */
   readonly namesMarks: boolean;
   readonly columns: LogColumns;
-  /** The length of the longest log. */
+  /** The last index that has a column. */
   readonly length: number;
   readonly onOpenFold?: (index: number) => void;
 }

@@ -12,11 +12,12 @@ import { RoleIcon } from '../../ui/icons.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useDiagramLayers } from '../diagram-layers.js';
 import { AppliedValues } from './applied-values.js';
 import { MemoryOnlyFrame } from './disk-marks.js';
-import { INTRODUCED_SLOTS, type LessonAids } from './lesson-aids.js';
+import type { LessonAids } from './lesson-aids.js';
 import { indexRangePixelBounds, type IndexRange } from './log-columns.js';
 import type { LogRowProps } from './log-row-props.js';
 import { LogEntries } from './log-entries.js';
@@ -33,7 +34,6 @@ interface Props extends LogRowProps, LessonAids {
   readonly memoryOnly?: MemoryOnlyState | null | undefined;
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
-  readonly canHang?: boolean;
   readonly isCutOff?: boolean;
   readonly isSpotted?: boolean;
   /** The event being animated, if it moves something in this row. */
@@ -43,17 +43,7 @@ interface Props extends LogRowProps, LessonAids {
 
 /** One server's persistent state, as in Figure 2, and its commitIndex. */
 export const LogRow = memo(function LogRow(props: Props) {
-  const {
-    server,
-    marks,
-    namesMarks,
-    canHang = false,
-    columns,
-    isTall,
-    maxLines,
-    onOpenFold,
-    behind = 0,
-  } = props;
+  const { server, marks, namesMarks, columns, maxLines, onOpenFold, behind = 0 } = props;
   const {
     length,
     isCutOff = false,
@@ -62,7 +52,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     strike,
     memoryOnly,
     introducesLogs = false,
-    showsValues = false,
+    hasValueColumn = false,
   } = props;
   const words = useWords();
   const { raftarium } = useApp();
@@ -84,15 +74,13 @@ export const LogRow = memo(function LogRow(props: Props) {
   ];
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
   const em = useRootFontSizePx();
+  const disks = useInitialDisks();
   const struck = strike
-    ? layOutStruckOutEntries(strike, log, { columns, isTall, maxLines, em, canHang })
+    ? layOutStruckOutEntries(strike, log, { columns, maxLines, em, disks })
     : [];
   function renderMissing({ from }: IndexRange) {
-    if (from <= log.length + behind) return null;
-    if (from > length && from === marks?.next) return <i className="log-slot" />;
-    if (introducesLogs)
-      return from <= Math.max(length, INTRODUCED_SLOTS) && <i className="log-slot" />;
-    return from <= length && <i className="missing-dot" />;
+    if (from <= log.length + behind || from > length) return null;
+    return <i className={introducesLogs ? 'log-slot' : 'missing-dot'} />;
   }
   /** Offers the server's actions if the active tool has its own. Keyboard users press the server's disc. */
   function offerActions(): void {
@@ -108,7 +96,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start, isCutOff)}
     >
       <RowHeading
-        {...{ server, isCutOff, memoryOnly, introducesLogs, showsValues }}
+        {...{ server, isCutOff, memoryOnly, introducesLogs, hasValueColumn }}
         isTermKnown={!unrecorded.has('currentTerm') && isFieldKnown(server, 'currentTerm')}
         isVoteKnown={!unrecorded.has('votedFor') && isFieldKnown(server, 'votedFor')}
       />
@@ -119,7 +107,7 @@ export const LogRow = memo(function LogRow(props: Props) {
           )}
         </Suspense>
         <LogEntries
-          {...{ server, columns, isTall, maxLines, onOpenFold }}
+          {...{ server, columns, maxLines, onOpenFold }}
           moving={annotations}
           struck={struck}
           renderMissing={renderMissing}
@@ -176,7 +164,7 @@ export function RowHeading({
   isCutOff = false,
   memoryOnly,
   introducesLogs,
-  showsValues,
+  hasValueColumn,
 }: Pick<Props, 'server' | 'isCutOff' | 'memoryOnly' | keyof LessonAids> & {
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
@@ -192,7 +180,7 @@ export function RowHeading({
     <>
       <ServerName server={server} isCutOff={isCutOff} />
       <span className="log-label">{roleNameOf(server, words)}</span>
-      {showsValues && <AppliedValues server={server} />}
+      {hasValueColumn && <AppliedValues server={server} />}
       {introducesLogs ? (
         <div className="log-title">{log.name}</div>
       ) : (

@@ -1,11 +1,12 @@
-import type { ReactNode } from 'react';
 import type { Verdict } from '../../../i18n/describe/verdicts.js';
 import { formatVerdict } from '../../../i18n/format-verdict.js';
 import { visibleVerdicts } from '../../store/playback/visible-verdicts.js';
 import { useWords } from '../../ui/app-context.js';
+import { termHueClass } from '../../ui/formatting.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
+import type { CaptionGroup } from './caption-entries.js';
 import { indexVariableLabels } from './index-values.js';
 import type { VerdictBelowRows, VerdictInRow, VerdictText } from './verdict-layout.js';
 
@@ -47,27 +48,50 @@ export function RowVerdict({ box, ...verdict }: VerdictInRow) {
   );
 }
 
-/** Renders verdicts under the logs, after `children`. `gap` is the unused height under the last row, in px. */
-export function VerdictsBelowRows({
+/** Renders verdicts and entries under the logs. `gap` is the unused height under the last row, in px. */
+export function LogCaption({
   verdicts,
   gap,
-  children,
+  entries,
 }: {
   readonly verdicts: readonly VerdictBelowRows[];
   readonly gap: number;
-  readonly children: ReactNode;
+  readonly entries: readonly CaptionGroup[];
 }) {
   return (
     <div className="verdicts-below" style={{ top: -gap }}>
-      {children}
       {verdicts.map(({ nodes, ...verdict }) => (
         <div key={verdict.node} className={`log-verdict line below ${verdict.tone}`} role="note">
           <span>
             <TextWithStyledNames text={nodes.join(' ')} />
           </span>{' '}
-          <VerdictWords {...verdict} />
+          <VerdictWords
+            {...verdict}
+            compared={entries.length > 0 && verdict.tone !== 'violation' ? '' : verdict.compared}
+          />
         </div>
       ))}
+      {entries.length > 0 && <CaptionEntries groups={entries} />}
     </div>
+  );
+}
+
+/** Screen readers skip this line, because they get the entries in the rows. */
+function CaptionEntries({ groups }: { readonly groups: readonly CaptionGroup[] }) {
+  const { andMore } = useWords().log;
+  return (
+    <p className="caption-entries line" aria-hidden="true">
+      {groups.map(({ heading, labels, isDeleted, omitted }) => (
+        <span key={heading} className={isDeleted ? 'line deleted-entries' : 'line'}>
+          {heading}
+          {Array.from(labels.entries(), ([position, { text, term }]) => (
+            <code key={position} className={termHueClass(term)}>
+              {text}
+            </code>
+          ))}
+          {omitted > 0 && andMore(omitted)}
+        </span>
+      ))}
+    </p>
   );
 }

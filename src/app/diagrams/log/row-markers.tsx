@@ -4,7 +4,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
-import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import { findColumn, indexRangePixelBounds, type LogColumns } from './log-columns.js';
 import type { IndexMarks } from './log-row-props.js';
 
 interface FollowerProps {
@@ -26,12 +26,13 @@ export function MissingEntriesLabel({
   readonly columns: LogColumns;
 }) {
   const text = useWords().log.behind(behind);
-  const box = indexRangePixelBounds(columns, { from: length + 1, to: length + behind });
+  const from = (findColumn(columns, length)?.to ?? 0) + 1;
+  const box = indexRangePixelBounds(columns, { from, to: Math.max(from - 1, length + behind) });
   const fits = box.width >= BEHIND_WORDS_EM * useRootFontSizePx();
   return (
     <p className="log-behind line" style={box} title={text}>
       <i />
-      {fits ? text : `−${behind}`}
+      {fits && text}
       <i />
     </p>
   );
@@ -43,7 +44,7 @@ const [PAST_END_EM, NAME_OFFSET_EM] = [0.7, 0.7];
 interface MatchAndNextProps extends FollowerProps {
   readonly marks: IndexMarks;
   readonly namesMarks: boolean;
-  /** The length of the longest log. */
+  /** The last index that has a column. */
   readonly length: number;
   /** The previous nextIndex. It is set while the triangle is animated from there to the new nextIndex. */
   readonly slidesFrom?: number | undefined;
@@ -62,7 +63,7 @@ export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
   const isPointed = (kind: 'nextIndex' | 'matchIndex'): boolean =>
     pointed?.kind === kind && pointed.leader === leader && pointed.follower === follower;
   const xOf = (index: number) =>
-    index > length && columns.ranges.every(({ to }) => to < index)
+    index > length
       ? columns.x(length) + PAST_END_EM * em
       : (columns.x(index - 1) + columns.x(index)) / 2;
   const nextName = words.markOf(words.next, follower);

@@ -1,3 +1,5 @@
+import { shownEntryOf } from '../../../core/history/placeholder-command.js';
+import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
@@ -11,7 +13,12 @@ interface Props extends PlacedStruckOutEntry {
 export function StruckOutEntry({ index, entry, box, form, text, taken, isMoving }: Props) {
   const words = useWords().log;
   const phase = isMoving ? 'phase' : '';
-  const label = words.cell(index, entry.command, entry.term, words.deleted);
+  const label = words.cell(
+    index,
+    shownEntryOf(entry, index, useInitialDisks()).command,
+    entry.term,
+    words.deleted,
+  );
   return (
     <div
       className={`struck ${form} ${phase}`}
@@ -26,6 +33,11 @@ export function StruckOutEntry({ index, entry, box, form, text, taken, isMoving 
           <line x1="4%" y1="88%" x2="96%" y2="12%" />
         </svg>
       </div>
+      {form === 'marked' && (
+        <svg className="replaced-corner" viewBox="0 0 10 10">
+          <path d="M0,0H10L0,10Z" />
+        </svg>
+      )}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Verdict } from '../../../i18n/describe/verdicts.js';
-import { textWidth, type Font } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM, textWidth, type Font } from '../../ui/text-width.js';
 import type { LogGeometry } from './annotation-geometry.js';
 
 /** A verdict in the page's language. A text that is not shown is empty. */
@@ -33,6 +33,11 @@ const FONT_EM = { verdict: [1.25, 1.1, 1], compared: 0.9 } as const;
 /** The line height, as a multiple of the font size. */
 const LINE_HEIGHT = 1.1;
 const MAX_LINES = 2;
+/** Sizes under the rows, in em: the padding at both sides, a server's name, and the verdict's font. */
+const CAPTION_EM = { padding: 2.2, name: 2.3, font: 1.05 } as const;
+
+export const captionWidthEm = ({ spans, em }: LogGeometry): number =>
+  spans.row.width / em - CAPTION_EM.padding;
 
 /** The estimated height of a text that wraps at spaces and after a Chinese colon; Infinity if it is too long. All in px. */
 function heightOf(text: string, fontSize: number, font: Font, width: number): number {
@@ -56,7 +61,7 @@ const isSameText = (a: VerdictText, b: VerdictText): boolean =>
  */
 function chooseBelow(
   all: readonly VerdictText[],
-  { logs }: LogGeometry,
+  geometry: LogGeometry,
 ): readonly VerdictBelowRows[] {
   if (all.every(({ tone }) => tone === 'violation'))
     return all.map((verdict) => ({ ...verdict, nodes: [verdict.node] }));
@@ -64,8 +69,15 @@ function chooseBelow(
   const chosen = distinct.findLast(({ tone }) => tone !== 'plain') ?? distinct.at(-1);
   if (chosen === undefined) return [];
   const sharing = new Set(all.filter((one) => isSameText(one, chosen)).map(({ node }) => node));
-  const nodes = logs.map(({ node }) => node).filter((node) => sharing.has(node));
-  return [{ ...chosen, ...(nodes.length > 1 && chosen.plural), nodes }];
+  const nodes = geometry.logs.map(({ node }) => node).filter((node) => sharing.has(node));
+  const { text, compared } = { ...chosen, ...(nodes.length > 1 && chosen.plural) };
+  // The caption has two lines, so the compared values are left out if either text wraps.
+  const roomEm = captionWidthEm(geometry) - nodes.length * CAPTION_EM.name;
+  const widthEm = Math.max(
+    textWidth(text, CAPTION_EM.font, 'serif'),
+    textWidth(compared, SMALL_TEXT_EM),
+  );
+  return [{ ...chosen, nodes, text, compared: widthEm <= roomEm ? compared : '' }];
 }
 
 /**

@@ -5,7 +5,7 @@ import {
   type LocalizedText,
 } from '../../../teaching/scenarios/localized-text.js';
 import type { PictureMark, PictureNeeds } from '../../../teaching/scenarios/picture-needs.js';
-import { currentLessonStep } from '../../store/modes/lesson-view.js';
+import { currentLessonStep, stepsOfOpenRun } from '../../store/modes/lesson-view.js';
 import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';
 import { lessonGoalOf, lessonToolOf, type AppState } from '../../store/state/app-state.js';
 import { commandsBySpelling, recentEntries } from '../../ui/commands-in-text.js';
@@ -20,7 +20,7 @@ const DEFAULT_MARKS = {
 /** A text that names one of these variables adds its mark, unless the author has listed the marks. */
 const VARIABLES = ['nextIndex', 'matchIndex', 'commitIndex'] as const;
 
-const PICTURE_OF_GOAL: PictureNeeds = { marks: ['votes'], clients: [] };
+const PICTURE_OF_GOAL = { marks: ['votes'], clients: [] } as const;
 
 /** Returns what the current step, goal or stop asks of the picture. */
 export function pictureNeedsOf(state: AppState): PictureNeeds {
@@ -38,17 +38,41 @@ export function authoredSubjectOf(state: AppState): TextSubject | null {
   return text && subjectOfTexts([text.title, text.why], DEFAULT_MARKS.stop, state);
 }
 
+/** Lists the marks of each step or stop of the open run, so that the logs can keep the room for them. */
+export function marksOfAllTexts(state: AppState): readonly (readonly PictureMark[])[] {
+  if (lessonGoalOf(state.tool) !== undefined) return [PICTURE_OF_GOAL.marks];
+  return [
+    ...stepsOfOpenRun(state).map(
+      ({ picture, say, ask, seen }) =>
+        picture?.marks ?? withNamedVariables(DEFAULT_MARKS.step, joinTexts([say, ask, seen])),
+    ),
+    ...(state.runDescription?.outline?.stops ?? []).map(
+      ({ picture, original }) =>
+        picture?.marks ??
+        withNamedVariables(DEFAULT_MARKS.stop, joinTexts([original?.title, original?.why])),
+    ),
+  ];
+}
+
+/** Reads only the first language, so that the picture is the same in all languages. */
+const joinTexts = (texts: readonly (LocalizedText | undefined)[]): string =>
+  texts.map((one = '') => textInFirstLanguage(one)).join(' ');
+
+const withNamedVariables = (
+  marks: readonly PictureMark[],
+  text: string,
+): readonly PictureMark[] => [...marks, ...VARIABLES.filter((name) => text.includes(name))];
+
 function subjectOfTexts(
   texts: readonly (LocalizedText | undefined)[],
   defaultMarks: readonly PictureMark[],
   state: AppState,
 ): TextSubject {
-  // Only the first language is read, so that the picture is the same in all languages.
-  const text = texts.map((one = '') => textInFirstLanguage(one)).join(' ');
+  const text = joinTexts(texts);
   const { marks, clients } = pictureNeedsOf(state);
   return {
     discussed: indexesOfCommandsIn(text, state.moment),
-    marks: marks ?? [...defaultMarks, ...VARIABLES.filter((name) => text.includes(name))],
+    marks: marks ?? withNamedVariables(defaultMarks, text),
     keepsClients: clients === undefined,
   };
 }

@@ -13,7 +13,7 @@ import { currentEpisode } from '../../store/state/current-episode.js';
 
 /** What a text needs in the picture, in addition to the highlight. */
 export interface TextSubject {
-  /** The indexes of the entries under discussion, which keep their commands. The most important is first. */
+  /** The indexes of the entries under discussion, whose commands must be readable. The most important is first. */
   readonly discussed: readonly number[];
   readonly marks: readonly PictureMark[];
   /** True if a client that got no answer stays in the picture. */
@@ -34,12 +34,18 @@ export function headlineSubjectOf(state: AppState): TextSubject {
     ...span.changes.flatMap((change) => change.facts),
   ];
   return {
-    discussed: facts.flatMap((fact) => factTrait(fact, 'entries')?.to ?? []),
+    discussed: facts.flatMap(discussedIndexOf),
     marks: span.mainEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
     keepsClients:
       facts.some((fact) => fact.kind === 'client-answered') ||
       findClientDisagreement(moment, facts) !== null,
   };
+}
+
+/** Returns the last index of a fact's entries, if their commands matter. A rejection is only about terms. */
+export function discussedIndexOf(fact: Fact): readonly number[] {
+  const entries = fact.kind === 'append-refused' ? null : factTrait(fact, 'entries');
+  return entries ? [entries.to] : [];
 }
 
 const MARK_BY_PANIC: Partial<Record<PanicCause['during'], PictureMark>> = {

@@ -8,13 +8,13 @@ import {
 import type { AppState } from '../../store/state/app-state.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
 import { annotatedIndexesOf } from '../log/annotation-geometry.js';
-import type { TextSubject } from './headline-subject.js';
+import { discussedIndexOf, type TextSubject } from './headline-subject.js';
 
 /** The parts of the logs that a text is about. */
 export interface LogSubject {
   /** The indexes that the highlight marks, and those of the highlighted causes. */
   readonly indexes: readonly number[];
-  /** The indexes of the entries under discussion, which keep their commands. The most important is first. */
+  /** The indexes of the entries under discussion, whose commands must be readable. The most important is first. */
   readonly discussed: readonly number[];
   /** The followers for which the leader's nextIndex and matchIndex are the subject. */
   readonly marked: Readonly<Record<'nextIndex' | 'matchIndex', readonly NodeId[]>>;
@@ -48,8 +48,7 @@ function indexOfEvent(highlight: Highlight | null): readonly number[] {
   const fact = highlight?.latest.fact;
   if (fact === undefined) return [];
   if (isTargetReferencedByText(fact)) return fact.kind === 'entry-named' ? [fact.index] : [];
-  const entries = factTrait(fact, 'entries');
-  return entries ? [entries.to] : [];
+  return discussedIndexOf(fact);
 }
 
 /** Returns the first and last index of each range of entries that a highlighted cause refers to. */

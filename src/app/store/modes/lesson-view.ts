@@ -21,6 +21,12 @@ export function currentLessonStep({
   return runDescription?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
 }
 
+/** Lists the lesson's steps that play on the open run. There are none during the lesson's goal. */
+export function stepsOfOpenRun({ runDescription, tool }: AppState): readonly LessonStep[] {
+  const lesson = lessonGoalOf(tool) === undefined ? runDescription?.lesson : undefined;
+  return lesson?.parts[lesson.part]?.steps ?? [];
+}
+
 /**
  * Returns whether the diagram shows Figure 2's variable names. It does in the lesson on Figure 2, unless a sheet such
  * as Help is open.

@@ -49,6 +49,10 @@ const DROP_OFFER_MS = 6000;
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'> & {
   /** True at a stop that explains its event. It looks the same however the user got there. */
   readonly isAtEventStop?: boolean;
+  /** True if playback does not pause for highlights. Deleted entries then stay until they expire, or they would only flash. */
+  readonly isHurried?: boolean;
+  /** The time in ms of the event that the scenario's next stop will look back at. */
+  readonly comingEventAt?: number | undefined;
 };
 type HighlightState = Pick<AppState, 'span' | 'highlight' | 'struckOutEntries'>;
 
@@ -78,6 +82,18 @@ function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   if (latest?.after.events !== world.events || latest.durationMs === 0) return false;
   const shown = verdictTextsOf(highlightAt(recent.slice(0, -1), latest.before, world.time));
   return verdictTextsOf(highlightOf(latest, recent, world)).some((text) => !shown.includes(text));
+}
+
+/**
+ * Returns the events after the latest major one that deleted nothing. Deleted entries are drawn only that long, so once
+ * they are gone, a later deletion does not bring them back. Events from `keptFrom` ms on end nothing.
+ */
+function sinceOtherNews(recent: RecentEvents, keptFrom = Infinity): RecentEvents {
+  const last = recent.findLastIndex(
+    ({ durationMs, annotations, after }) =>
+      durationMs > 0 && after.time < keptFrom && !annotations.some(({ kind }) => kind === 'strike'),
+  );
+  return recent.slice(last + 1);
 }
 
 function highlightOfSpan(
@@ -153,8 +169,10 @@ export class HighlightFinder {
     const known = shallow(events, shown.span?.events) ? shown.span : null;
     const span = events.length === 0 ? null : (known ?? summarizeSpan(events));
     const named = about ? this.#highlightAbout(about, moment) : null;
+    const explained = named?.events ?? (shown.isAtEventStop ? [] : events);
+    const lingering = shown.isHurried ? recent : sinceOtherNews(recent, shown.comingEventAt);
     const struckOutEntries =
-      about && 'servers' in about ? [] : struckOutEntriesAt(recent, time, named?.events ?? events);
+      about && 'servers' in about ? [] : struckOutEntriesAt(lingering, time, explained);
     const chooseHighlight = (): Highlight | null => {
       if (about) return named;
       if (shown.isAtStop) return highlightAt(recent, moment.world, time);
@@ -162,7 +180,7 @@ export class HighlightFinder {
         const refusals = playhead.highlightProgress === undefined ? this.#refusalsAt(moment) : null;
         return refusals ?? lastPausingHighlightAt(recent, moment.world, time);
       }
-      return span && highlightOfSpan(span, struckOutEntries);
+      return span && highlightOfSpan(span, struckOutEntriesAt(recent, time, events));
     };
     const highlight = chooseHighlight();
     return {

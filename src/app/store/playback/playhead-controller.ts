@@ -18,7 +18,7 @@ import {
   STEP_ANIMATION_MS,
   type StepAnimation,
 } from '../state/step-animation.js';
-import { currentStop, playheadPositionAmongStops } from './scenario-stops.js';
+import { currentStop, nextStop, playheadPositionAmongStops } from './scenario-stops.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
@@ -214,9 +214,12 @@ export class PlayheadController {
       (explains === undefined
         ? this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment)
         : explains === 'result');
+    const now = { ...this.store.getState(), ...position };
+    const coming = about ?? nextStop(now)?.about;
     const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
-      ...this.store.getState(),
-      ...position,
+      ...now,
+      isHurried: playing && !pausesForAnimations(now),
+      comingEventAt: coming && 'event' in coming ? coming.event : undefined,
       isAtStop: position.isAtStop && explains === undefined,
       isAtEventStop: explains === 'event',
       playing: explains !== 'event' && (playing || keepsConclusion),

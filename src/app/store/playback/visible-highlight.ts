@@ -8,7 +8,7 @@ import {
 import { lessonGoalOf, type AppState } from '../state/app-state.js';
 import { partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
-import { currentStop, nextStop } from './scenario-stops.js';
+import { nextStop } from './scenario-stops.js';
 
 /**
  * How long playback pauses, in real ms, when an edited rule changes a server's decision. The user needs this time to
@@ -71,19 +71,8 @@ export function visibleHighlight(state: AppState): Highlight | null {
   return staysAtSpeed ? highlight : null;
 }
 
-/**
- * Returns the recently deleted entries while a deletion is highlighted. If playback does not pause for highlights, the
- * entries stay until they expire, because they would otherwise only flash.
- */
-export function visibleStruckOutEntries(state: AppState): readonly DeletionAnnotation[] {
-  const { struckOutEntries, highlight, playing, viewpoint } = state;
-  const isSubject = highlight?.events.some(({ annotations }) =>
-    annotations.some(({ kind }) => kind === 'strike'),
-  );
-  // A stop's text can cover several events of the highlighted server, including its deletion.
-  const isAtItsStop = struckOutEntries.some(
-    ({ node }) => highlight?.highlightedServers.includes(node) && currentStop(state),
-  );
-  const isHurried = playing && !pausesForAnimations(state);
-  return viewpoint === null && (isSubject || isAtItsStop || isHurried) ? struckOutEntries : [];
-}
+/** Returns the deleted entries to draw. One server's view has none, because it cannot know them. */
+export const visibleStruckOutEntries = ({
+  struckOutEntries,
+  viewpoint,
+}: AppState): readonly DeletionAnnotation[] => (viewpoint === null ? struckOutEntries : []);

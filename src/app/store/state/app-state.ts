@@ -407,7 +407,7 @@ export interface AppState extends RunState {
   readonly isHighlightSkipped: boolean;
   /** True while playback crosses a fold, or fast-forwards through a scenario's routine events. */
   readonly isFastForwarding: boolean;
-  /** The deleted entries that are drawn struck out. They stay visible after their highlight ends. */
+  /** The deleted entries that are drawn struck out. */
   readonly struckOutEntries: readonly DeletionAnnotation[];
   /** The branch of the run that is being viewed. It also covers any events that lie ahead of the playhead. */
   readonly branch: Branch;

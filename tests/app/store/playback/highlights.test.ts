@@ -217,7 +217,14 @@ it('A deleted entry is drawn only while its deletion is highlighted', () => {
   );
   expect(visibleStruckOutEntries(during!)).toHaveLength(1);
   expect(visibleStruckOutEntries(later!)).toEqual([]);
-  expect(visibleStruckOutEntries({ ...later!, playing: true, speed: 1 })).toHaveLength(1);
+});
+
+it('A deleted entry stays longer during fast playback', () => {
+  const page = scenarioAt('conflicting-tail', 300);
+  page.setSpeed(1);
+  page.play();
+  page.tick(1, 1000);
+  expect(visibleStruckOutEntries(page.store.getState())).toHaveLength(1);
 });
 
 it.each([

@@ -2,8 +2,7 @@ import type { BaseType, Selection } from 'd3';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';
-import { termColorClass, termStripes } from '../../../ui/formatting.js';
-import { stripesPathData } from '../../../ui/stripes.js';
+import { termBands, termColorClass } from '../../../ui/formatting.js';
 import {
   ARROWHEAD_OFFSETS_PX,
   COUNT_BADGE_PX,
@@ -188,10 +187,9 @@ function drawEntry(
     .attr('class', `carried ${termColorClass(term)} ${isCommitted ? 'committed' : ''}`)
     .attr('transform', `translate(${x},0)`);
   drawRect(entry, size);
-  const stripes = termStripes(term);
-  if (stripes !== undefined) {
-    const insideBorder = stripesPathData(stripes, size.halfWidth - 1, size.halfHeight - 1);
-    entry.append('path').attr('class', 'stripes').attr('d', insideBorder);
+  for (const edge of termBands(term)) {
+    const [right, y] = [size.halfWidth - 1, (edge === 'top' ? -1 : 1) * (size.halfHeight - 2)];
+    entry.append('path').attr('class', 'term-band').attr('d', `M${-right},${y}H${right}`);
   }
   drawText(entry, text, 0);
 }

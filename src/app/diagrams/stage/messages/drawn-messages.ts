@@ -31,6 +31,7 @@ export interface MessageFilter extends QueueState, MarkedMessages {
   /** Flights shorter than this, in simulated ms, would end before a frame could show them. 0 while paused. */
   readonly minFlightMs: number;
   readonly isStopped: boolean;
+  readonly showsTermsAlone?: boolean;
 }
 
 /** Lists the messages that the stage draws: those in flight, and the one that caused the current step. */
@@ -52,7 +53,7 @@ export function listDrawnMessages(
       ? current
       : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
   const shown = exchanges.map((exchange) => shownExchangeOf(exchange, disks));
-  const messages = stageMessagesOf(geometry, shown).filter(
+  const messages = stageMessagesOf(geometry, shown, filter.showsTermsAlone).filter(
     ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,
   );
   return mergeAlikeMessages(

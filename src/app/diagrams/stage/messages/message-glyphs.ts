@@ -21,7 +21,7 @@ export type MessageGlyph = { readonly size: MessageShapeSize } & (
   | { readonly kind: 'dot' | 'question' | 'tick' | 'cross' | 'crown' }
   | { readonly kind: 'command'; readonly text: string }
   | { readonly kind: 'snapshot'; readonly text: string; readonly term: number }
-  /** A row of the first entries. `more` counts the omitted entries, such as `+3`. */
+  /** A row of the first entries. `more` is an ellipsis if there are others, because a count would read as a sum. */
   | {
       readonly kind: 'row';
       readonly entries: readonly MessageGlyphLogEntry[];
@@ -49,7 +49,11 @@ export function isHeartbeat(exchange: Exchange): boolean {
 export const isVoteOrPreVoteExchange = ({ request }: Exchange): boolean => 'candidateId' in request;
 
 /** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its first entry would not fit. */
-export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
+export function messageGlyphOf(
+  exchange: Exchange,
+  room: number,
+  showsTermsAlone = false,
+): MessageGlyph {
   const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
   const signSize = sizeOf(half, half, isVoteOrPreVoteExchange(exchange) ? 4 : half);
   if (exchange.phase === 'reply') {
@@ -61,7 +65,7 @@ export function messageGlyphOf(exchange: Exchange, room: number): MessageGlyph {
     case '/pre_vote':
       return { kind: 'question', size: signSize };
     case '/append_entries':
-      return isHeartbeat(exchange) ? dot(6) : entriesGlyph(exchange.request, room);
+      return isHeartbeat(exchange) ? dot(6) : entriesGlyph(exchange.request, room, showsTermsAlone);
     case '/timeout_now':
       return { kind: 'crown', size: sizeOf(18, 13, 8) };
     case '/install_snapshot': {
@@ -83,20 +87,25 @@ const dot = (radius: number): MessageGlyph => ({
   size: sizeOf(radius, radius, radius),
 });
 
-function entriesGlyph(request: AppendEntries, room: number): MessageGlyph {
-  for (let count = Math.min(request.entries.length, MAX_ENTRIES_IN_ROW); count > 1; count--) {
-    const row = rowOf(request, count, room);
+function entriesGlyph(
+  request: AppendEntries,
+  room: number,
+  showsTermsAlone: boolean,
+): MessageGlyph {
+  const texts = request.entries
+    .slice(0, MAX_ENTRIES_IN_ROW)
+    .map(({ command, term }) => (showsTermsAlone ? `${term}` : commandText(command, room)));
+  for (let count = texts.length; count > 1; count--) {
+    const row = rowOf(request, texts.slice(0, count));
     if (2 * row.size.halfWidth <= room) return row;
   }
-  return rowOf(request, 1, room);
+  return rowOf(request, texts.slice(0, 1));
 }
 
-function rowOf(request: AppendEntries, count: number, room: number): MessageGlyph {
+function rowOf(request: AppendEntries, texts: readonly string[]): MessageGlyph {
   const { gap, halfHeight } = ENTRY_PX;
-  const shown = request.entries
-    .slice(0, count)
-    .map(({ command }, i) => carriedEntry(request, i, commandText(command, room)));
-  const more = count < request.entries.length ? `+${request.entries.length - count}` : '';
+  const shown = texts.map((text, i) => carriedEntry(request, i, text));
+  const more = texts.length < request.entries.length ? '…' : '';
   const width = sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (glyphTextWidth(more) || -gap);
   let left = -width / 2;
   const entries = shown.map((entry) => {

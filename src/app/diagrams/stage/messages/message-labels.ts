@@ -38,7 +38,8 @@ const WORDING_BY_PATH: {
     request: (words, { entries, term, prevLogIndex }) => {
       const [first, ...more] = entries;
       if (first === undefined) return words.heartbeat(term);
-      const summary = shortCommand(first.command) + (more.length === 0 ? '' : ` +${more.length}`);
+      const summary =
+        shortCommand(first.command) + (more.length === 0 ? '' : ` ${words.andMore(more.length)}`);
       return words.entries(summary, prevLogIndex);
     },
     reply: (words, { term, success, matchIndex }, request) => {

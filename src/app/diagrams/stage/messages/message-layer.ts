@@ -235,6 +235,7 @@ const isDeepEqual = (x: unknown, y: unknown) => x === y || JSON.stringify(x) ===
 /** True if two messages look the same. On another branch, a different exchange can have the same number. */
 function looksSame(old: StageMessage, now: StageMessage): boolean {
   if (old.count !== now.count || drawnScaleOf(old) !== drawnScaleOf(now)) return false;
+  if (old.size.halfWidth !== now.size.halfWidth) return false;
   const [a, b] = [old.exchange, now.exchange];
   if (a === b) return true;
   return (

@@ -38,11 +38,15 @@ const GLYPH_ROOM = { ofLane: 0.9, inRadii: 4 };
  * Chooses a message's glyph to fit the shortest lane between neighbours, so that all copies of a message look alike.
  * The server discs' radius also limits it, because small discs mean a crowded stage.
  */
-function chooseGlyph(exchange: Exchange, geometry: StageGeometry): MessageGlyph {
+function chooseGlyph(
+  exchange: Exchange,
+  geometry: StageGeometry,
+  showsTermsAlone: boolean,
+): MessageGlyph {
   const { disc, em, spots } = geometry;
   const lengths = pairs(spots, (from, to) => laneLength(cachedLane(geometry, from, to)));
   const room = Math.min(GLYPH_ROOM.ofLane * Math.min(...lengths), GLYPH_ROOM.inRadii * disc);
-  return messageGlyphOf(exchange, (room * GLYPH_BASE_TEXT_SIZE_PX) / em);
+  return messageGlyphOf(exchange, (room * GLYPH_BASE_TEXT_SIZE_PX) / em, showsTermsAlone);
 }
 
 /**
@@ -81,10 +85,13 @@ export function withLostMessages(
 export function stageMessagesOf(
   geometry: StageGeometry,
   exchanges: readonly Exchange[],
+  showsTermsAlone = false,
 ): readonly StageMessage[] {
   const heldLinks = new Set<string>();
   const messages = exchanges.flatMap((exchange) => {
-    const flight = isConnectionError(exchange) ? null : toStageFlight(exchange, geometry);
+    const flight = isConnectionError(exchange)
+      ? null
+      : toStageFlight(exchange, geometry, showsTermsAlone);
     if (flight === null) return [];
     if (isInFlight(exchange)) return flight;
     const link = `${flight.from.id}>${flight.to.id}`;
@@ -95,14 +102,18 @@ export function stageMessagesOf(
   return messages.toSorted((a, b) => a.sentAt - b.sentAt);
 }
 
-function toStageFlight(exchange: Exchange, geometry: StageGeometry): StageMessage | null {
+function toStageFlight(
+  exchange: Exchange,
+  geometry: StageGeometry,
+  showsTermsAlone = false,
+): StageMessage | null {
   const { id, phase, reply } = exchange;
   const isReply = phase === 'reply';
   const ends = [exchange.from, exchange.to].map((end) => findNodePlacement(geometry, end));
   const [from, to] = isReply ? ends.toReversed() : ends;
   if (from === undefined || to === undefined) return null;
   const lane = cachedLane(geometry, from, to);
-  const glyph = chooseGlyph(exchange, geometry);
+  const glyph = chooseGlyph(exchange, geometry, showsTermsAlone);
   const size = scaleShapeSize(geometry.em / GLYPH_BASE_TEXT_SIZE_PX, glyph.size);
   return {
     key: `${id}${phase}${exchange.lost ? '!' : ''}`,

@@ -1,8 +1,9 @@
 import { useWorldIgnoringTimers } from '../../../ui/app-context.js';
 import { useElementSize } from '../../../ui/use-element-size.js';
-import { layOutColumns, type LogColumns } from '../../../diagrams/log/log-columns.js';
+import { chooseColumns, sizeColumns } from '../../../diagrams/log/column-rule.js';
+import type { LogColumns } from '../../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../../diagrams/log/log-entries.js';
-import { findImportantLogIndexes } from '../../../diagrams/log/log-landmarks.js';
+import { findLogLandmarks } from '../../../diagrams/log/log-landmarks.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 
 interface Props {
@@ -26,11 +27,18 @@ function withCompactSnapshot(scale: LogColumns, start: number, em: number): LogC
 export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Props) {
   const { servers } = useWorldIgnoringTimers();
   const [box, { width }] = useElementSize<HTMLDivElement>();
-  const scale = layOutColumns(
-    { ...findImportantLogIndexes(servers, []), length: columns, compacted: 0 },
-    width,
-    em,
-  );
+  // Both runs get equal columns, in which each cell shows as much as fits.
+  const needs = {
+    ...findLogLandmarks(servers, []),
+    slots: columns,
+    compacted: 0,
+    opened: [],
+    widthsAt: null,
+  };
+  const scale = {
+    ...sizeColumns(chooseColumns(needs, width / em), needs, width, em),
+    commandsFrom: 1,
+  };
   const cell = Math.min(1.6 * em, pitch - 1);
   return (
     <div inert ref={box} style={{ '--cell': `${cell}px` }}>
@@ -38,7 +46,6 @@ export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Prop
         <div key={server.id} className="log-cells" style={{ top: (middles[i] ?? 0) - cell / 2 }}>
           <LogEntries
             server={server}
-            isTall={false}
             maxLines={1}
             columns={withCompactSnapshot(scale, server.node.log.start, em)}
           />

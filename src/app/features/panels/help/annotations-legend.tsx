@@ -48,6 +48,18 @@ const FIGURES: Readonly<Record<keyof AnnotationWords['items'], ReactNode>> = {
     </>
   ),
   compare: <Rows signs={['tick', 'cross', 'dot']} />,
+  check: (
+    <>
+      {[ROWS[0], ROWS[2]].map((y) => (
+        <g key={y}>
+          <Cell y={y} />
+          <rect className="checked-frame" x={7} y={y - 10} width={EDGE - 9} height={20} rx={3} />
+        </g>
+      ))}
+      <Cell y={ROWS[1]} />
+      <CheckSymbolBadgeShape x={EDGE} y={ROWS[2]} sign="tick" radius={8} />
+    </>
+  ),
   count: <Rows signs={['tick', null, 'tick']} />,
   hollow: <Rows signs={['hollow', 'hollow', null]} />,
   fill: (
@@ -58,11 +70,8 @@ const FIGURES: Readonly<Record<keyof AnnotationWords['items'], ReactNode>> = {
   ),
   strike: (
     <>
-      <g className="t2">
-        <Cell y={26} />
-      </g>
-      <Cell y={46} />
-      <path className="sample-line struck-line" d={`M10,53L${EDGE - 5},39`} />
+      <Cell y={36} />
+      <path className="sample-line struck-line" d={`M10,43L${EDGE - 5},29`} />
     </>
   ),
 };

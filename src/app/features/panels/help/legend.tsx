@@ -7,9 +7,8 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { BallotIcon } from '../../../ui/icons.js';
 import { useRootFontSizePx } from '../../../ui/use-root-font-size.js';
 import { LogAxis } from '../../../diagrams/log/log-axis.js';
-import { layOutColumns } from '../../../diagrams/log/log-columns.js';
+import { layOutPanelColumns } from '../../../diagrams/log/panel-columns.js';
 import { CellStateLegend } from '../../../diagrams/log/log-legend.js';
-import { findImportantLogIndexes } from '../../../diagrams/log/log-landmarks.js';
 import { layOutRows, rowCssVariables } from '../../../diagrams/log/row-layout.js';
 import { useElementSize } from '../../../ui/use-element-size.js';
 import { marksOf } from '../../../diagrams/log/use-index-marks.js';
@@ -220,12 +219,11 @@ function LogSection({ words }: Props) {
   const [leader = null] = SAMPLE_LOG_SERVERS;
   const em = useRootFontSizePx();
   const [track, { width }] = useElementSize<HTMLDivElement>();
-  const landmarks = findImportantLogIndexes(SAMPLE_LOG_SERVERS, []);
-  const columns = layOutColumns(landmarks, width, em);
+  const columns = layOutPanelColumns({ servers: SAMPLE_LOG_SERVERS }, { width, em, maxLines: 2 });
   return (
     <section>
       <h3>{words.log.title}</h3>
-      <div className="log" style={rowCssVariables(layOutRows(3.8 * em, em, 1))}>
+      <div className="log" style={rowCssVariables(layOutRows(4.15 * em, em, 1))}>
         <LogAxis columns={columns} trackRef={track} />
         <ul inert>
           {SAMPLE_LOG_SERVERS.map((server) => (
@@ -235,8 +233,7 @@ function LogSection({ words }: Props) {
               marks={server === leader ? null : marksOf(leader, server.id)}
               namesMarks
               columns={columns}
-              length={landmarks.length}
-              isTall
+              length={columns.slots}
               maxLines={2}
             />
           ))}

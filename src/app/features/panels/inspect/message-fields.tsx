@@ -4,6 +4,7 @@ import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import type { ExchangeStatus } from '../../../../teaching/explain/exchange-status.js';
 import { termOrUnknown, UNKNOWN_VALUE } from '../../../../teaching/explain/variable-table.js';
+import { useWords } from '../../../ui/app-context.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useHighlightOnHoverProps, type PointedName } from '../../../ui/use-pointed-name.js';
@@ -94,8 +95,9 @@ function formatValue(value: unknown): string {
   return value instanceof Object ? '{…}' : String(value);
 }
 
-/** Renders the first entry, followed by a count of the remaining entries, such as "+2". */
+/** Renders the first entry, followed by a count of the remaining entries. */
 function FirstEntry({ entries }: { readonly entries: readonly Entry[] }): Markup {
+  const { andMore } = useWords().log;
   const [first] = entries;
   if (first === undefined) return <>[ ]</>;
   const isKnown = termOrUnknown(first.term) !== UNKNOWN_VALUE;
@@ -104,7 +106,7 @@ function FirstEntry({ entries }: { readonly entries: readonly Entry[] }): Markup
       <span className={`sent-entry truncated ${termColorClass(Math.max(0, first.term))}`}>
         {isKnown ? `${shortCommand(first.command)} t${first.term}` : UNKNOWN_VALUE}
       </span>
-      {entries.length > 1 && <span>{`+${entries.length - 1}`}</span>}
+      {entries.length > 1 && <span>{andMore(entries.length - 1)}</span>}
     </>
   );
 }

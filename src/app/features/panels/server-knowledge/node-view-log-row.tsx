@@ -4,7 +4,7 @@ import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { roleOrStatusOf } from '../../../../core/server/raft-server.js';
 import { findServer } from '../../../../core/simulation/world.js';
 import { useWords } from '../../../ui/app-context.js';
-import { layOutCell, type CellSpace } from '../../../diagrams/log/cell-layout.js';
+import { layOutCellInColumn, type CellSpace } from '../../../diagrams/log/cell-layout.js';
 import { CellText } from '../../../diagrams/log/log-cell.js';
 import type { IndexRange } from '../../../diagrams/log/log-columns.js';
 import { LogEntries } from '../../../diagrams/log/log-entries.js';
@@ -30,7 +30,6 @@ export function NodeViewLogRow({
   namesMarks,
   columns,
   length,
-  isTall,
   maxLines,
   onOpenFold,
 }: Props) {
@@ -53,12 +52,15 @@ export function NodeViewLogRow({
       />
       <div className="log-cells">
         <LogEntries
-          {...{ server, columns, isTall, maxLines, onOpenFold }}
+          {...{ server, columns, maxLines, onOpenFold }}
           log={known.log}
           stateAt={(index) => (index <= (known.commitIndex ?? 0) ? 'committed' : 'stored')}
           renderMissing={(column, widthEm) =>
             column.from <= length && (
-              <UnknownEntries {...{ known, server, column }} room={{ widthEm, isTall, maxLines }} />
+              <UnknownEntries
+                {...{ known, server, column, columns }}
+                room={{ widthEm, maxLines }}
+              />
             )
           }
         />
@@ -77,7 +79,11 @@ function UnknownEntries({
   server: { node },
   column: { from, to },
   room,
-}: Pick<Props, 'known' | 'server'> & { readonly column: IndexRange; readonly room: CellSpace }) {
+  columns,
+}: Pick<Props, 'known' | 'server' | 'columns'> & {
+  readonly column: IndexRange;
+  readonly room: CellSpace;
+}) {
   const words = useNodeViewWords();
   const disks = useInitialDisks();
   if (reaches !== null && from <= reaches.index) {
@@ -101,7 +107,7 @@ function UnknownEntries({
     );
   }
   const { command, term } = shownEntryOf(node.log.at(from), from, disks);
-  const { className, lines } = layOutCell(shortCommand(command), term, room);
+  const { className, lines } = layOutCellInColumn(shortCommand(command), term, from, room, columns);
   return (
     <span className={`cell stored pale ${className}`} aria-hidden="true">
       <CellText lines={lines} term={term} />

@@ -1,4 +1,3 @@
-import { stripesPathData } from '../../../ui/stripes.js';
 import { type CaptureContext, clipRectNeededForBox, parseCssPaintColor } from './capture-styles.js';
 import { type Drawable, DEFAULT_PATH_STYLE } from './drawable.js';
 
@@ -8,8 +7,8 @@ const BORDER_DASHES: Readonly<Record<string, readonly number[]>> = {
   dotted: [1, 1],
 };
 
-/** The computed gradient of a striped log entry: its angle, its colour and the width of a stripe. */
-const STRIPES = /^repeating-linear-gradient\((\d+)deg, (rgba\(.*?\)) 0px,? (?:\2 )?([\d.]+)px/;
+/** The computed background of a log entry with bands: a gradient of one colour. */
+const BAND = /^linear-gradient\((rgb\(.*?\)), \1\)/;
 
 /** The background and border of a box. */
 export function captureCssBox(
@@ -46,10 +45,9 @@ export function captureCssBox(
     const path = roundedRectPath(-w / 2, -h / 2, w, h, radius);
     drawables.push({ ...DEFAULT_PATH_STYLE, matrix, path, fill, stroke, width, dashes, clip });
   }
-  const [, degrees, color, stripeWidth] = STRIPES.exec(style.backgroundImage) ?? [];
+  const [, color] = BAND.exec(style.backgroundImage) ?? [];
   if (color !== undefined) {
-    const stripes = { degrees: Number(degrees), width: Number(stripeWidth) };
-    const path = stripesPathData(stripes, size.width / 2 - width, size.height / 2 - width);
+    const path = bandsPath(style, size.width - cornerRadius(style, size), size.height - 2 * width);
     drawables.push({
       ...DEFAULT_PATH_STYLE,
       matrix,
@@ -76,6 +74,15 @@ export function captureCssBox(
     });
   }
   return drawables;
+}
+
+/** Returns the bands of an entry, in a rectangle around the origin. */
+function bandsPath(style: CSSStyleDeclaration, width: number, height: number): string {
+  const band = Number.parseFloat(style.backgroundSize.split(' ')[1] ?? '');
+  return Array.from(new Set(style.backgroundPositionY.split(', ')), (percent) => {
+    const top = (Number.parseFloat(percent) / 100) * (height - band) - height / 2;
+    return roundedRectPath(-width / 2, top, width, band, 0);
+  }).join('');
 }
 
 function cornerRadius(

@@ -6,7 +6,7 @@ import { isHtmlNode, isInlineElement, captureHtmlText } from './capture-html-tex
 
 /**
  * Captures an element and its content as paths and lines of text, from back to front, as the browser laid them out. It
- * supports the CSS that the page uses: no shadows or images, and no gradients but the stripes of entries.
+ * supports the CSS that the page uses: no shadows or images, and no gradients but the bands of entries.
  */
 export function captureDrawables(element: Element, measurer: CanvasRenderingContext2D): Drawable[] {
   return captureElement(element, { opacity: 1, clip: null, measurer });

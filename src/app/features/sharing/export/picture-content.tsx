@@ -94,7 +94,7 @@ function PictureLogs() {
   if (figure !== undefined) return <QuestionLogsFigure rows={figure} />;
   return (
     <Suspense fallback={<div aria-busy="true" />}>
-      {showsValues ? <StateMachineValuesView /> : <LogPanel isPicture />}
+      {showsValues ? <StateMachineValuesView /> : <LogPanel />}
     </Suspense>
   );
 }

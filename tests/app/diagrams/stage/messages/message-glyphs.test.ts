@@ -30,14 +30,14 @@ const THREE = ['SET x = 1', 'SET y = 2', 'SET z = 3'];
 describe('A message with entries', () => {
   it.each([
     [100, ['x=1', 'y=2', 'z=3']],
-    [90, ['x=1', 'y=2', '+1']],
-    [50, ['x=1', '+2']],
+    [90, ['x=1', 'y=2', '…']],
+    [50, ['x=1', '…']],
   ])('represents all of its entries within %d px', (room, texts) => {
     expect(textsOf(THREE, room)).toEqual(texts);
   });
 
   it('shows its first entry instead of a bare count when there is no room', () => {
-    expect(textsOf(THREE, 10)).toEqual(['x=1', '+2']);
+    expect(textsOf(THREE, 10)).toEqual(['x=1', '…']);
   });
 
   it('shows its only entry however little room there is', () => {
