@@ -1,7 +1,7 @@
 /** Regenerates the pictures of the README, the manual and the getting-started guide from the built page. */
 import { chromium, type Locator } from '@playwright/test';
 import { preview } from 'vite';
-import { planCrashOfLeader } from '../tests/browser/support/class-editor-steps.js';
+import { addCrashOfLeader } from '../tests/browser/support/class-editor-steps.js';
 import {
   followStep,
   GUIDE_STEPS,
@@ -27,7 +27,7 @@ if (executablePath === null)
 const browser = await chromium.launch({ ...launchOptions, executablePath });
 const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
 try {
-  for (const save of [saveGuidePictures, saveSpaceTime, saveClassPlan, saveClip]) {
+  for (const save of [saveGuidePictures, saveSpaceTime, saveClassEditor, saveClip]) {
     const page = await browser.newPage({
       baseURL: server.resolvedUrls?.local[0] ?? '',
       viewport: { width: 1200, height: 640 },
@@ -69,11 +69,11 @@ async function saveSpaceTime(app: RaftariumPage): Promise<void> {
   await saveDownload(menu.getByRole('button', { name: words.export.png }), 'space-time.png');
 }
 
-async function saveClassPlan(app: RaftariumPage): Promise<void> {
+async function saveClassEditor(app: RaftariumPage): Promise<void> {
   const { page } = app;
   const { editor, ownItem } = words.presenter;
   await page.setViewportSize({ width: 1366, height: 720 });
-  const stops = await planCrashOfLeader(app);
+  const stops = await addCrashOfLeader(app);
   await page.getByRole('textbox', { name: ownItem.title }).fill('A write survives a crash');
   for (const item of ['lesson/leader', 'scenario/figure-8']) {
     await page.getByRole('button', { name: editor.addOther }).click();

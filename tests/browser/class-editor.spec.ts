@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
-import { planCrashOfLeader } from './support/class-editor-steps.js';
+import { addCrashOfLeader } from './support/class-editor-steps.js';
 import { expect, test } from './support/fixtures.js';
 
 const { editor } = words.presenter;
@@ -15,7 +15,7 @@ test('A typed headline shows at once, and survives a reload, presenting and a se
   app,
   page,
 }) => {
-  const stops = await planCrashOfLeader(app);
+  const stops = await addCrashOfLeader(app);
   await stops.nth(2).click();
   await headlineField(page).fill('');
   await headlineField(page).pressSequentially(QUESTION);
@@ -54,7 +54,7 @@ test('The keyboard presents from the start, and Escape returns to the stop that 
   app,
   page,
 }) => {
-  const stops = await planCrashOfLeader(app);
+  const stops = await addCrashOfLeader(app);
   await stops.nth(1).click();
   const firstHeadline = await headlineField(page).inputValue();
   await stops.nth(3).click();
@@ -70,7 +70,7 @@ test('The keyboard presents from the start, and Escape returns to the stop that 
 });
 
 test('The keyboard selects, deletes, restores and adds stops', async ({ app, page }) => {
-  const stops = await planCrashOfLeader(app);
+  const stops = await addCrashOfLeader(app);
   const count = await stops.count();
   await stops.first().press('ArrowRight');
   await page.keyboard.press('Delete');

@@ -3,7 +3,7 @@ import { words } from '../../support/words.js';
 import type { RaftariumPage } from './raftarium-page.js';
 
 /** Makes a run with a write and a crash, and adds it to the class. Returns the buttons of its stops. */
-export async function planCrashOfLeader(app: RaftariumPage): Promise<Locator> {
+export async function addCrashOfLeader(app: RaftariumPage): Promise<Locator> {
   await app.openEmptyRun();
   await app.advance(1000);
   await app.sendCommand('SET x = 1');
