@@ -193,7 +193,9 @@ test('A saved picture of a scenario shows what is on the screen', async ({ app, 
     );
     await app.openShare('picture');
     const pictureWords = await wordsOfSavedPicture(page);
-    expect(shown.match(/\w+/g)?.filter((word) => !pictureWords.has(word))).toEqual([]);
+    // The picture has one caption for both servers, so its verb is in the plural.
+    const expected = shown.replace('replaces', 'replace').match(/\w+/g);
+    expect(expected?.filter((word) => !pictureWords.has(word))).toEqual([]);
     // Only Space-time names a partition.
     expect(pictureWords).not.toContain('partition');
     await page.keyboard.press('Escape');
@@ -242,3 +244,12 @@ async function wordsOfSavedPicture(page: Page): Promise<ReadonlySet<string>> {
   const svg = (await downloadWith(page, words.export.svg)).toString();
   return new Set(svg.replaceAll(/<[^>]*>/g, ' ').match(/\w+/g));
 }
+
+test('A saved picture breaks its lines at a dash where the page does', async ({ app, page }) => {
+  await app.openPaused();
+  await app.openShare();
+  await page.getByLabel(words.share.yourNote).fill('follower-'.repeat(15));
+  await page.getByRole('tab', { name: words.share.tabs.picture }).click();
+  const svg = (await downloadWith(page, words.export.svg)).toString();
+  expect(svg.match(/(follower-)+/g)).toHaveLength(2);
+});

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 
-/** A word with its number, a short command, a quoted word, or a number with its unit. */
+/** A word with its number, a range, a short command, a quoted word, or a number with its unit. */
 const UNBREAKABLE =
-  /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+|\b\w{1,8} \+?= \w{1,8}|\b(?:GET|DEL) (?:\w{1,8}|“[\p{L}\d]{1,8}”)|“[\p{L}\d]{1,8}(?: \+?= [\p{L}\d]{1,8})?”|\d[\d,]* (?:ms\b|毫秒))/u;
+  /((?:\b(?:[Tt]erm|[Ee]ntry|[Ii]ndex|Figure)|任期|条目|索引) \d+(?:–\d+)?|\d+–\d+|\b\w{1,8} \+?= \w{1,8}|\b(?:GET|DEL) (?:\w{1,8}|“[\p{L}\d]{1,8}”)|“[\p{L}\d]{1,8}(?: \+?= [\p{L}\d]{1,8})?”|\d[\d,]* (?:ms\b|毫秒))/u;
 
 /**
  * Renders a text so that a line cannot break inside "term 1", "x = 2" or "150 ms". It uses spans rather than no-break

@@ -72,8 +72,8 @@ export const isHtmlNode = ({ namespaceURI }: Node & { namespaceURI?: string | nu
 function splitIntoLines(node: Text): { text: string; box: DOMRect }[] {
   const range = node.ownerDocument.createRange();
   const lines: { from: number; to: number; top: number }[] = [];
-  // Lines can break after any space and after any Chinese character.
-  for (const { index, 0: word } of node.data.matchAll(/[^\s\u2E80-\uFFFF]+|[\u2E80-\uFFFF]/g)) {
+  // Lines can break after a space, a dash, a Chinese character and much else.
+  for (const { index, 0: word } of node.data.matchAll(/\w+|\S\p{M}*/gu)) {
     range.setStart(node, index);
     range.setEnd(node, index + word.length);
     const { top, width } = range.getBoundingClientRect();
