@@ -196,6 +196,8 @@ for (const [locale, { modes, top }, aloud] of [
         if (name === modes.members) await page.locator('.acts > .more').press('Enter');
         await page.locator(selector).press(key);
         await expect(liveRegion).toContainText(aloud.state(name, true));
+        // The tool takes the focus once its code has loaded.
+        if (name === modes.partition) await expect(app.node('S1')).toBeFocused();
         await page.getByRole('button', { name: top.exit, exact: true }).press('Enter');
         await expect(liveRegion).toContainText(aloud.state(name, false));
         await expect(page.locator('.page :focus')).toHaveCount(1);

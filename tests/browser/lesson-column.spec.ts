@@ -33,7 +33,8 @@ for (const [width, height, query] of [
     const fixed = ['.stage', '.forward', ...(width > 1300 ? ['.question'] : [])];
     const before = await boxesOf(fixed);
     await page.locator('.answers button').first().click();
-    await button(page, words.lesson.skip).click();
+    // Let the step play to its end. On a slow machine, Skip could turn into Next step just before a click.
+    await page.locator('.seen').waitFor();
     await expect(page.locator('.question')).toBeInViewport({ ratio: 0.99 });
     await expect(page.locator('.answer-list')).toHaveCount(0);
     await expect(page.locator('.seen')).toBeInViewport();
