@@ -35,3 +35,16 @@ it.each([
     expect(deletions).toBeGreaterThan(0);
   },
 );
+
+it.each([
+  [323, ['S6', 'S7']],
+  [410, []],
+  [445, ['S4', 'S5']],
+])('The stop of Figure 7 at %i ms crosses out the deletions that its text names', (at, servers) => {
+  const state = scenarioAt('figure-7', at).store.getState();
+  expect(
+    visibleStruckOutEntries(state)
+      .map(({ node }) => node)
+      .toSorted(),
+  ).toEqual(servers);
+});

@@ -76,7 +76,7 @@ export function layOutStruckOutEntries(
       : slotEm - ROOM_EM.gaps;
     const fits = (text: string) => widthEmOf(text) <= freeEm;
     const command = index < columns.commandsFrom ? '' : cellLabelOf(entry, index, disks).text;
-    const named = fitCommand(command, entry.term, fits, columns.rivals?.get(index));
+    const named = fitCommand(command, entry.term, fits, row.maxLines, columns.rivals?.get(index));
     const text = named ?? [command === '' ? `${entry.term}` : `t${entry.term}`].find(fits);
     const shows = named === undefined ? 'term' : 'command';
     if (!isReplaced) return { ...placed, text: text ?? `${entry.term}`, shows };
@@ -90,11 +90,13 @@ function fitCommand(
   command: string,
   term: number,
   fits: (text: string) => boolean,
+  maxLines: number,
   rivals: readonly string[] | undefined,
 ): string | undefined {
   if (command === '') return undefined;
+  if (fits(`${command} t${term}`)) return `${command} t${term}`;
   const canShorten = isLongCommand(command) && fits(shortestCommand(command));
-  return [`${command} t${term}`, canShorten ? shortenCommand(command, fits, rivals) : command].find(
-    fits,
-  );
+  const line = canShorten ? shortenCommand(command, fits, rivals) : command;
+  if (!fits(line)) return undefined;
+  return maxLines > 1 ? `${line}\nt${term}` : line;
 }

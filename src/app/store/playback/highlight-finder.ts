@@ -84,15 +84,23 @@ function bringsNewVerdict(recent: RecentEvents, { world }: Moment): boolean {
   return verdictTextsOf(highlightOf(latest, recent, world)).some((text) => !shown.includes(text));
 }
 
+/** The longest time for which deleted entries are drawn while the user can follow each event, in simulated ms. */
+const DELETION_NEWS_MS = 80;
+
 /**
- * Returns the events after the latest major one that deleted nothing. Deleted entries are drawn only that long, so once
- * they are gone, a later deletion does not bring them back. Events from `keptFrom` ms on end nothing.
+ * Returns the events after the latest one that is old, or is major and no part of a repair. Deleted entries are drawn
+ * only that long, so a later deletion does not bring them back. Events from `keptFrom` ms on end nothing.
  */
-function sinceOtherNews(recent: RecentEvents, keptFrom = Infinity): RecentEvents {
-  const last = recent.findLastIndex(
-    ({ durationMs, annotations, after }) =>
-      durationMs > 0 && after.time < keptFrom && !annotations.some(({ kind }) => kind === 'strike'),
-  );
+function sinceOtherNews(recent: RecentEvents, time: number, keptFrom = Infinity): RecentEvents {
+  const last = recent.findLastIndex(({ durationMs, annotations, after, exchange, fact }) => {
+    const isOfRepair =
+      annotations.some(({ kind }) => kind === 'strike') ||
+      (exchange?.path === '/append_entries' &&
+        fact.kind !== 'committed' &&
+        fact.kind !== 'commit-learned');
+    const isOld = time - after.time > DELETION_NEWS_MS;
+    return after.time < keptFrom && (isOld || (durationMs > 0 && !isOfRepair));
+  });
   return recent.slice(last + 1);
 }
 
@@ -170,7 +178,7 @@ export class HighlightFinder {
     const span = events.length === 0 ? null : (known ?? summarizeSpan(events));
     const named = about ? this.#highlightAbout(about, moment) : null;
     const explained = named?.events ?? (shown.isAtEventStop ? [] : events);
-    const lingering = shown.isHurried ? recent : sinceOtherNews(recent, shown.comingEventAt);
+    const lingering = shown.isHurried ? recent : sinceOtherNews(recent, time, shown.comingEventAt);
     const struckOutEntries =
       about && 'servers' in about ? [] : struckOutEntriesAt(lingering, time, explained);
     const chooseHighlight = (): Highlight | null => {
