@@ -96,57 +96,57 @@ describe('In random logs and widths', () => {
       const spareEm = space.width - 1.75 * (length - committed) - 3;
       return { content, space, committed, length, conflicts, spareEm, rows: draw(content, space) };
     });
-  const check = (
-    title: string,
+  const forAllCases = (
     holds: (one: typeof cases extends fc.Arbitrary<infer Case> ? Case : never) => void,
-  ) => it(title, () => fc.assert(fc.property(cases, holds)));
+  ) => fc.assert(fc.property(cases, holds));
 
-  check('the columns hold every index once, and fill the width', ({ content, space, length }) => {
-    const { ranges, x } = layOutPanelColumns(content, space);
-    const indexes = ranges.flatMap(({ from, to }) => range(from, to + 1));
-    expect(indexes).toEqual(range(1, Math.max(length, indexes.length) + 1));
-    expect(x(indexes.length)).toBeCloseTo(space.width);
-  });
+  it('the columns hold every index once, and fill the width', () =>
+    forAllCases(({ content, space, length }) => {
+      const { ranges, x } = layOutPanelColumns(content, space);
+      const indexes = ranges.flatMap(({ from, to }) => range(from, to + 1));
+      expect(indexes).toEqual(range(1, Math.max(length, indexes.length) + 1));
+      expect(x(indexes.length)).toBeCloseTo(space.width);
+    }));
 
-  check('all commands are shown if they fit', ({ rows, length, space }) => {
-    fc.pre(7.3 * length <= space.width);
-    expect(rows.join('')).toMatch(/^c*$/);
-  });
+  it('all commands are shown if they fit', () =>
+    forAllCases(({ rows, length, space }) => {
+      fc.pre(7.3 * length <= space.width);
+      expect(rows.join('')).toMatch(/^c*$/);
+    }));
 
-  check('one boundary separates terms from commands', ({ rows }) => {
-    const boundary = Math.max(...rows.map((row) => row.search(/c*$/)));
-    for (const row of rows) expect(row.slice(0, boundary)).not.toContain('c');
-  });
+  it('one boundary separates terms from commands', () =>
+    forAllCases(({ rows }) => {
+      const boundary = Math.max(...rows.map((row) => row.search(/c*$/)));
+      for (const row of rows) expect(row.slice(0, boundary)).not.toContain('c');
+    }));
 
-  check('the two newest commands are shown if a fold makes room', ({ rows, length, spareEm }) => {
-    fc.pre(spareEm >= 2 * 7.3);
-    for (const row of rows) expect(row.slice(Math.max(0, length - 2))).toMatch(/^c*$/);
-  });
+  it('the two newest commands are shown if a fold makes room', () =>
+    forAllCases(({ rows, length, spareEm }) => {
+      fc.pre(spareEm >= 2 * 7.3);
+      for (const row of rows) expect(row.slice(Math.max(0, length - 2))).toMatch(/^c*$/);
+    }));
 
-  check(
-    'only the committed beginning is folded if the rest fits as terms',
-    ({ rows, committed, spareEm }) => {
+  it('only the committed beginning is folded if the rest fits as terms', () =>
+    forAllCases(({ rows, committed, spareEm }) => {
       fc.pre(spareEm >= 0);
       for (const row of rows) expect(row).toMatch(new RegExp(`^\\.{0,${committed}}[tc]*$`));
-    },
-  );
+    }));
 
-  check('the subject moves nothing if the logs fit as terms', ({ content, space, spareEm }) => {
-    fc.pre(spareEm >= 0);
-    expect(layOutPanelColumns(content, space).key).toBe(
-      layOutPanelColumns({ servers: content.servers }, space).key,
-    );
-  });
+  it('the subject moves nothing if the logs fit as terms', () =>
+    forAllCases(({ content, space, spareEm }) => {
+      fc.pre(spareEm >= 0);
+      expect(layOutPanelColumns(content, space).key).toBe(
+        layOutPanelColumns({ servers: content.servers }, space).key,
+      );
+    }));
 
-  check(
-    'longer logs keep their ends, the first conflict and the subject',
-    ({ rows, content, committed, conflicts }) => {
+  it('longer logs keep their ends, the first conflict and the subject', () =>
+    forAllCases(({ rows, content, committed, conflicts }) => {
       fc.pre(rows.some((row) => row.includes('.', committed)));
       for (const row of rows)
         for (const index of [row.length, ...conflicts, ...content.mentioned])
           expect(row[index - 1]).not.toBe('.');
-    },
-  );
+    }));
 });
 
 it('keeps the columns of deleted entries until a leader adds an entry', () => {

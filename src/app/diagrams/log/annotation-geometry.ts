@@ -62,7 +62,7 @@ const MAX_JOINED_CHECKS = 3;
  * corner.
  */
 export const SIDE_BADGE_MIN_CELL_WIDTH_EM = 5;
-const BADGE_RADIUS_EM = { side: 0.48, corner: 0.46, dot: 0.22 } as const;
+const BADGE_RADIUS_EM = { side: 0.48, corner: 0.46, least: 0.36, dot: 0.22 } as const;
 const [BALLOT_WIDTH_EM, EMPTY_LOG_WIDTH_EM] = [2.1, 1.3];
 /** How far a yellow background extends above and below its cell, in px, if the rows are far enough apart. */
 const SPOT_MARGIN_PX = 3;
@@ -111,7 +111,11 @@ function badgeAt(
   // edge.
   if (rows.isTall && box.width >= SIDE_BADGE_MIN_CELL_WIDTH_EM * em)
     return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
-  return { x: point.x, y: box.y + 0.1 * em, sign, radius: BADGE_RADIUS_EM.corner * em };
+  const radius = Math.max(
+    BADGE_RADIUS_EM.least * em,
+    Math.min(BADGE_RADIUS_EM.corner * em, box.width / 3),
+  );
+  return { x: point.x, y: box.y + 0.1 * em, sign, radius };
 }
 
 /** Returns the points of a line that joins two boxes. Its vertical part follows the rightmost edge of the two. */

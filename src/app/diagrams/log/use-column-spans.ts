@@ -19,14 +19,15 @@ export function useColumnSpans(track: RefObject<HTMLElement | null>): LogGeometr
     const cells = track.current;
     if (cells === null) return undefined;
     const sibling = (selector: string) => cells.parentElement?.querySelector<HTMLElement>(selector);
-    const observer = createResizeObserver(cells, () =>
+    const measure = () =>
       setSpans({
         term: spanOf(sibling('.log-term')),
         vote: spanOf(sibling('.log-vote')),
         cells: spanOf(cells),
         row: spanOf(cells.parentElement),
-      }),
-    );
+      });
+    measure();
+    const observer = createResizeObserver(cells, measure);
     observer.observe(cells);
     return () => observer.disconnect();
   }, [track]);
