@@ -8,7 +8,7 @@ import {
   type LogPanelContent,
 } from '../../../src/app/diagrams/log/panel-columns.js';
 import {
-  lastDeletedIndex,
+  recentlyDeletedRange,
   listScriptedLabels,
 } from '../../../src/app/diagrams/log/reserved-columns.js';
 import { showsTermsAlone } from '../../../src/app/store/modes/authored-picture.js';
@@ -162,8 +162,8 @@ it('keeps the columns of deleted entries until a leader adds an entry', () => {
     heal,
     300,
   ];
-  expect(lastDeletedIndex(playWithLeader(repair))).toBe(3);
-  expect(lastDeletedIndex(playWithLeader([...repair, write(4, 'S2'), 1]))).toBe(0);
+  expect(recentlyDeletedRange(playWithLeader(repair)).to).toBe(3);
+  expect(recentlyDeletedRange(playWithLeader([...repair, write(4, 'S2'), 1])).to).toBe(0);
 });
 
 it.each([

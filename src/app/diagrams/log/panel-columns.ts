@@ -23,6 +23,8 @@ export interface LogPanelContent {
   readonly scripted?: readonly (readonly CellLabel[])[];
   /** The number of columns to keep, even if the logs are shorter. */
   readonly minSlots?: number;
+  /** The first index of a recent repair. Its entries do not yet count as a part of the shared beginning. */
+  readonly repairedFrom?: number;
   /** The indexes that the text or the highlight refers to. */
   readonly mentioned?: readonly number[];
   /** The first index of the fold that the user has opened. */
@@ -56,6 +58,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     content.showsTermsAlone ? null : createColumnMeasure(cellsAt, space);
   const current: ColumnNeeds = {
     ...landmarks,
+    shared: Math.min(landmarks.shared, (content.repairedFrom ?? Infinity) - 1),
     slots: Math.max(landmarks.length, minSlots),
     opened:
       opened === null ? [] : range(opened, opened + (OPENED_SHARE * roomEm) / CELL_WIDTH_EM.min),

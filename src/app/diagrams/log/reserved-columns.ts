@@ -4,18 +4,20 @@ import { isNextEventPast, type RunPoint } from '../../../core/history/run-point.
 import type { Run } from '../../../core/history/run.js';
 import { recentFacts } from '../../../teaching/explain/recent-facts.js';
 import { distinctLabels, type CellLabel } from './cell-labels.js';
+import type { IndexRange } from './log-columns.js';
 
 /** No screen has room for more columns, and a longer replay would delay the first picture. */
 const LIMITS = { columns: 60, events: 10_000 } as const;
 
-/** Returns the highest index that a server has deleted since a leader last added an entry, or 0. */
-export function lastDeletedIndex(moment: Moment): number {
-  let last = 0;
+/** Returns the range in which servers have deleted entries since a leader last added one. It may be empty. */
+export function recentlyDeletedRange(moment: Moment): IndexRange {
+  let [from, to] = [Infinity, 0];
   for (const { fact } of recentFacts(moment)) {
     if (fact.kind === 'entry-stored') break;
-    if (fact.kind === 'entries-deleted') last = Math.max(last, fact.to);
+    if (fact.kind === 'entries-deleted')
+      [from, to] = [Math.min(from, fact.from), Math.max(to, fact.to)];
   }
-  return last;
+  return { from, to };
 }
 
 /** Lists the cells that each index, from 1, has in a part of a branch. The list is empty if that part is too long. */

@@ -15,7 +15,7 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { cellLabelsAt, type CellLabel } from './cell-labels.js';
 import { entryLabelOf } from './entry-appearance.js';
 import type { LogPanelContent } from './panel-columns.js';
-import { lastDeletedIndex, listScriptedLabels } from './reserved-columns.js';
+import { listScriptedLabels, recentlyDeletedRange } from './reserved-columns.js';
 
 /** Returns everything about the open run that decides its columns, apart from the text's subject. */
 export function useLogContent(): Required<Omit<LogPanelContent, 'mentioned' | 'opened'>> {
@@ -36,11 +36,13 @@ export function useLogContent(): Required<Omit<LogPanelContent, 'mentioned' | 'o
     };
   }, [run, script, words, isLesson]);
   const { moment } = raftarium.store.getState();
+  const deleted = recentlyDeletedRange(moment);
   return {
     servers,
     scripted,
     labelsAt: (index) => labelsIn(moment, index),
-    minSlots: lastDeletedIndex(moment),
+    minSlots: deleted.to,
+    repairedFrom: deleted.from,
     showsTermsAlone: useAppState(showsTermsAlone),
   };
 }
