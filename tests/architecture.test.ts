@@ -24,6 +24,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'episodes',
     'annotations',
     'spans',
+    'replication',
     'story',
     'bug-lab',
     'model-check',
