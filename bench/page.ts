@@ -119,6 +119,12 @@ async function measureFrameCost({ measureMs }: PageBench, tab: Tab): Promise<Fra
   };
 }
 
+async function inView(view: 'cluster' | 'replication', tab: Tab): Promise<Tab> {
+  await tab.page.locator(`.tab-${view}`).click();
+  await tab.page.locator(view === 'cluster' ? '.stage' : '.replication').waitFor();
+  return tab;
+}
+
 /** Measures every variant once in each round, so that a slow spell of the machine affects both sides of a ratio. */
 async function measureFrames(bench: PageBench): Promise<readonly Measurement[]> {
   const measureAndClose = async (tab: Tab) => {
@@ -133,11 +139,18 @@ async function measureFrames(bench: PageBench): Promise<readonly Measurement[]> 
     await tab.page.evaluate('raftarium.pause()');
     return cost;
   };
+  const writeInReplication = async () => {
+    const tab = await inView('replication', await openRun(bench, '1/50'));
+    await (await tab.page.evaluateHandle<ConsoleApi>('raftarium')).evaluate(startWrite);
+    return tab;
+  };
   reportProgress('page: preparing long runs');
   const manyEntries = await openRun(bench, '1/50', writeEntries, bench.entries);
   const manyEvents = await openRun(bench, '1/50', simulateEvents, bench.events);
   const measureRound = async () => ({
-    entries: await measureAndPause(manyEntries),
+    entries: await measureAndPause(await inView('cluster', manyEntries)),
+    replicationEntries: await measureAndPause(await inView('replication', manyEntries)),
+    replication: await measureAndClose(await writeInReplication()),
     events: await measureAndPause(manyEvents),
     page: await measureAndClose(await openRun(bench, '1/50')),
     beats: await measureAndClose(await openRun(bench, '1/50', startWrite)),
@@ -186,6 +199,8 @@ async function measureFrames(bench: PageBench): Promise<readonly Measurement[]> 
     ratio('page.20x.per_floor', 'fast', 'fastFloor', 1.5),
     ratio(`${entries}.per_page`, 'entries', 'page', 1.5),
     ratio(`${events}.per_page`, 'events', 'page', 1.1),
+    ratio('replication.beats.per_cluster', 'replication', 'beats', 1),
+    ratio(`replication.${bench.entries}_entries.per_cluster`, 'replicationEntries', 'entries', 1),
   ];
 }
 

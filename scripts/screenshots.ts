@@ -20,6 +20,9 @@ const WAIT_MS = 5000;
 /** The time in ms of the stop in Figure 8 at which x = 2 is overwritten. The clip leads up to that stop. */
 const OVERWRITTEN_AT = 684;
 
+/** The time in ms of the stop in Figure 7 that shows the backward search. */
+const SEARCH_AT = 259;
+
 const executablePath = findChromium();
 if (executablePath === null)
   throw new Error('Screenshots need Chromium or Chrome. Install one, or set CHROMIUM_PATH.');
@@ -27,7 +30,13 @@ if (executablePath === null)
 const browser = await chromium.launch({ ...launchOptions, executablePath });
 const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
 try {
-  for (const save of [saveGuidePictures, saveSpaceTime, saveClassEditor, saveClip]) {
+  for (const save of [
+    saveGuidePictures,
+    saveReplication,
+    saveSpaceTime,
+    saveClassEditor,
+    saveClip,
+  ]) {
     const page = await browser.newPage({
       baseURL: server.resolvedUrls?.local[0] ?? '',
       viewport: { width: 1200, height: 640 },
@@ -49,6 +58,13 @@ async function saveGuidePictures(app: RaftariumPage): Promise<void> {
     if (step.picture !== undefined) await saveScreenshot(app, step.picture);
     if (step.picture === PICTURE_TO_LABEL) await saveLabelledScreenshot(app);
   }
+}
+
+async function saveReplication(app: RaftariumPage): Promise<void> {
+  await app.open('/scenario/figure-7/?play=no');
+  await app.seek(SEARCH_AT);
+  await app.page.locator('.repair-trail').waitFor();
+  await saveScreenshot(app, 'replication.png');
 }
 
 /** Does the README's three things to try, with a long wait before each, and saves their Space-time diagram. */

@@ -240,4 +240,5 @@ export const runLinkCodec = objectCodec({
   stops: asIs,
   end: asIs,
   headline: asIs,
+  picture: asIs,
 });

@@ -51,6 +51,22 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
   await expectReadableLayout(visitor);
 });
 
+for (const viewport of [LAPTOP, PHONE])
+  test(`Replication shows the search in Figure 7 at a width of ${viewport.width} px`, async ({
+    visit,
+    baseURL,
+  }) => {
+    const visitor = await visit(viewport);
+    const { page } = visitor;
+    await page.goto(`${baseURL}/scenario/figure-7/?play=no`);
+    await visitor.expectText('.strip-empty', /./);
+    await page.evaluate(async () => {
+      await (window as unknown as { raftarium: ConsoleApi }).raftarium.seek(259);
+    });
+    await visitor.expectText('.at-receiver', 'S7 rejects');
+    await expect.poll(() => findUnreadableText(page)).toEqual([]);
+  });
+
 test('Presenter mode enlarges the text, and nothing overlaps', async ({ visit }) => {
   const visitor = await visit(LAPTOP);
   const size = () =>

@@ -47,9 +47,9 @@ test('The single-file build takes over when index.html is opened from disk', asy
   await tab.close();
   await page.goto(fileUrl('raftarium.html'));
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
-  await expect(app.nodes()).toHaveCount(7);
+  await expect(page.locator('.server-button')).toHaveCount(7);
   await page.reload();
-  await expect(app.nodes()).toHaveCount(7);
+  await expect(page.locator('.server-button')).toHaveCount(7);
   // Such a page cannot start the plot's worker.
   await expect((await app.openSetup()).locator('.trial-plot .dot')).toHaveCount(100);
 });
@@ -65,10 +65,10 @@ test('On a host without folder indexes, the page can be reloaded online and offl
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
   await expect(page).toHaveURL(`${site.address}scenario/figure-7/index.html`);
   await page.reload();
-  await expect(app.nodes()).toHaveCount(7);
+  await expect(page.locator('.server-button')).toHaveCount(7);
   await site.close();
   await page.reload();
-  await expect(app.nodes()).toHaveCount(7);
+  await expect(page.locator('.server-button')).toHaveCount(7);
 });
 
 test('The service worker does not answer for other pages in its folder', async ({

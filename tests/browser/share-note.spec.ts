@@ -20,7 +20,7 @@ test('A note in Share survives a reload, and is not offered for another run', as
   await expect(note).toHaveValue('Anna, look at this vote');
   await page.keyboard.press('Escape');
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
-  await expect(app.nodes()).toHaveCount(7);
+  await expect(page.locator('.server-button')).toHaveCount(7);
   await share.click();
   await expect(note).toHaveValue('');
 });

@@ -49,6 +49,8 @@ for (const [localeIndex, locale] of ['zh-CN', 'en'].entries()) {
           for (const { name, wordy, times } of casesForWindow(WINDOW_SIZES.indexOf(size))) {
             await page.evaluate(`location.hash = '#scenario=${name}'`);
             await page.waitForURL(`**/scenario/${name}/**`);
+            // Some scenarios open in Replication.
+            await page.locator('.tab-cluster').dispatchEvent('click');
             // The stage for a cluster with capabilities may still be loading.
             await page.waitForFunction(() =>
               document.querySelector('.stage-box .disc')?.checkVisibility(),

@@ -4,6 +4,11 @@ import { stageLogRepair } from './support/log-repair.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
+// Step as a visitor does, and not through every event.
+test.beforeEach(async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('raftarium.preferences', '{}'));
+});
+
 const SCREENS = [
   { name: 'a laptop', width: 1366, height: 625, query: '' },
   { name: 'a projector', width: 1280, height: 720, query: '&present=yes' },
@@ -13,7 +18,7 @@ const SCREENS = [
 const TWELVE_INDEXES = Array.from({ length: 12 }, (_, i) => `${i + 1}`);
 
 const placesOf = (page: Page) =>
-  page.locator('.log-index, .log-cells, .log-term, .log-vote').evaluateAll((parts) =>
+  page.locator('.log-index, .log-row .log-cells, .log-term, .log-vote').evaluateAll((parts) =>
     parts.map((part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join();
@@ -33,7 +38,7 @@ for (const { name, query, ...viewport } of SCREENS) {
     await stageLogRepair(app);
     const placesByLogs = new Map<unknown, string[]>();
     const struckCounts = new Set<number>();
-    for (let step = 0; step < 50; step++) {
+    for (let step = 0; step < 40; step++) {
       await app.waitForFrame();
       const [logs, places] = [await logsOf(page), await placesOf(page)];
       expect(places, `step ${step}`).toEqual(placesByLogs.get(logs) ?? places);
@@ -45,16 +50,21 @@ for (const { name, query, ...viewport } of SCREENS) {
     await expect(page.locator('.struck')).toHaveCount(0);
   });
 
-  test(`On ${name}, Figure 7 has the same twelve columns at every step`, async ({ app, page }) => {
-    await page.setViewportSize(viewport);
-    await app.open(`/scenario/figure-7/?play=no${query}`);
-    await expect(page.locator('.log-index')).toHaveText(TWELVE_INDEXES);
-    await app.waitForFrame();
-    const places = await placesOf(page);
-    for (let time = 0; time < 600;) {
-      await app.step();
-      time = await app.time();
-      expect(await placesOf(page), `${time} ms`).toEqual(places);
-    }
-  });
+  for (const view of ['cluster', 'replication'] as const)
+    test(`On ${name}, Figure 7 has the same twelve columns at every step in ${view}`, async ({
+      app,
+      page,
+    }) => {
+      await page.setViewportSize(viewport);
+      await app.open(`/scenario/figure-7/?play=no${query}`);
+      await app.showView(view);
+      await expect(page.locator('.log-index')).toHaveText(TWELVE_INDEXES);
+      await app.waitForFrame();
+      const places = await placesOf(page);
+      for (let time = 0; time < 600;) {
+        await app.step();
+        time = await app.time();
+        expect(await placesOf(page), `${time} ms`).toEqual(places);
+      }
+    });
 }

@@ -19,6 +19,8 @@ for (const language of ['en', 'zh'])
     for (const name of SCENARIO_NAMES.filter((one) => !isBuiltInChallenge(one))) {
       await page.evaluate(`location.hash = 'scenario=${name}'`);
       await page.waitForFunction(() => document.querySelector('.by-description .scenario-buttons'));
+      // Replication loads on demand.
+      await page.locator('.log-rows').waitFor();
       const places = await page.evaluate(async () => {
         const seen = new Set<string>();
         for (;;) {

@@ -6,18 +6,21 @@ import { SelectionMenuLoader } from '../features/controls/actions/selection-menu
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 import { showsLogsBesideValues } from './layout/page-layout.js';
+import { mainViewOf } from '../store/modes/authored-picture.js';
+import { ReplicationView } from '../diagrams/replication/lazy.js';
 
-const VIEWS = ['cluster', 'space-time'] as const;
+const VIEWS = ['cluster', 'replication', 'space-time'] as const;
+const DIAGRAMS = { cluster: Stage, replication: ReplicationView, 'space-time': SpaceTimeDiagram };
 
 /**
- * The left column's picture of the run: the cluster, or the space-time diagram. When a class looks at Values, the logs
+ * The main picture of the run: Cluster, Replication or Space-time. When a class looks at Values, the logs
  * take the cluster's place, so that each log stands beside its values.
  */
 export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
   const words = useWords().view;
   const { raftarium } = useApp();
   const id = useId();
-  const view = useAppState((state) => state.view);
+  const view = useAppState(mainViewOf);
   const hasSelection = useAppState((state) => state.selection !== null);
   const showsLogs = useAppState(showsLogsBesideValues);
   const menu = hasMenus && hasSelection && <SelectionMenuLoader />;
@@ -28,8 +31,9 @@ export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
         {menu}
       </div>
     );
+  const Diagram = DIAGRAMS[view];
   return (
-    <div className="main-view">
+    <div className="main-view" data-shows={view}>
       <TabList
         label={words.title}
         id={id}
@@ -37,7 +41,9 @@ export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
         selected={view}
         onSelect={(name) => raftarium.showView(name)}
       />
-      <Suspense>{view === 'cluster' ? <Stage /> : <SpaceTimeDiagram />}</Suspense>
+      <Suspense>
+        <Diagram />
+      </Suspense>
       {menu}
     </div>
   );

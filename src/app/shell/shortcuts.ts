@@ -18,6 +18,7 @@ import { loadCauses } from '../features/controls/why/lazy.js';
 import { loadFaults } from '../features/controls/faults/lazy.js';
 import { loadPredict } from '../features/controls/predict/lazy.js';
 import { isInClass, showsLogsOfClass } from '../store/modes/class-item.js';
+import { mainViewOf } from '../store/modes/authored-picture.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
@@ -31,7 +32,7 @@ export function shortcutActionFor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
 ): (() => void) | null {
   const state = raftarium.store.getState();
-  const { selection, preferences, presenting, view, liveSource, activeClass } = state;
+  const { selection, preferences, presenting, liveSource, activeClass } = state;
   const direction = shiftKey ? -1 : 1;
   const lowerKey = key.toLowerCase();
   if (
@@ -75,7 +76,7 @@ export function shortcutActionFor(
           explainOrStepThroughCauses(raftarium, shiftKey ? 1 : -1),
         );
     case 'v':
-      return () => raftarium.showView(view === 'cluster' ? 'space-time' : 'cluster');
+      return () => raftarium.showView(mainViewOf(state) === 'cluster' ? 'space-time' : 'cluster');
     case '[':
       return () => zoomTimeWindow(raftarium, 2);
     case ']':

@@ -160,15 +160,15 @@ function ValuesButton(): Markup {
   );
 }
 
-function SpaceTimeButton() {
+function ViewButton({ view }: { readonly view: 'replication' | 'space-time' }) {
   const { raftarium } = useApp();
   function show(): void {
     raftarium.toggleSheet(null);
-    raftarium.showView('space-time');
+    raftarium.showView(view);
   }
   return (
-    <button type="button" className="to-space-time" onClick={show}>
-      {useWords().view.names['space-time']}
+    <button type="button" className={`to-${view}`} onClick={show}>
+      {useWords().view.names[view]}
     </button>
   );
 }
@@ -211,7 +211,8 @@ function OverflowMenu({ children }: { readonly children: ReactNode }) {
                 close();
             }}
           >
-            <SpaceTimeButton />
+            <ViewButton view="replication" />
+            <ViewButton view="space-time" />
             <LogSheetButton />
             {children}
           </div>

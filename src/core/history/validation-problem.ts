@@ -37,6 +37,7 @@ export type ExpectedValueKind =
   | 'page-part'
   | 'diagram'
   | 'entry-detail'
+  | 'picture-view'
   | 'picture-mark'
   | 'stop-explanation'
   | 'goal';

@@ -178,6 +178,7 @@ export const enFileProblems = {
     diagram: '"cluster" or "logs"',
     'stop-explanation': '"event" or "result"',
     'entry-detail': '"terms" or "commands"',
+    'picture-view': '"cluster" or "replication"',
     'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
     'page-part': 'a part of the page, such as "log",',
     goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',

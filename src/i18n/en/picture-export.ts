@@ -2,7 +2,13 @@
 export const enPictureExport = {
   title: 'A picture for a slide',
   subject: 'Shows',
-  subjects: { all: 'As on the screen', stage: 'Cluster', log: 'Logs', 'space-time': 'Space-time' },
+  subjects: {
+    all: 'As on the screen',
+    stage: 'Cluster',
+    log: 'Logs',
+    replication: 'Replication',
+    'space-time': 'Space-time',
+  },
   /** The labels of the save buttons, keyed by file type. */
   svg: 'Save as SVG',
   png: 'Save as PNG',

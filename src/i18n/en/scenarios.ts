@@ -160,7 +160,7 @@ export const enScenarios = {
     },
     'conflicting-tail': {
       title: 'A conflicting tail is overwritten',
-      about: 'S1 has two entries that nobody else has.',
+      about: 'The leader repairs a follower’s log.',
       watch:
         'The logs disagree from entry 2 on, and S1’s is the longest. We will make S2 time out first. Whose version survives?',
     },

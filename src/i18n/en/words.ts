@@ -177,7 +177,7 @@ export const en = {
 
   view: {
     title: 'Views of the run',
-    names: { cluster: 'Cluster', 'space-time': 'Space-time' },
+    names: { cluster: 'Cluster', replication: 'Replication', 'space-time': 'Space-time' },
   },
 
   logView: { title: 'Logs or values', names: { logs: 'Logs', values: 'Values' } },

@@ -155,6 +155,7 @@ export const zhFileProblems: FileProblemWords = {
     diagram: ' "cluster" 或 "logs"',
     'stop-explanation': ' "event" 或 "result"',
     'entry-detail': ' "terms" 或 "commands"',
+    'picture-view': ' "cluster" 或 "replication"',
     'picture-mark': ' "nextIndex"、"matchIndex"、"commitIndex"、"votes" 或 "countdowns"',
     'page-part': '页面某一部分的名称，例如 "log"',
     goal: '至少一个目标，例如 { "next": true, "role": "leader", "on": 2 }',

@@ -3,7 +3,13 @@ import type { PictureExportWords } from '../en/picture-export.js';
 export const zhPictureExport: PictureExportWords = {
   title: '用于幻灯片的图片',
   subject: '内容',
-  subjects: { all: '与屏幕一致', stage: '集群', log: '日志', 'space-time': '时空图' },
+  subjects: {
+    all: '与屏幕一致',
+    stage: '集群',
+    log: '日志',
+    replication: '日志复制',
+    'space-time': '时空图',
+  },
   svg: '保存为 SVG',
   png: '保存为 PNG',
   copy: '复制图片',

@@ -132,7 +132,7 @@ export const zhScenarios: ScenarioWords = {
     },
     'conflicting-tail': {
       title: '冲突的条目被覆盖',
-      about: 'S1 有两个别的服务器都没有的条目。',
+      about: '领导者修复跟随者的日志。',
       watch: '从条目 2 起日志就不一致，S1 的最长。我们会让 S2 最先超时。最后以哪一份为准？',
     },
     'late-and-short': {

@@ -171,7 +171,7 @@ export const zh: Words = {
 
   view: {
     title: '运行的视图',
-    names: { cluster: '集群', 'space-time': '时空图' },
+    names: { cluster: '集群', replication: '日志复制', 'space-time': '时空图' },
   },
 
   logView: { title: '日志或数据', names: { logs: '日志', values: '数据' } },

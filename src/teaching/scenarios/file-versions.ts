@@ -2,13 +2,13 @@ import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
 import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
-import type { PictureNeeds } from './picture-needs.js';
+import type { PictureNeeds, PictureStyle } from './picture-needs.js';
 import type { LessonPart, RunDescription } from './run-description.js';
 import { listStopsAtEvents } from './scenario-stops.js';
 
 /* The file version that a scenario's or lesson's own fields need (docs/reference/run-file.md). Released rows never change. */
 
-type Description = Partial<RunDescription>;
+type Description = Partial<RunDescription> & { readonly picture?: PictureStyle | undefined };
 
 const DESCRIPTION_VERSIONS: readonly {
   readonly version: number;
@@ -57,15 +57,15 @@ const DESCRIPTION_VERSIONS: readonly {
     isNeededBy: ({ headline }) => headline !== undefined,
   },
   {
-    // A picture that chooses what its entries show
+    // A picture that chooses the view, or what its entries show
     version: 12,
     isNeededBy: (description) =>
-      picturesOf(description).some(({ entries }) => entries !== undefined),
+      picturesOf(description).some(({ view, entries }) => (view ?? entries) !== undefined),
   },
 ];
 
-const picturesOf = ({ lesson, stops = [], end }: Description): readonly PictureNeeds[] =>
-  [...(lesson?.parts ?? []).flatMap(({ steps }) => steps), ...stops, end].flatMap(
+const picturesOf = ({ lesson, stops = [], end, picture }: Description): readonly PictureNeeds[] =>
+  [...(lesson?.parts ?? []).flatMap(({ steps }) => steps), ...stops, end, { picture }].flatMap(
     (one) => one?.picture ?? [],
   );
 

@@ -8,6 +8,7 @@ import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 
 const DIAGRAMS = ['cluster', 'logs'] as const;
+const VIEWS = ['cluster', 'replication'] as const;
 const ENTRY_DETAILS = ['terms', 'commands'] as const;
 const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
 
@@ -22,12 +23,25 @@ export interface MessageRoute {
   readonly to?: NodeId;
 }
 
+export type EntryDetail = (typeof ENTRY_DETAILS)[number];
+
+/** How a run is drawn. A choice holds until a later step or stop makes another. */
+export interface PictureStyle {
+  readonly view?: (typeof VIEWS)[number];
+  readonly entries?: EntryDetail;
+}
+
+const STYLE_FIELDS = {
+  view: enumValidator(VIEWS, 'picture-view'),
+  entries: enumValidator(ENTRY_DETAILS, 'entry-detail'),
+};
+
+export const pictureStyleValidator: Validator<PictureStyle> = optionalFieldsValidator(STYLE_FIELDS);
+
 /** The field `picture` of a lesson step or a scenario stop (docs/reference/scenarios.md). A missing field hides nothing. */
-export interface PictureNeeds {
+export interface PictureNeeds extends PictureStyle {
   /** The diagram that gets all the room on a phone. */
   readonly diagram?: DiagramName;
-  /** What log entries show, until a later step or stop chooses otherwise. */
-  readonly entries?: (typeof ENTRY_DETAILS)[number];
   /** The messages under discussion. */
   readonly messages?: readonly MessageRoute[];
   readonly marks?: readonly PictureMark[];
@@ -40,7 +54,7 @@ export function pictureNeedsValidator(nodes: number): Validator<PictureNeeds> {
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
   return optionalFieldsValidator({
     diagram: enumValidator(DIAGRAMS, 'diagram'),
-    entries: enumValidator(ENTRY_DETAILS, 'entry-detail'),
+    ...STYLE_FIELDS,
     messages: listValidator(nodes * nodes, optionalFieldsValidator({ from: node, to: node })),
     marks: listValidator(MARKS.length, enumValidator(MARKS, 'picture-mark')),
     clients: listValidator(nodes, node),

@@ -38,12 +38,15 @@ import type {
   RunDescription,
 } from './run-description.js';
 import { fileVersionOfDescription } from './file-versions.js';
+import { pictureStyleValidator, type PictureStyle } from './picture-needs.js';
 
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
   readonly runDescription?: RunDescription;
   /** A note from the person who shared the run, about the moment at which it opens. */
   readonly says?: string;
+  /** How the run was drawn when it was saved. It overrides the choices of its stops. */
+  readonly picture?: PictureStyle;
   /** Earliest opening time in ms. Everything before is played first. */
   readonly from?: number;
   /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
@@ -60,7 +63,18 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       mergeValidators(descriptionValidator(value.raftarium), scenarioStopFieldsValidator(nodes)),
     );
     const fields = validate(value, '', ctx);
-    const { scenario: name, lesson, title, watch, test, next, part, says, ...rest } = fields;
+    const {
+      scenario: name,
+      lesson,
+      title,
+      watch,
+      test,
+      next,
+      part,
+      says,
+      picture,
+      ...rest
+    } = fields;
     const { challenge: challengeFields, version, headline, stops, end, ...first } = rest;
     const versionField = version === null ? {} : { version };
     const { run, view, steps, expect, marks } = first;
@@ -95,6 +109,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       ...(from > 0 && { from }),
       ...startEvent,
       ...(says !== null && { says }),
+      ...(picture && { picture }),
       ...(hasRunDescription && { runDescription }),
     };
   });
@@ -190,6 +205,7 @@ const descriptionValidator = (fileVersion: number) =>
     headline: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
     watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
     says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
+    picture: orNull(pictureStyleValidator),
     version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
     challenge: orNull(challengeValidator),
     test: validatorWithDefault(false, booleanValidator),
@@ -202,7 +218,7 @@ const descriptionValidator = (fileVersion: number) =>
 
 /** The inverse of `parseScenario`: JSON that people can read and write. */
 export function scenarioToJson(saved: ScenarioDocument): unknown {
-  const { run, view, runDescription, says } = saved;
+  const { run, view, runDescription, says, picture } = saved;
   const {
     name: scenario = null,
     lesson,
@@ -211,9 +227,9 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     outline,
     ...rest
   } = runDescription ?? {};
-  const all = Object.entries({ scenario, ...rest, says: says ?? null });
+  const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
-  const descriptionVersion = fileVersionOfDescription(runDescription ?? {});
+  const descriptionVersion = fileVersionOfDescription({ ...runDescription, picture });
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? saved.from ?? 0) : 0;

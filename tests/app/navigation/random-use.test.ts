@@ -141,8 +141,8 @@ const open =
   (action: PageAction): Step =>
   async (_, { page }, choice) => {
     await action(page, choice);
-    const { view, logView, tool } = page.store.getState();
-    expect([view, logView, tool?.name ?? 'lesson']).toEqual(['cluster', 'logs', 'lesson']);
+    const { chosenView, logView, tool } = page.store.getState();
+    expect([chosenView, logView, tool?.name ?? 'lesson']).toEqual(['cluster', 'logs', 'lesson']);
   };
 
 const move =

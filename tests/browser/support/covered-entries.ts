@@ -41,7 +41,7 @@ export async function findCoveredEntries(scenarios: readonly string[]): Promise<
   for (const name of scenarios) {
     location.hash = `scenario=${name}`;
     do await frame();
-    while (!has('.scenario-buttons') || hasEnded());
+    while (!has('.scenario-buttons') || !has('.log') || hasEnded());
     for (let stop = 1; !hasEnded(); stop++) {
       // The second press skips the way to the stop.
       for (const key of ['PageDown', 'PageDown'])

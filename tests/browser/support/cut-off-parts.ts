@@ -15,9 +15,11 @@ const FREE_PLAY: readonly SimulationCommand[] = [
 const PARTS = [
   ['.headline > *, .headline-actions > button', '.lesson-text > .stack, .page > main'],
   ['.headline > *', '.headline-bar'],
-  ['.log-row', '.log-rows'],
+  // In Replication, more than five rows may scroll.
+  ['.log-row:not(.replication ul:has(> :nth-child(6)) > *)', '.log-rows'],
   ['.log-verdict.beside p', '.log-rows'],
-  ['.log-verdict.below p', '.log-view'],
+  ['.log-verdict.below p', '.log-view, .replication'],
+  ['.strip > p, .strip-result > p', '.replication'],
   ['.lesson-controls > button', '.lesson-card'],
   // The text of a step scrolls in its column.
   ['.answer-list button, .chosen-answer, .answer-feedback p, .seen', '.lesson-text > .stack'],
@@ -122,7 +124,10 @@ export async function findCutOffParts(
 
       const hasEnded = () => has('.scenario-buttons > :not(.primary, .note)');
       for (const name of scenarios) {
-        await open(`scenario=${name}`, () => has('.scenario-buttons') && !hasEnded());
+        await open(
+          `scenario=${name}`,
+          () => has('.scenario-buttons') && has('.log') && !hasEnded(),
+        );
         await check(`${name}, start`);
         for (let stop = 1; !hasEnded(); stop++) {
           // The second press skips the way to the stop.

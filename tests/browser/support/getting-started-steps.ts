@@ -46,7 +46,12 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: (app) => app.sendCommand('SET z = 3'), headline: 'S2 stores z = 3 at index 3' },
   { act: stepUntil, headline: 'S2 commits entry 3', picture: 'crash.png' },
   { act: (app) => app.action('restart').click(), headline: 'You restarted S3' },
-  { act: stepUntil, headline: 'S3 sees term 2, stores entry 3', picture: 'catch-up.png' },
+  { act: stepUntil, headline: 'S3 sees term 2, stores entry 3' },
+  {
+    act: (app) => app.showView('replication'),
+    headline: 'stores entry 3',
+    picture: 'catch-up.png',
+  },
 ];
 
 async function typeTimer(app: RaftariumPage, id: string, ms: number): Promise<void> {
@@ -60,6 +65,7 @@ async function typeTimer(app: RaftariumPage, id: string, ms: number): Promise<vo
 export const TIMER_STEPS: readonly GuideStep[] = [
   {
     async act(app, headline) {
+      await app.showView('cluster');
       await rewind(app, headline);
       await app.node('S3').click();
       await app

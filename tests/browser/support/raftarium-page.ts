@@ -230,6 +230,12 @@ export class RaftariumPage {
     });
   }
 
+  /** Clicks a view's tab, and waits until the view has loaded. */
+  async showView(view: 'cluster' | 'replication'): Promise<void> {
+    await this.page.locator(`.tab-${view}`).click();
+    await this.page.locator(view === 'cluster' ? '.stage' : '.replication').waitFor();
+  }
+
   /** Opens the menu at the timeline's right end, and returns it. */
   async openBranches(): Promise<Locator> {
     await this.page.getByRole('button', { name: /^\d+ branch(es)?$/ }).click();

@@ -24,6 +24,7 @@ import { describeMessageInFlight } from '../stage/messages/message-descriptions.
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
+import { mainViewOf } from '../../store/modes/authored-picture.js';
 
 /** The page's texts, and those for screen readers only. */
 type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
@@ -152,7 +153,7 @@ export function describeViewAndModeChanges(
   const { aloud, view, sheets } = words;
   const [depth, depthBefore] = [countActivePageModes(now), countActivePageModes(before)];
   return [
-    now.view !== before.view && `${view.names[now.view]}.`,
+    mainViewOf(now) !== mainViewOf(before) && `${view.names[mainViewOf(now)]}.`,
     now.sheet !== before.sheet && now.sheet !== null && aloud.opened(sheets[now.sheet]),
     now.sheet === null && before.sheet !== null && aloud.closed(sheets[before.sheet]),
     depth > depthBefore && isAnnounced(now) && aloud.state(pageModeLabel(now, words) ?? '', true),

@@ -37,7 +37,8 @@ const NEWEST_COMMANDS = 2;
 export const SHORT_LOG_LENGTH = 6;
 /** The paper's Figure 7 has 12 columns. So many terms may get narrower than a target for a finger should be. */
 const FIGURE_COLUMNS = 12;
-const MIN_COLUMNS = 3;
+/** A row of short logs is divided into at least and at most this many columns. */
+const FULL_COLUMNS = { min: 3, max: 7 } as const;
 /** In em: a digit, a snapshot, a fold without the digits of its heading, and the most padding around a command. */
 const ROOM_EM = { digit: 0.53, snapshot: 3.5, fold: 1.75, padding: 0.8 } as const;
 /** Beside commands, a term's column grows to this share of their width. */
@@ -151,7 +152,9 @@ export function sizeColumns(
   const { commandsFrom } = choice;
   const roomEm = Math.max(1, width / em);
   const ranges = rangesOf(choice, needs);
-  const fullEm = roomEm / Math.max(MIN_COLUMNS, Math.ceil(roomEm / CELL_WIDTH_EM.max));
+  const fullEm =
+    roomEm /
+    Math.max(FULL_COLUMNS.min, Math.min(FULL_COLUMNS.max, Math.ceil(roomEm / CELL_WIDTH_EM.max)));
   function widthEm(column: IndexRange, step: number): number {
     const growth = step / GROWTH_STEPS;
     const leastEm = leastWidthEm(column, ranges.length, choice, needs);

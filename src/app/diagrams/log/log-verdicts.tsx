@@ -77,7 +77,7 @@ export function LogCaption({
 }
 
 /** Screen readers skip this line, because they get the entries in the rows. */
-function CaptionEntries({ groups }: { readonly groups: readonly CaptionGroup[] }) {
+export function CaptionEntries({ groups }: { readonly groups: readonly CaptionGroup[] }) {
   const { andMore } = useWords().log;
   return (
     <p className="caption-entries line" aria-hidden="true">

@@ -37,9 +37,11 @@ export function layOutRows(height: number, em: number, servers: number): RowLayo
           Math.min(CELL_EM.max, row - (isTall ? GAP_EM.text : GAP_EM.mark)),
         )
       : Math.min(Math.max(1, row * CELL_SHARE), row - GAP_EM.min);
-  const maxLines = [0, CELL_EM.twoLines, CELL_EM.threeLines].filter((one) => one <= cell).length;
-  return { row: row * em, cell: cell * em, isTall, maxLines };
+  return { row: row * em, cell: cell * em, isTall, maxLines: linesInCell(cell) };
 }
+
+export const linesInCell = (cellEm: number): number =>
+  [0, CELL_EM.twoLines, CELL_EM.threeLines].filter((needed) => needed <= cellEm).length;
 
 /** Returns the height in px that the rows take, with the marks under the last one. */
 export const heightOfRows = ({ row, isTall }: RowLayout, em: number, servers: number): number =>

@@ -14,14 +14,20 @@ import { pictureNeedsOf } from './authored-subject.js';
  * one, or the highlighted ones.
  */
 export function subjectMessagesOf(state: AppState): readonly MessageId[] {
-  const asked = findMessageInQuestion(state);
-  if (asked !== undefined) return [idOf(asked)];
-  const routes = pictureNeedsOf(state).messages;
-  if (routes !== undefined) return findMessagesOn(routes, state.moment.world).map(idOf);
-  const quoted = findQuotedRequest(state);
-  if (quoted !== undefined) return [idOf(quoted)];
+  const named = findNamedMessages(state);
+  if (named !== undefined) return named.map(idOf);
   if (isAboutViolation(state)) return [];
   return withoutCopiesLostAtCut(visibleHighlight(state)?.messages ?? [], state.moment.world);
+}
+
+/** Returns the messages in flight that a question or an author refers to, or undefined if the highlight decides. */
+export function findNamedMessages(state: AppState): readonly Exchange[] | undefined {
+  const asked = findMessageInQuestion(state);
+  if (asked !== undefined) return [asked];
+  const routes = pictureNeedsOf(state).messages;
+  if (routes !== undefined) return findMessagesOn(routes, state.moment.world);
+  const quoted = findQuotedRequest(state);
+  return quoted && [quoted];
 }
 
 const idOf = ({ id, phase }: Exchange): MessageId => ({

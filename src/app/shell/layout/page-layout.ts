@@ -2,6 +2,7 @@ import type { AppState } from '../../store/state/app-state.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { storyNeedsUserInput } from '../panel/story-tab.js';
+import { mainViewOf } from '../../store/modes/authored-picture.js';
 
 /** Which regions the page has. The style sheets of this folder arrange them. */
 export type PageLayout =
@@ -30,11 +31,12 @@ export function panelDisplayOf(state: AppState): 'expanded' | 'inline' | 'closed
 }
 
 /**
- * Returns whether the panel gets its own column in presenter mode, which it does once the lecturer opens it. The card
+ * Returns whether the panel gets its own column. It does beside Replication, and in presenter mode once the lecturer opens it. The card
  * of a challenge or tool stays below the logs instead, so that the cluster remains visible.
  */
 export function panelNeedsColumn(state: AppState, isRecorded: boolean): boolean {
   const controls = panelVisibilityOf(state, isRecorded);
+  if (mainViewOf(state) === 'replication') return controls !== 'hidden';
   if (!state.presenting || state.embedding === 'parts' || controls === 'hidden') return false;
   if (controls === 'shown' || state.tab !== 'story') return true;
   return state.isPanelExpanded && !storyNeedsUserInput(state);
@@ -48,4 +50,4 @@ export const showsLogsBesideValues = (state: AppState): boolean =>
   state.presenting &&
   state.embedding === 'none' &&
   state.logView === 'values' &&
-  state.view === 'cluster';
+  mainViewOf(state) === 'cluster';

@@ -8,6 +8,7 @@ import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
 import { SHOWS_ROLES_DRAFT_KEY } from '../../features/panels/roles/shows-roles.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
+import { mainViewOf } from '../../store/modes/authored-picture.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -55,19 +56,20 @@ export function layoutAttributes(
   const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
   const showsOnlyDiagrams =
-    layout === 'story' && state.view === 'cluster' && state.logView === 'logs';
+    layout === 'story' && mainViewOf(state) === 'cluster' && state.logView === 'logs';
   return {
     'data-layout': layout,
-    'data-view': state.view,
+    'data-view': mainViewOf(state),
     'data-log-view': state.logView,
     'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
     'data-tab': tab,
+    'data-base-tab': state.baseTab,
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(panelVisibilityOf(state, isRecorded) === 'shown'),
     'data-idle-panel': flag(tab === 'story' && tool === null && !isChallenge),
     'data-by-hand': flag(tool?.name === 'by-hand'),
     'data-many-servers': flag(hasManyServers),
-    'data-spares-log-tabs': flag(isCrowded && !needsLogTabs),
+    'data-spares-log-tabs': flag(isCrowded && !needsLogTabs && mainViewOf(state) !== 'replication'),
   };
 }

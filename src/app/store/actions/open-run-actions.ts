@@ -20,7 +20,12 @@ import type { UndoRecorder } from '../undo/undo-recorder.js';
 import { isInClass, isClassItem, suspendedClassItem } from '../modes/class-item.js';
 
 /** The view in which scenarios, lessons and counterexamples open, because their text refers to it. */
-const PREPARED_VIEW = { view: 'cluster', logView: 'logs', tab: 'story', baseTab: 'story' } as const;
+const PREPARED_VIEW = {
+  chosenView: null,
+  logView: 'logs',
+  tab: 'story',
+  baseTab: 'story',
+} as const;
 
 type RunPlace = Pick<RunPosition, 'run' | 'branch' | 'playhead'>;
 

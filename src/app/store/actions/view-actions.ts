@@ -2,6 +2,7 @@ import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js'
 import type { StoreApi } from 'zustand/vanilla';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
+import type { PictureStyle } from '../../../teaching/scenarios/picture-needs.js';
 import type { LoadWarnings } from '../../../teaching/scenarios/load-warnings.js';
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import { findMode, isFreePlay, withMode } from '../modes/mode-stack.js';
@@ -19,6 +20,7 @@ import type {
   MainViewName,
   TimeWindow,
 } from '../state/app-state.js';
+import { showsReplication } from '../modes/authored-picture.js';
 
 export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
   const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;
@@ -72,8 +74,31 @@ export function createViewActions(
 
     /** Switches the main view. Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
     showView(view: MainViewName): void {
-      const { view: before, timeWindow } = get();
-      set({ view, timeWindow: before === 'space-time' && view !== before ? null : timeWindow });
+      const { chosenView: before, timeWindow } = get();
+      // Replication starts with the whole width.
+      if (view === 'replication' && !showsReplication(get())) {
+        this.hideControls();
+        set({ logView: 'logs' });
+      }
+      set({
+        chosenView: view,
+        timeWindow: before === 'space-time' && view !== before ? null : timeWindow,
+      });
+    },
+
+    /** Leaves Space-time, in which servers and messages cannot be picked for a tool. */
+    showViewForTools(): void {
+      if (get().chosenView === 'space-time') this.showView('cluster');
+    },
+
+    chooseEntries(chosenEntries: AppState['chosenEntries']): void {
+      set({ chosenEntries });
+    },
+
+    /** Draws the run as a saved one asks. An embed with `parts` keeps its diagrams. */
+    showPicture({ view, entries }: PictureStyle): void {
+      if (view !== undefined && get().embedding !== 'parts') this.showView(view);
+      if (entries !== undefined) this.chooseEntries(entries);
     },
 
     showLogView(logView: LogViewName): void {

@@ -1,5 +1,11 @@
-import type { PictureNeeds } from '../../../teaching/scenarios/picture-needs.js';
-import { lessonGoalOf, lessonProgressOf, type AppState } from '../state/app-state.js';
+import type { PictureNeeds, PictureStyle } from '../../../teaching/scenarios/picture-needs.js';
+import {
+  lessonGoalOf,
+  lessonProgressOf,
+  type AppState,
+  type MainViewName,
+} from '../state/app-state.js';
+import { partsHiddenByLesson } from './lesson-view.js';
 
 /**
  * Lists the pictures of a lesson's steps or a scenario's stops, up to the current one. Between two stops, that is the
@@ -20,6 +26,29 @@ function picturesSoFar({
   return reached.flatMap(({ picture }) => picture ?? []);
 }
 
-/** Returns whether log entries are drawn without their commands. */
-export const showsTermsAlone = (state: AppState): boolean =>
-  picturesSoFar(state).findLast(({ entries }) => entries)?.entries === 'terms';
+/** Returns the view that is shown: the user's choice, or else the author's. An embed with `parts` ignores the author's. */
+export function mainViewOf(state: AppState): MainViewName {
+  const { chosenView, embedding, logView } = state;
+  const ofAuthor =
+    embedding === 'parts' ? undefined : picturesSoFar(state).findLast((one) => one.view)?.view;
+  const view = chosenView ?? ofAuthor ?? 'cluster';
+  if (view !== 'replication') return view;
+  // Replication cannot do without the logs.
+  return logView === 'logs' && !partsHiddenByLesson(state).includes('log') ? view : 'cluster';
+}
+
+export const showsReplication = (state: AppState): boolean => mainViewOf(state) === 'replication';
+
+/** Returns whether log entries are drawn without their commands. The user's switch applies only to its own view. */
+export function showsTermsAlone(state: AppState): boolean {
+  const chosen = showsReplication(state) ? state.chosenEntries : null;
+  return (chosen ?? picturesSoFar(state).findLast(({ entries }) => entries)?.entries) === 'terms';
+}
+
+/** Returns the field with which a saved run opens in Replication. Lessons, and stops that are saved too, choose for themselves. */
+export function pictureToSave(state: AppState): { readonly picture?: PictureStyle } {
+  const { chosenView, chosenEntries: entries, runDescription } = state;
+  if (!showsReplication(state) || runDescription?.lesson !== undefined) return {};
+  const isChosen = (chosenView ?? entries ?? runDescription?.name ?? null) !== null;
+  return isChosen ? { picture: { view: 'replication', ...(entries && { entries }) } } : {};
+}

@@ -1,5 +1,6 @@
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../state/app-state.js';
+import { showsReplication } from './authored-picture.js';
 
 /**
  * The panel's visibility. It is 'fixed' if the panel is always there, and 'shown' or 'hidden' if the user can toggle
@@ -8,7 +9,7 @@ import type { AppState } from '../state/app-state.js';
 export type PanelVisibility = 'fixed' | 'shown' | 'hidden';
 
 /**
- * Returns the panel's visibility. Lessons, scenarios, presenter mode and embeds hide the panel at first. It is always
+ * Returns the panel's visibility. Lessons, scenarios, Replication, presenter mode and embeds hide the panel at first. It is always
  * visible if it holds a challenge, a tool's choices or a recording's report.
  */
 export function panelVisibilityOf(state: AppState, isRecorded: boolean): PanelVisibility {
@@ -22,7 +23,10 @@ export function panelVisibilityOf(state: AppState, isRecorded: boolean): PanelVi
     tool?.name === 'partition' ||
     (tool?.name === 'by-hand' && state.presenterWindow !== null);
   const needsPanel = hasTask || isRecorded || (tool !== null && !isToolElsewhere);
-  const startsHidden = runDescription?.lesson !== undefined || (isStory && embedding !== 'parts');
+  const startsHidden =
+    runDescription?.lesson !== undefined ||
+    showsReplication(state) ||
+    (isStory && embedding !== 'parts');
   if (!startsHidden || needsPanel) return 'fixed';
   return areControlsRequested || tab !== 'story' ? 'shown' : 'hidden';
 }

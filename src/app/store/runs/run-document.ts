@@ -22,6 +22,7 @@ import type { Playhead } from '../state/playhead.js';
 import type { Raftarium } from '../store.js';
 import { lessonProgressOf, type SuspendedRun, type RunPosition } from '../state/app-state.js';
 import { findDiskProblems } from '../../../core/safety/disk-problems.js';
+import { pictureToSave } from '../modes/authored-picture.js';
 
 /** Serializes the current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
@@ -37,6 +38,7 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
     ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
     ...(runDescription !== null && !isOffLessonPath && { runDescription }),
     ...(says !== null && { says }),
+    ...pictureToSave(state),
   };
 }
 
@@ -134,6 +136,8 @@ function showReplayedRun(
   }
   const hasDescription = (runDescription?.challenge ?? runDescription?.watch) != null;
   if (hasDescription && events === 0) raftarium.showDescription();
+  // A file that only names a built-in scenario was saved in Cluster, even if the scenario has another view.
+  raftarium.showPicture(document.picture ?? (runDescription?.name ? { view: 'cluster' } : {}));
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(document.says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected, by: 'saved-run' });

@@ -14,6 +14,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
 import type { LessonGoalName, ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
+import type { EntryDetail } from '../../../teaching/scenarios/picture-needs.js';
 import type { GoalTurn } from '../../../teaching/scenarios/goal-turn.js';
 import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
@@ -234,7 +235,7 @@ export interface ActiveClass {
 /** A range of positions on the run's axis. Without events chosen by hand, these are simulated ms. */
 export type TimeWindow = readonly [from: number, to: number];
 
-export type MainViewName = 'cluster' | 'space-time';
+export type MainViewName = 'cluster' | 'replication' | 'space-time';
 
 export type LogViewName = 'logs' | 'values';
 
@@ -268,7 +269,7 @@ export interface RunPosition {
 export interface SuspendedRun {
   readonly position: RunPosition;
   readonly state: RunState &
-    Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'view' | 'logView'>;
+    Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'chosenView' | 'logView'>;
   readonly branches: SavedBranches;
 }
 
@@ -357,6 +358,8 @@ export interface RunState {
   readonly areControlsRequested: boolean;
   /** True while a lesson's step shows the actions and the timeline. */
   readonly isExperimentOpen: boolean;
+  /** What the user wants the entries to show in Replication, or null. */
+  readonly chosenEntries: EntryDetail | null;
   readonly selection: DiagramSelection | null;
   /** The highlighted event and its causes, on any branch. */
   readonly causalChain: CausalChain | null;
@@ -413,7 +416,8 @@ export interface AppState extends RunState {
   readonly branch: Branch;
   /** All branches, as of the last change to their list or names. */
   readonly branches: readonly Branch[];
-  readonly view: MainViewName;
+  /** The view that the user chose, or null. `mainViewOf` returns the view that is shown. */
+  readonly chosenView: MainViewName | null;
   readonly logView: LogViewName;
   /** True if the logs' cells are wide enough for the newest command. This is only known after rendering. */
   readonly cellsShowCommands: boolean;

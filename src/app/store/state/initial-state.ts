@@ -21,7 +21,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     struckOutEntries: [],
     branch,
     branches: run.branches,
-    view: 'cluster',
+    chosenView: null,
     logView: 'logs',
     cellsShowCommands: true,
     playing: false,

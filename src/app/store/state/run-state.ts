@@ -9,6 +9,7 @@ export function createRunState(): RunState {
     earlierScenarios: [],
     areControlsRequested: false,
     isExperimentOpen: false,
+    chosenEntries: null,
     selection: null,
     causalChain: null,
     viewpoint: null,

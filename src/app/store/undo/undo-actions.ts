@@ -14,11 +14,11 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
     const changes = { undoHistory, playing: false, selection: null, causalChain: null };
     if (position.run !== controller.run) {
       // Keep the current view and tab. Restore the saved ones only if Undo or Redo enters or leaves a scenario.
-      const { view, logView, baseTab } =
+      const { chosenView, logView, baseTab } =
         runToReturnTo(state) === runToReturnTo(get()) ? get() : state;
       resumeRun(controller, {
         ...point,
-        state: { ...state, ...changes, view, logView, baseTab, tab: baseTab },
+        state: { ...state, ...changes, chosenView, logView, baseTab, tab: baseTab },
       });
       return;
     }

@@ -8,6 +8,7 @@ import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.j
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { Run } from '../../../../src/core/history/run.js';
 import { createRunState, pickRunState } from '../../../../src/app/store/state/run-state.js';
+import { mainViewOf } from '../../../../src/app/store/modes/authored-picture.js';
 
 const openFreePlay = (): Raftarium =>
   createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -147,11 +148,15 @@ describe('Entering and leaving a mode', () => {
       page.showLogView('values');
       page.showView('space-time');
       ENTER.predict(page);
-      const { view, logView, tool } = page.store.getState();
+      const { chosenView, logView, tool } = page.store.getState();
       ENTER[mode](page);
-      expect(page.store.getState()).toMatchObject({ view: 'cluster', logView: 'logs', tool: null });
+      expect(mainViewOf(page.store.getState())).toBe('cluster');
+      expect(page.store.getState()).toMatchObject({
+        logView: 'logs',
+        tool: null,
+      });
       page.exit();
-      expect(page.store.getState()).toMatchObject({ view, logView, tool });
+      expect(page.store.getState()).toMatchObject({ chosenView, logView, tool });
     },
   );
 

@@ -22,11 +22,12 @@ import { LinkLatencyField } from './link-latency-field.js';
 import { RetryButtons } from './retry-buttons.js';
 import { ServerActionButtons } from './server-action-buttons.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
+import { mainViewOf } from '../../../store/modes/authored-picture.js';
 import './selection-menu.css';
 
 /** The actions of the selected server, client, link or message, beside it. This is not a popover, so all keys keep working. */
 export function SelectionMenu(props: MenuProps) {
-  const view = useAppState((state) => state.view);
+  const view = useAppState(mainViewOf);
   return <Menu key={`${view} ${nameOf(props.selection)}`} {...props} />;
 }
 

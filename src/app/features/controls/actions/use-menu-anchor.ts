@@ -4,7 +4,7 @@ import type { DiagramSelection } from '../../../store/state/app-state.js';
 import { placeMenuBeside } from './menu-placement.js';
 import { createResizeObserver } from '../../../ui/resize-observer.js';
 
-/** CSS selectors for the selected element of each kind, in the cluster diagram or the space-time diagram. */
+/** CSS selectors for the selected element of each kind, in the cluster diagram or the space-time diagram. Other views set `data-menu-anchor`. */
 const ANCHOR_SELECTORS: Readonly<Record<DiagramSelection['kind'], string>> = {
   node: '[data-node][aria-pressed="true"], .lane-names [aria-pressed="true"]',
   clients: '.clients[aria-pressed="true"]',
@@ -43,9 +43,9 @@ export function useMenuAnchor(
     const page = menu.ownerDocument;
     // While Space-time loads, the hidden cluster diagram is still in the DOM, so skip elements that are not laid out.
     const findAnchor = (): SVGElement | null =>
-      [...region.querySelectorAll<SVGElement>(ANCHOR_SELECTORS[kind])].find(
-        (element) => element.getClientRects().length > 0,
-      ) ?? null;
+      [
+        ...region.querySelectorAll<SVGElement>(`${ANCHOR_SELECTORS[kind]}, [data-menu-anchor]`),
+      ].find((element) => element.getClientRects().length > 0) ?? null;
     let opener: SVGElement | null = null;
     const observer = createResizeObserver(menu, () => {
       const anchor = findAnchor();

@@ -6,9 +6,8 @@ import type { Tool } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
 import { deliverMessages } from './deliver-messages.js';
 
-/** Activates a tool, and switches to the cluster view because tools only work there. */
 function startTool(raftarium: Raftarium, tool: Tool): void {
-  raftarium.showView('cluster');
+  raftarium.showViewForTools();
   raftarium.toggleSheet(null);
   raftarium.setViewpoint(null);
   raftarium.setTool(tool);

@@ -39,5 +39,5 @@ export function PartitionHeadline() {
 /** Moves the focus to the first server, if the user is using the keyboard. */
 function focusFirstServer(): void {
   if (document.activeElement?.matches(':focus-visible, body') !== true) return;
-  document.querySelector<SVGElement>('.node > [data-node]')?.focus();
+  document.querySelector<SVGElement>('.node > [data-node], .server-button')?.focus();
 }

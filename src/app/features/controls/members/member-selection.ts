@@ -118,7 +118,9 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
   const { baseTab, liveSource } = store.getState();
   const { capabilities } = store.getState().moment.world;
   if (liveSource === null) raftarium.pause();
-  raftarium.showView('cluster');
+  // A quiz draws its sets of voters around the servers.
+  if (initial?.kind === 'draft') raftarium.showViewForTools();
+  else raftarium.showView('cluster');
   raftarium.select(null);
   raftarium.setViewpoint(null);
   raftarium.setTool({
@@ -133,6 +135,11 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
       return id === undefined || selection?.isRunning
         ? null
         : () => toggleSelectedMember(raftarium, id);
+    },
+    onNodePress(id) {
+      const isChoosing = current()?.isRunning !== true;
+      if (isChoosing) toggleSelectedMember(raftarium, id);
+      return isChoosing;
     },
     // Only servers can be chosen.
     ignoresLinks: true,

@@ -11,6 +11,8 @@ import { QuestionLogsFigure } from './question-logs-figure.js';
 import { pictureOfStep, showsRun } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
+import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { lessonAidsOf } from '../../../diagrams/log/lesson-aids.js';
 
 /** From this number of servers on, a phone has too little room for both diagrams at a readable size. */
 const CROWDED_SERVERS = 5;
@@ -32,7 +34,8 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const current = useActiveStep();
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   const nodes = useAppState((state) => state.moment.world.servers.length);
-  const view = useAppState((state) => state.view);
+  const view = useAppState(mainViewOf);
+  const hasDiskRow = useAppState((state) => lessonAidsOf(state).hasDiskRow);
   const logView = useAppState((state) => state.logView);
   const isExperimentOpen = useAppState((state) => state.isExperimentOpen);
   const goal = useAppState((state) => lessonGoalOf(state.tool));
@@ -53,6 +56,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
       data-step-picture={picture}
       data-crowded={isCrowded ? '' : undefined}
       data-sole-diagram={soleDiagram}
+      data-disk-row={hasDiskRow || undefined}
       data-goal={goal && ''}
       data-view={view}
       data-log-view={logView}

@@ -14,6 +14,7 @@ import type {
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { momentBeforeTime } from '../../../../teaching/story/scenario-outline.js';
 import type { Raftarium } from '../../../store/store.js';
+import { pictureToSave } from '../../../store/modes/authored-picture.js';
 
 /**
  * Returns the page's current branch as a scenario with exactly these stops, which must be in time order. It starts at
@@ -47,6 +48,7 @@ export function documentWithStops(
       speed: state.speed,
       selected: null,
     },
+    ...pictureToSave(state),
     ...(start.at > 0 && { from: start.at }),
     ...(start.events !== undefined && { fromEvents: start.events }),
     runDescription: {

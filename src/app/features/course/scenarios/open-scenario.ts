@@ -19,7 +19,11 @@ export function openScenario(raftarium: Raftarium, name: ScenarioName): void {
   const scenario = loadScenario(name);
   const runDescription = { name, title: null, watch: null, expect: null };
   raftarium.showProblems(
-    openRunDocument(raftarium, { ...scenario, runDescription }, descriptionWithOutline),
+    openRunDocument(
+      raftarium,
+      { ...scenario, runDescription, picture: {} },
+      descriptionWithOutline,
+    ),
   );
   raftarium.showDescription();
   raftarium.selectTab('story');

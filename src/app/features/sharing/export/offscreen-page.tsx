@@ -24,6 +24,7 @@ import {
 } from '../../../../teaching/explain/client-intervals.js';
 import { PAST_FRACTION_BEFORE_TEXT } from '../../../diagrams/space-time/visible-window.js';
 import { rangeMadeByHand } from './range-by-hand.js';
+import { mainViewOf } from '../../../store/modes/authored-picture.js';
 
 export interface PictureOptions {
   readonly subject: PictureView;
@@ -163,9 +164,9 @@ function copyRun(
   { theme, language, subject: pictureView }: PictureOptions,
 ): Raftarium {
   const state = raftarium.store.getState();
-  const { preferences, causalChain, viewpoint, liveSource, view, logView, tab, tool, modeStack } =
-    state;
-  const { comparison } = state;
+  const { preferences, causalChain, viewpoint, liveSource, logView, tab, tool, modeStack } = state;
+  const { comparison, chosenEntries } = state;
+  const chosenView = state.embedding === 'parts' ? mainViewOf(state) : state.chosenView;
   // Unless the user has opened Inspect, a selection is only left over from a menu.
   const selection = state.baseTab === 'inspect' ? state.selection : null;
   const copy = createRaftarium(
@@ -178,7 +179,15 @@ function copyRun(
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
-  copy.store.setState({ selection, causalChain, viewpoint, view, logView, comparison });
+  copy.store.setState({
+    selection,
+    causalChain,
+    viewpoint,
+    chosenView,
+    chosenEntries,
+    logView,
+    comparison,
+  });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
     const { name, lessonProgress, shownTexts, goal } = tool;
@@ -197,10 +206,10 @@ const MIN_OVERVIEW_FONT_PX = 19;
  * everything that was done by hand up to the playhead.
  */
 function choosePartOfSpaceTime(raftarium: Raftarium, copy: Raftarium, root: HTMLElement): void {
-  const { view, timeWindow } = raftarium.store.getState();
+  const { chosenView, timeWindow } = raftarium.store.getState();
   const position = playheadPosition(copy);
   const range = rangeMadeByHand(axisOf(copy.branch()), position);
-  if (range === null || (view === 'space-time' && timeWindow === null)) return;
+  if (range === null || (chosenView === 'space-time' && timeWindow === null)) return;
   const end = clientIntervalsOf(copy.branch()).some(isAnsweredAtOnce)
     ? range[0] + (position - range[0]) / PAST_FRACTION_BEFORE_TEXT
     : position;

@@ -20,9 +20,11 @@ import { RunIntroHeadline } from '../../course/scenarios/run-intro-headline.js';
 import { useStopHeadline } from '../../course/scenarios/stop-headline.js';
 import { StateMachineValuesView } from '../../panels/values/lazy.js';
 import { pictureOfStep, showsRun } from '../../course/lesson/step-picture.js';
+import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { ReplicationView } from '../../../diagrams/replication/replication-view.js';
 import './picture-content.css';
 
-export const PICTURE_VIEWS = ['all', 'stage', 'log', 'space-time'] as const;
+export const PICTURE_VIEWS = ['all', 'stage', 'log', 'replication', 'space-time'] as const;
 
 export type PictureView = (typeof PICTURE_VIEWS)[number];
 
@@ -35,13 +37,18 @@ export function PictureContent({
   /** A note at the top of the picture; empty for none. */
   readonly note: string;
 }) {
-  const mainView = useAppState((state) => (state.view === 'cluster' ? 'stage' : 'space-time'));
+  const mainView = useAppState((state) => {
+    const view = mainViewOf(state);
+    const hasFigure = currentLessonStep(state)?.figure !== undefined;
+    return view === 'cluster' || (view === 'replication' && hasFigure) ? 'stage' : view;
+  });
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   const pageShowsLogs = useAppState(
     (state) =>
       !partsHiddenByLesson(state).includes('log') || currentLessonStep(state)?.figure !== undefined,
   );
-  const isOnPage = (view: PictureView) => (view === 'log' ? pageShowsLogs : view === mainView);
+  const isOnPage = (view: PictureView) =>
+    view === 'log' ? pageShowsLogs && mainView !== 'replication' : view === mainView;
   const shows = (view: PictureView) =>
     pictureView === view || (pictureView === 'all' && isOnPage(view));
   const servers = useAppState(({ moment }) => moment.world.servers.length);
@@ -78,6 +85,7 @@ export function PictureContent({
       )}
       {shows('stage') && <Stage />}
       {shows('space-time') && <SpaceTimeDiagram isPicture />}
+      {shows('replication') && <ReplicationView isPicture />}
       {shows('log') && <PictureLogs />}
     </div>
   );

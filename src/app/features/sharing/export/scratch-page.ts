@@ -2,6 +2,7 @@
 import { compareRunPoints } from '../../../../core/history/run-point.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
+import { pictureToSave } from '../../../store/modes/authored-picture.js';
 
 /** Returns a new store with a copy of the page's run, paused at the same moment. */
 export function createScratchPage(page: Raftarium): Raftarium {
@@ -9,6 +10,10 @@ export function createScratchPage(page: Raftarium): Raftarium {
   const scratch = createRaftarium(run.origin, page.store.getState().preferences);
   scratch.store.setState({ isScratch: true });
   scratch.openRun(run.copy(), branch, playhead, runDescription);
+  const state = page.store.getState();
+  scratch.showPicture(
+    pictureToSave(state).picture ?? (state.chosenView ? { view: 'cluster' } : {}),
+  );
   return scratch;
 }
 

@@ -1,0 +1,59 @@
+/* What stands beside the logs: a leader's records, or a candidate's count. */
+import type { NodeId } from '../../../core/raft/node.js';
+import type { RaftServer } from '../../../core/server/raft-server.js';
+import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
+import type { Highlight } from '../../../teaching/annotations/annotation-types.js';
+import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import type { AppState } from '../../store/state/app-state.js';
+
+export const RECORD_NAMES = ['nextIndex', 'matchIndex'] as const;
+
+export type RecordName = (typeof RECORD_NAMES)[number];
+
+const isActive = ({ node }: RaftServer): boolean => (node.leadership ?? node.candidacy) !== null;
+
+/** Returns the server whose records or count are shown. A selected leader or candidate comes before the strip's sender. */
+export function findRecordOwner(
+  world: World,
+  selected: NodeId | null,
+  sender: NodeId | null,
+): RaftServer | null {
+  const preferred = [selected, sender].flatMap((id) => findServer(world, id ?? '') ?? []);
+  return preferred.find(isActive) ?? findLeader(world) ?? world.servers.find(isActive) ?? null;
+}
+
+/** Lists the records that may be shown. A lesson can keep them back with `shows` and `marks`. */
+export function visibleRecordNames(state: AppState): readonly RecordName[] {
+  if (partsHiddenByLesson(state).includes('next')) return [];
+  const marks = currentLessonStep(state)?.picture?.marks;
+  return RECORD_NAMES.filter((name) => marks?.includes(name) ?? true);
+}
+
+export interface RecordCell {
+  /** It is undefined if the leader keeps no record for this server. */
+  readonly value: number | undefined;
+  /** Set if the highlighted event has changed the value, or counted it in a majority that commits an entry. */
+  readonly mark: 'changed' | 'counted' | null;
+}
+
+/** Returns a leader's record for a server. For the leader itself, the length of its log stands in for matchIndex. */
+export function recordOf(
+  leader: RaftServer,
+  id: NodeId,
+  name: RecordName,
+  highlight: Highlight | null,
+): RecordCell {
+  const valueAt = (server: RaftServer | undefined) => server?.node.leadership?.[name][id];
+  const value =
+    id === leader.id && name === 'matchIndex' ? leader.node.log.length : valueAt(leader);
+  if (highlight === null) return { value, mark: null };
+  const { fact, annotations, before, after } = highlight.latest;
+  const isCounted =
+    name === 'matchIndex' &&
+    fact.kind === 'committed' &&
+    fact.node === leader.id &&
+    annotations.some((one) => one.kind === 'count' && one.counted.includes(id));
+  if (isCounted) return { value, mark: 'counted' };
+  const [was, is] = [before, after].map((world) => valueAt(findServer(world, leader.id)));
+  return { value, mark: was !== undefined && was !== is && is === value ? 'changed' : null };
+}

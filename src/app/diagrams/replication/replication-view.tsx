@@ -1,0 +1,195 @@
+import { PanelRight } from 'lucide-react';
+import { memo, useMemo } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
+import { repairTrailOf } from '../../../teaching/replication/repair-trail.js';
+import { showsTermsAlone } from '../../store/modes/authored-picture.js';
+import { panelVisibilityOf } from '../../store/modes/story-layout.js';
+import { visibleHighlight } from '../../store/playback/visible-highlight.js';
+import type { AppState } from '../../store/state/app-state.js';
+import {
+  useApp,
+  useAppState,
+  useIsRecorded,
+  useShowsRealServers,
+  useUnrecordedFields,
+  useWords,
+  useWorldIgnoringTimers,
+} from '../../ui/app-context.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { ToggleSwitch } from '../../ui/toggle-switch.js';
+import { LogPanel, type LogPanelLayers } from '../log/log-panel.js';
+import { CaptionEntries, LogCaption } from '../log/log-verdicts.js';
+import { StageScreenReaderLists } from '../stage/screen-reader-lists.js';
+import { isAboutViolation } from '../subject/message-subject.js';
+import { LatestClient } from './latest-client.js';
+import { MessageStrip } from './message-strip.js';
+import { RecordsHeading, type ShownRecords } from './record-cells.js';
+import { findRecordOwner, RECORD_NAMES, visibleRecordNames } from './records.js';
+import { ServerRows } from './server-rows.js';
+import { stripRequestOf } from './strip-content.js';
+import { createStripMessageFinder } from './strip-message.js';
+import { TrailLane } from './trail-lane.js';
+import { useReplicationWords } from './words.js';
+import './replication-view.css';
+import './server-rows.css';
+import './message-strip.css';
+
+/** The logs at full width, with the message under discussion and the leader's records. */
+export function ReplicationView({ isPicture = false }: { readonly isPicture?: boolean }): Markup {
+  const { names } = useWords().view;
+  const message = useStripMessage();
+  // One server's view must not show the messages and records of the others.
+  const isServerView = useAppState(({ viewpoint }) => viewpoint !== null);
+  return (
+    <section className="replication" aria-label={names.replication}>
+      {!isPicture && <ViewControls />}
+      {isServerView ? <LogPanel /> : <LayeredLogs message={message} />}
+      {!isServerView && !isPicture && <StageScreenReaderLists groups={[]} />}
+    </section>
+  );
+}
+
+const MESSAGE_FIELDS = [
+  'moment',
+  'highlight',
+  'selection',
+  'tool',
+  'playing',
+  'isAtStop',
+  'isAnimatingHighlight',
+] as const;
+
+function useStripMessage(): FollowedMessage | null {
+  const { raftarium } = useApp();
+  const find = useMemo(() => createStripMessageFinder(raftarium.runSource), [raftarium]);
+  const state = useAppState(
+    (now) => now,
+    (before, now) => MESSAGE_FIELDS.every((field) => before[field] === now[field]),
+  );
+  return useMemo(() => find(state), [find, state]);
+}
+
+const LayeredLogs = memo(function LayeredLogs({
+  message,
+}: {
+  readonly message: FollowedMessage | null;
+}): Markup {
+  const words = useReplicationWords();
+  const world = useWorldIgnoringTimers();
+  const feed = useAppState(({ moment }) => moment.feed);
+  const exchange = message?.exchange;
+  const records = useShownRecords(exchange?.from ?? null);
+  const hasTrail =
+    records.names.includes('nextIndex') &&
+    !records.unknown.includes('nextIndex') &&
+    records.owner?.id === exchange?.from;
+  const trail = useMemo(
+    () => (hasTrail && exchange ? repairTrailOf({ world, feed }, exchange) : []),
+    [hasTrail, exchange, world, feed],
+  );
+  const isObserved = useShowsRealServers();
+  const request = message && stripRequestOf(message, isObserved);
+  const checked = request?.checked?.index ?? 0;
+  const isAboutMessage = useAppState((state) => isHighlightAbout(message, state));
+
+  const renderBelow: LogPanelLayers['renderBelow'] = (geometry, verdicts, entries) => {
+    const caption =
+      verdicts.length > 0 && !isAboutMessage ? (
+        <LogCaption {...{ verdicts, entries }} gap={0} />
+      ) : null;
+    const namedEntries = entries.length > 0 && <CaptionEntries groups={entries} />;
+    return (
+      <div className="below-rows" style={{ '--cells-left': `${geometry.spans.cells.left}px` }}>
+        {exchange && trail.length > 0 ? (
+          <TrailLane
+            {...{ trail, geometry }}
+            follower={exchange.to}
+            current={records.owner?.node.leadership?.nextIndex[exchange.to]}
+          />
+        ) : (
+          <LatestClient />
+        )}
+        <div className="strip" role="group" aria-label={words.strip}>
+          {message && request ? (
+            <MessageStrip
+              {...{ message, request, geometry, caption, namedEntries }}
+              attempt={request.entries ? trail.indexOf(checked + 1) + 1 : 0}
+            />
+          ) : (
+            <>
+              <p className="strip-empty">{words.noMessage}</p>
+              <div className="strip-result">{caption ?? namedEntries}</div>
+            </>
+          )}
+        </div>
+      </div>
+    );
+  };
+  return (
+    <LogPanel
+      layers={{
+        mentioned: request ? [checked, checked + 1] : [],
+        heading: <RecordsHeading {...records} />,
+        overRows: <ServerRows records={records} discussed={exchange} />,
+        renderBelow,
+      }}
+    />
+  );
+});
+
+/** Returns whether the strip already says what the highlight's verdict would. */
+function isHighlightAbout(message: FollowedMessage | null, state: AppState): boolean {
+  const events = [message?.receipt, message?.answer].map((event) => event?.after.events);
+  const isOfMessage = visibleHighlight(state)?.events.some(
+    ({ before, after }) => before !== after && events.includes(after.events),
+  );
+  return isOfMessage === true && !isAboutViolation(state);
+}
+
+function useShownRecords(sender: string | null): ShownRecords {
+  const selected = useAppState(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
+  const unrecorded = useUnrecordedFields();
+  const isInferred = useAppState(({ liveSource }) => liveSource?.isInferred === true);
+  return {
+    owner: findRecordOwner(useWorldIgnoringTimers(), selected, sender),
+    names: useAppState(visibleRecordNames, shallow),
+    unknown: RECORD_NAMES.filter((name) => isInferred || unrecorded.has(name)),
+  };
+}
+
+const ViewControls = memo(function ViewControls(): Markup {
+  const { raftarium } = useApp();
+  const { tabs } = useWords();
+  const { termsAlone } = useReplicationWords();
+  const isRecorded = useIsRecorded();
+  const isPanelHidden = useAppState((state) => panelVisibilityOf(state, isRecorded) === 'hidden');
+  function showPanel(): void {
+    raftarium.showControls();
+    raftarium.setPanelExpanded(true);
+  }
+  return (
+    <div className="replication-controls line">
+      <ToggleSwitch
+        checked={useAppState(showsTermsAlone)}
+        onChange={(isOn) => raftarium.chooseEntries(isOn ? 'terms' : 'commands')}
+      >
+        {termsAlone}
+      </ToggleSwitch>
+      {isPanelHidden && (
+        <button
+          type="button"
+          className="plain"
+          aria-label={tabs.show}
+          title={tabs.show}
+          onClick={showPanel}
+        >
+          <PanelRight size="1.2em" aria-hidden="true" />
+          <span className="when-very-wide">{tabs.show}</span>
+        </button>
+      )}
+    </div>
+  );
+});

@@ -1,0 +1,252 @@
+// @module-tag slow
+/*
+ * Compares the Replication view with a ledger of the run's messages. The ledger uses only the bodies of the messages and
+ * the servers' variables, and none of the facts from which the view is built.
+ */
+import { expect, it } from 'vitest';
+import { findRecordOwner, recordOf } from '../../src/app/diagrams/replication/records.js';
+import {
+  senderTextsOf,
+  stripDecisionOf,
+  stripRequestOf,
+} from '../../src/app/diagrams/replication/strip-content.js';
+import {
+  firstMomentOfWorld,
+  momentFromNextWorld,
+  type Moment,
+} from '../../src/core/history/moment.js';
+import { CAPABILITY_NAMES } from '../../src/core/raft/capabilities.js';
+import type { Exchange } from '../../src/core/simulation/exchange.js';
+import type { World } from '../../src/core/simulation/world.js';
+import { enReplication as words } from '../../src/i18n/en/replication.js';
+import { enVerdicts } from '../../src/i18n/en/verdicts.js';
+import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
+import { highlightOfEvents } from '../../src/teaching/annotations/highlight.js';
+import { discussedExchangeOf } from '../../src/teaching/replication/discussed-exchange.js';
+import {
+  followMessage,
+  progressOf,
+  type FollowedMessage,
+} from '../../src/teaching/replication/followed-message.js';
+import { repairTrailOf } from '../../src/teaching/replication/repair-trail.js';
+import { runsOfEveryKind } from './runs.js';
+
+const RUNS = Number(process.env['RUNS'] ?? 40);
+const MAX_EVENTS = 400;
+/** A message is checked at its event, and again this many events later. */
+const DELAYS = [0, 3, 12];
+
+const nodeIn = (world: World, id: string) => world.servers.find((server) => server.id === id)!.node;
+const exchangeIn = (world: World, id: number) => world.exchanges.find((one) => one.id === id);
+const hasBugs = ({ oddities, edits }: World) =>
+  Object.keys({ ...oddities.mistakes, ...edits }).length > 0;
+
+function momentsOf(worlds: Iterable<World>): Moment[] {
+  const moments: Moment[] = [];
+  for (const world of worlds) {
+    const last = moments.at(-1);
+    const isOtherCluster = world.event.kind === 'command' && world.event.command.do === 'cluster';
+    if (world.events > MAX_EVENTS || isOtherCluster) break;
+    if (world !== last?.world)
+      moments.push(last ? momentFromNextWorld(last, world) : firstMomentOfWorld(world));
+  }
+  return moments;
+}
+
+/** Returns whether the event that led to a world handed a reply to a caller that was waiting for it. */
+function deliversReply(before: World, after: World, id: number): boolean {
+  const { event } = after;
+  const { reply, abandoned, lost, held, from } = exchangeIn(before, id) ?? {};
+  if (reply?.body == null || abandoned || exchangeIn(after, id) !== undefined) return false;
+  if (before.servers.find((server) => server.id === from)?.status !== 'up') return false;
+  if (event.kind === 'command')
+    return event.command.do === 'deliver' && event.command.exchange === id;
+  return (
+    event.kind === 'message' &&
+    event.exchange.id === id &&
+    !lost &&
+    !held &&
+    reply.arrivesAt <= after.time
+  );
+}
+
+function checkStrip(message: FollowedMessage, worlds: readonly World[]): void {
+  const { id, from, to } = message.exchange;
+  const states = worlds.flatMap((world) => exchangeIn(world, id) ?? []);
+  const [{ request }, last] = [states[0]!, states.at(-1)!];
+  const { checked, entries, leaderCommit } = stripRequestOf(message, false);
+  expect(request).toMatchObject({
+    [`${checked!.field}Index`]: checked!.index,
+    [`${checked!.field}Term`]: checked!.term,
+    ...('entries' in request && { entries, leaderCommit }),
+  });
+
+  const body: Record<string, unknown> | null = last.reply?.body ? { ...last.reply.body } : null;
+  const decision = stripDecisionOf(message, words, enVerdicts);
+  const isYes =
+    body?.['success'] ??
+    body?.['voteGranted'] ??
+    Number(body?.['term']) <= message.exchange.request.term;
+  expect(decision?.isAccepted).toBe(body === null ? undefined : isYes);
+
+  const knows = worlds.some((world, i) => i > 0 && deliversReply(worlds[i - 1]!, world, id));
+  expect(senderTextsOf(message, words, enVerdicts)[0] === `${from} got the reply.`).toBe(knows);
+  const now = exchangeIn(worlds.at(-1)!, id);
+  const isTrue = {
+    sent: now?.phase === 'request',
+    held: worlds.at(-1)!.servers.some((server) => server.id === to && server.status === 'paused'),
+    lost: body === null && last.lost !== null,
+    'receiver-down': worlds.some(
+      (world) =>
+        world.time >= last.sentAt &&
+        world.servers.some((server) => server.id === to && server.status === 'down'),
+    ),
+    replied: now?.phase === 'reply' && body !== null,
+    'reply-missed': body !== null && !knows,
+    answered: knows,
+    unknown: true,
+  };
+  expect([progressOf(message), isTrue[progressOf(message)]]).toEqual([progressOf(message), true]);
+
+  const decided = worlds.findIndex((world) => exchangeIn(world, id)?.reply);
+  if (decision && !hasBugs(worlds[decided]!))
+    checkReasons(
+      [decision.text, ...decision.details].join(),
+      last,
+      worlds[decided - 1]!,
+      worlds[decided]!,
+    );
+}
+
+/** Checks the numbers in a decision against the receiver's log, before and after the request. */
+function checkReasons(text: string, { to, request }: Exchange, before: World, after: World): void {
+  const [{ log }, now] = [nodeIn(before, to), nodeIn(after, to)];
+  const fields = request as unknown as Record<string, number>;
+  const previous = fields['prevLogIndex']!;
+  const termAt = (index: number) =>
+    index === log.start ? (log.snapshot?.lastIncludedTerm ?? 0) : log.at(index).term;
+  const claims: readonly (readonly [RegExp, (...numbers: number[]) => boolean])[] = [
+    [/lacks entry (\d+)/, (index) => index === previous && index > log.length],
+    [
+      /term (\d+) here, term (\d+)/,
+      (own, sent) => own === termAt(previous) && sent === fields['prevLogTerm'] && own !== sent,
+    ],
+    [
+      /entry (\d+) has term (\d+) in both/,
+      (index, term) => index === previous && termAt(index) === term,
+    ],
+    [/deletes entries (\d+)–(\d+)/, (first, last) => first > previous && last === log.length],
+    [/stores entr\w+ (?:\d+–)?(\d+)/, (last) => last === now.log.length && now.log !== log],
+    [/(\d+) (?:is|are) committed/, (index) => index === now.commitIndex],
+    [
+      /ends in term (\d+), S\d in term (\d+)/,
+      (sent, own) => sent === fields['lastLogTerm'] && own === termAt(log.length),
+    ],
+  ];
+  const wrong = claims.filter(([pattern, holds]) => {
+    const numbers = pattern.exec(text)?.slice(1).map(Number);
+    return numbers !== undefined && !holds(...numbers);
+  });
+  expect(wrong.map(([pattern]) => `${pattern} in "${text}"`)).toEqual([]);
+}
+
+/** Lists the values of a leader's nextIndex in its latest unbroken fall. */
+function latestFallOf(worlds: readonly World[], { from, to }: Exchange): readonly number[] {
+  let fall: number[] = [];
+  let before: number | undefined;
+  for (const world of worlds) {
+    const next = nodeIn(world, from).leadership?.nextIndex[to];
+    if (next === undefined) fall = [];
+    else if (before !== undefined && next < before)
+      fall = [...(fall.at(-1) === before ? fall : [before]), next];
+    before = next;
+  }
+  return fall;
+}
+
+function checkTrail(message: FollowedMessage, moment: Moment, worlds: readonly World[]): number {
+  const { exchange } = message;
+  const [trail, fall] = [repairTrailOf(moment, exchange), latestFallOf(worlds, exchange)];
+  const isLatestAttempt =
+    exchange.path === '/append_entries' &&
+    exchange.request.term === nodeIn(moment.world, exchange.from).currentTerm &&
+    exchange.request.prevLogIndex + 1 === fall.at(-1);
+  expect(trail).toBeOneOf(isLatestAttempt ? [fall] : [fall, []]);
+  return trail.length;
+}
+
+/** Checks that the records are the sender's, that each rests on a reply, and that a commit marks a majority. */
+function checkRecords(before: World, moment: Moment, { from, to, id, request }: Exchange): void {
+  const { world } = moment;
+  const sender = nodeIn(world, from);
+  if (sender.leadership === null || nodeIn(before, from).leadership === null) return;
+  const owner = findRecordOwner(world, null, from)!;
+  expect(owner.id).toBe(from);
+  const event = annotateEvent(before, moment);
+  const matchOf = (server: string) =>
+    recordOf(owner, server, 'matchIndex', event && highlightOfEvents(event));
+  const { value, mark } = matchOf(to);
+  const isConfirmed = mark === 'changed' && value !== undefined && deliversReply(before, world, id);
+  const isWrong =
+    isConfirmed && 'entries' in request && value !== request.prevLogIndex + request.entries.length;
+  expect(isWrong, `matchIndex ${value}`).toBe(false);
+  const counted = world.servers
+    .map((server) => matchOf(server.id))
+    .filter((one) => one.mark === 'counted');
+  const hasCommitted = sender.commitIndex > nodeIn(before, from).commitIndex;
+  expect(
+    counted.filter((one) => !hasCommitted || one.value! <= nodeIn(before, from).commitIndex),
+  ).toEqual([]);
+  if (!hasCommitted || world.capabilities.length > 0) return;
+  expect(counted.length).toBeGreaterThan(world.servers.length / 2);
+}
+
+it('The strip, the records and the trail agree with the messages of every run', () => {
+  const seen = new Set<string>();
+  for (const run of runsOfEveryKind(RUNS)) {
+    const moments = momentsOf(run.worlds);
+    const worlds = moments.map(({ world }) => world);
+    const past = {
+      at: (events: number) => moments[events]!,
+      peek: ({ world }: Moment) => moments[world.events + 1]!,
+      atTime: (time: number) => moments.findLast(({ world }) => world.time <= time)!,
+    };
+    const isCorrect = !worlds.some(hasBugs);
+    for (let event = 1; event < moments.length; event++) {
+      const [before, moment] = [worlds[event - 1]!, moments[event]!];
+      const exchange = discussedExchangeOf(before, moment.world);
+      if (exchange === null) continue;
+      const follow = followMessage(past, exchange);
+      try {
+        if (isCorrect) checkRecords(before, moment, exchange);
+        for (const later of DELAYS.flatMap((delay) => moments[event + delay] ?? [])) {
+          const [message, soFar] = [follow(later), worlds.slice(0, later.world.events + 1)];
+          checkStrip(message, soFar);
+          if (isCorrect && checkTrail(message, later, soFar) > 2) seen.add('trail');
+          seen.add(progressOf(message));
+        }
+      } catch (error) {
+        throw new Error(`${run.name}, event ${event}`, { cause: error });
+      }
+      for (const name of [exchange.path, ...before.capabilities]) seen.add(name);
+      if (moment.duplicated.includes(exchange.id)) seen.add('duplicated');
+      if (before.servers.filter(({ node }) => node.leadership).length > 1) seen.add('two leaders');
+      const isOvertaken = ({ id, from, to, phase }: Exchange) =>
+        id < exchange.id && from === exchange.from && to === exchange.to && phase === 'request';
+      if (exchange.reply && before.exchanges.some(isOvertaken)) seen.add('reordered');
+    }
+  }
+  const kinds = [
+    'trail',
+    'lost',
+    'reply-missed',
+    'held',
+    'receiver-down',
+    'duplicated',
+    'reordered',
+    'two leaders',
+    '/install_snapshot',
+    '/pre_vote',
+  ];
+  expect([...kinds, ...CAPABILITY_NAMES].filter((kind) => !seen.has(kind))).toEqual([]);
+});
