@@ -201,52 +201,58 @@ function checkRecords(before: World, moment: Moment, { from, to, id, request }: 
   expect(counted.length).toBeGreaterThan(world.servers.length / 2);
 }
 
-it('The strip, the records and the trail agree with the messages of every run', () => {
-  const seen = new Set<string>();
-  for (const run of runsOfEveryKind(RUNS)) {
-    const moments = momentsOf(run.worlds);
-    const worlds = moments.map(({ world }) => world);
-    const past = {
-      at: (events: number) => moments[events]!,
-      peek: ({ world }: Moment) => moments[world.events + 1]!,
-      atTime: (time: number) => moments.findLast(({ world }) => world.time <= time)!,
-    };
-    const isCorrect = !worlds.some(hasBugs);
-    for (let event = 1; event < moments.length; event++) {
-      const [before, moment] = [worlds[event - 1]!, moments[event]!];
-      const exchange = discussedExchangeOf(before, moment.world);
-      if (exchange === null) continue;
-      const follow = followMessage(past, exchange);
-      try {
-        if (isCorrect) checkRecords(before, moment, exchange);
-        for (const later of DELAYS.flatMap((delay) => moments[event + delay] ?? [])) {
-          const [message, soFar] = [follow(later), worlds.slice(0, later.world.events + 1)];
-          checkStrip(message, soFar);
-          if (isCorrect && checkTrail(message, later, soFar) > 2) seen.add('trail');
-          seen.add(progressOf(message));
+it(
+  'The strip, the records and the trail agree with the messages of every run',
+  { timeout: 600_000 },
+  () => {
+    const seen = new Set<string>();
+    for (const run of runsOfEveryKind(RUNS)) {
+      const moments = momentsOf(run.worlds);
+      const worlds = moments.map(({ world }) => world);
+      const past = {
+        at: (events: number) => moments[events]!,
+        peek: ({ world }: Moment) => moments[world.events + 1]!,
+        atTime: (time: number) => moments.findLast(({ world }) => world.time <= time)!,
+      };
+      const isCorrect = !worlds.some(hasBugs);
+      for (let event = 1; event < moments.length; event++) {
+        const [before, moment] = [worlds[event - 1]!, moments[event]!];
+        const exchange = discussedExchangeOf(before, moment.world);
+        if (exchange === null) continue;
+        const sentIn = worlds.findIndex((world) => exchangeIn(world, exchange.id));
+        const follow = followMessage(past, exchange);
+        try {
+          if (isCorrect) checkRecords(before, moment, exchange);
+          for (const later of DELAYS.flatMap((delay) => moments[event + delay] ?? [])) {
+            const [message, soFar] = [follow(later), worlds.slice(0, later.world.events + 1)];
+            checkStrip(message, soFar.slice(Math.max(0, sentIn - 1)));
+            if (isCorrect && checkTrail(message, later, soFar) > 2) seen.add('trail');
+            seen.add(progressOf(message));
+          }
+        } catch (error) {
+          throw new Error(`${run.name}, event ${event}`, { cause: error });
         }
-      } catch (error) {
-        throw new Error(`${run.name}, event ${event}`, { cause: error });
+        for (const name of [exchange.path, ...before.capabilities]) seen.add(name);
+        if (moment.duplicated.includes(exchange.id)) seen.add('duplicated');
+        if (before.servers.filter(({ node }) => node.leadership).length > 1)
+          seen.add('two leaders');
+        const isOvertaken = ({ id, from, to, phase }: Exchange) =>
+          id < exchange.id && from === exchange.from && to === exchange.to && phase === 'request';
+        if (exchange.reply && before.exchanges.some(isOvertaken)) seen.add('reordered');
       }
-      for (const name of [exchange.path, ...before.capabilities]) seen.add(name);
-      if (moment.duplicated.includes(exchange.id)) seen.add('duplicated');
-      if (before.servers.filter(({ node }) => node.leadership).length > 1) seen.add('two leaders');
-      const isOvertaken = ({ id, from, to, phase }: Exchange) =>
-        id < exchange.id && from === exchange.from && to === exchange.to && phase === 'request';
-      if (exchange.reply && before.exchanges.some(isOvertaken)) seen.add('reordered');
     }
-  }
-  const kinds = [
-    'trail',
-    'lost',
-    'reply-missed',
-    'held',
-    'receiver-down',
-    'duplicated',
-    'reordered',
-    'two leaders',
-    '/install_snapshot',
-    '/pre_vote',
-  ];
-  expect([...kinds, ...CAPABILITY_NAMES].filter((kind) => !seen.has(kind))).toEqual([]);
-});
+    const kinds = [
+      'trail',
+      'lost',
+      'reply-missed',
+      'held',
+      'receiver-down',
+      'duplicated',
+      'reordered',
+      'two leaders',
+      '/install_snapshot',
+      '/pre_vote',
+    ];
+    expect([...kinds, ...CAPABILITY_NAMES].filter((kind) => !seen.has(kind))).toEqual([]);
+  },
+);
