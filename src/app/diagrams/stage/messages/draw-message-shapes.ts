@@ -11,6 +11,7 @@ import {
 } from './message-shape-geometry.js';
 import { roundToTenth } from './message-lanes.js';
 import {
+  ELLIPSIS_PX,
   GLYPH_BASE_TEXT_SIZE_PX,
   SNAPSHOT_SPINE_PX,
   glyphTextWidth,
@@ -152,7 +153,7 @@ export function drawMessageShape(
       break;
     case 'row': {
       for (const entry of glyph.entries) drawEntry(group, entry);
-      const x = size.halfWidth - glyphTextWidth(glyph.more) / 2;
+      const x = size.halfWidth - ELLIPSIS_PX / 2;
       if (glyph.more !== '') drawText(group, glyph.more, x).classed('more', true);
     }
   }

@@ -106,7 +106,8 @@ function rowOf(request: AppendEntries, texts: readonly string[]): MessageGlyph {
   const { gap, halfHeight } = ENTRY_PX;
   const shown = texts.map((text, i) => carriedEntry(request, i, text));
   const more = texts.length < request.entries.length ? '…' : '';
-  const width = sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (glyphTextWidth(more) || -gap);
+  const width =
+    sum(shown, ({ size }) => 2 * size.halfWidth + gap) + (more === '' ? -gap : ELLIPSIS_PX);
   let left = -width / 2;
   const entries = shown.map((entry) => {
     const x = left + entry.size.halfWidth;
@@ -144,3 +145,6 @@ export const glyphTextWidth = (text: string): number => textWidth(text, GLYPH_FO
 function sizeOf(halfWidth: number, halfHeight: number, cornerRadius: number): MessageShapeSize {
   return { halfWidth, halfHeight, cornerRadius };
 }
+
+/** The room for the ellipsis after a row's entries: that of two characters. */
+export const ELLIPSIS_PX = glyphTextWidth('00');
