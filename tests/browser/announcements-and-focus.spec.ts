@@ -197,7 +197,8 @@ for (const [locale, { modes, top }, aloud] of [
         await page.locator(selector).press(key);
         await expect(liveRegion).toContainText(aloud.state(name, true));
         // The tool takes the focus once its code has loaded.
-        if (name === modes.partition) await expect(app.node('S1')).toBeFocused();
+        if (name === modes.partition)
+          await expect(page.locator('.node > [data-node=S1]')).toBeFocused();
         await page.getByRole('button', { name: top.exit, exact: true }).press('Enter');
         await expect(liveRegion).toContainText(aloud.state(name, false));
         await expect(page.locator('.page :focus')).toHaveCount(1);
