@@ -35,7 +35,7 @@ export interface ColumnChoice {
 const NEWEST_COMMANDS = 2;
 /** Up to this many commands are all shown if they fit without their terms, which the colours still give. */
 export const SHORT_LOG_LENGTH = 6;
-/** The paper's Figure 7 has 12 columns. So many terms may get narrower than a target for a finger should be. */
+/** The paper's Figure 7 has 12 columns. Up to this count, columns may be narrower than a touch target. */
 const FIGURE_COLUMNS = 12;
 /** A row of short logs is divided into at least and at most this many columns. */
 const FULL_COLUMNS = { min: 3, max: 7 } as const;
