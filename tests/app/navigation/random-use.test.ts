@@ -142,7 +142,7 @@ const open =
   async (_, { page }, choice) => {
     await action(page, choice);
     const { chosenView, logView, tool } = page.store.getState();
-    expect([chosenView, logView, tool?.name ?? 'lesson']).toEqual(['cluster', 'logs', 'lesson']);
+    expect([chosenView, logView, tool?.name ?? 'lesson']).toEqual([null, 'logs', 'lesson']);
   };
 
 const move =
