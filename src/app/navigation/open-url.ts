@@ -3,7 +3,7 @@ import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js'
 import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { decodeIfEncoded } from '../urls/decode-if-encoded.js';
+import { decodeIfEncoded } from '../../formats/decode-if-encoded.js';
 import {
   COMPARISON_HASH_PREFIX,
   EXERCISE_HASH_PREFIX,

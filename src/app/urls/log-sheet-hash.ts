@@ -1,4 +1,4 @@
-import type { LogSheet } from '../store/state/log-sheet.js';
+import type { LogSheet } from '../../teaching/log-questions/log-sheet.js';
 import { LOGS_HASH_PREFIX } from './page-urls.js';
 
 /** Separators within a command are escaped twice, because the parameter is decoded before it is split. */

@@ -1,6 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { AppState } from '../state/app-state.js';
-import { LOG_ANSWER_NAMES, type LogAnswerName, type LogSheet } from '../state/log-sheet.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogAnswerName,
+  type LogSheet,
+} from '../../../teaching/log-questions/log-sheet.js';
 
 export function createLogSheetActions({ getState: get, setState: set }: StoreApi<AppState>) {
   return {

@@ -27,7 +27,7 @@ import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
-import type { LogSheet } from './log-sheet.js';
+import type { LogSheet } from '../../../teaching/log-questions/log-sheet.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
 import type { Playhead } from './playhead.js';

@@ -1,3 +1,5 @@
+import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
+
 /**
  * The fraction of the viewport that a key press scrolls. It is below 1, so that a line that was cut off is fully
  * visible afterwards.
@@ -32,10 +34,6 @@ export function scrollToAnswer(section: Element): void {
   const next = isPlanned ? sheet.querySelector('[data-answer="hidden"]') : null;
   sheet.scrollBy({ top: distanceTo(section, sheet, next ?? section), behavior: 'instant' });
 }
-
-/** Returns whether the sheet has found that its logs cannot occur. */
-export const showsImpossibleLogs = (): boolean =>
-  document.querySelector('.log-sheet[data-impossible]') !== null;
 
 /**
  * Scrolls by a page through the revealed answers, and then to the next question. Returns false if there is nothing

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react';
-import type { LogAnswerName } from '../../../store/state/log-sheet.js';
+import type { LogAnswerName } from '../../../../teaching/log-questions/log-sheet.js';
 import { useApp } from '../../../ui/app-context.js';
 import { scrollToAnswer } from './answer-paging.js';
 import { useLogSheetWords } from './words.js';

@@ -4,6 +4,7 @@ import type {
   ParsedLogs,
   TermLog,
 } from '../../../../teaching/log-questions/log-question.js';
+import { questionOf } from '../../../../teaching/log-questions/question-of.js';
 import { parseLogs } from '../../../../teaching/log-questions/reader/parse-logs.js';
 import {
   areSameEntry,
@@ -11,10 +12,7 @@ import {
   logOf,
   userEnteredServerName,
 } from '../../../../teaching/log-questions/term-logs.js';
-import {
-  findCommandConflict,
-  typedCommandAt,
-} from '../../../../teaching/log-questions/typed-commands.js';
+import { typedCommandAt } from '../../../../teaching/log-questions/typed-commands.js';
 
 /**
  * Each click on an entry increments the entry's term. The term wraps around to 1 after this value, or later if other
@@ -116,45 +114,3 @@ export function withoutServer(question: LogQuestion, server: number): LogQuestio
         : undefined,
   });
 }
-
-interface QuestionFields {
-  readonly logs: LogQuestion['logs'];
-  readonly currentTerms?: LogQuestion['currentTerms'] | undefined;
-  readonly leader?: number | undefined;
-  readonly crashed?: readonly number[];
-  readonly names?: readonly string[] | undefined;
-  readonly commands?: LogQuestion['commands'] | undefined;
-  readonly differentCommands?: LogQuestion['differentCommands'] | undefined;
-}
-
-/** Builds a `LogQuestion` without undefined or empty fields, and notes any conflict between its commands. */
-export function questionOf({
-  logs,
-  currentTerms,
-  leader,
-  crashed = [],
-  names,
-  commands: typed = [],
-  differentCommands: stated,
-}: QuestionFields): LogQuestion {
-  const commands = logs.map((log, server) => log.map((_, i) => typed[server]?.[i] ?? ''));
-  const hasCommands = commands.flat().some(Boolean);
-  const differentCommands =
-    stated ?? (hasCommands ? findCommandConflict({ logs, commands }) : undefined);
-  return {
-    logs,
-    ...(currentTerms !== undefined && { currentTerms }),
-    ...(leader !== undefined && { leader }),
-    ...(crashed.length > 0 && { crashed }),
-    ...(names !== undefined && { names }),
-    ...(hasCommands && { commands }),
-    ...(differentCommands !== undefined && { differentCommands }),
-  };
-}
-
-/**
- * Converts typed numbers to `currentTerms`: a single term for all servers, a term for each server, or undefined if the
- * list is empty.
- */
-export const numbersToCurrentTerms = (terms: readonly number[]): LogQuestion['currentTerms'] =>
-  terms.length > 1 ? terms : terms[0];

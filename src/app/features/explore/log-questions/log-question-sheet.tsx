@@ -12,7 +12,7 @@ import {
   LOG_ANSWER_NAMES,
   type LogAnswerName,
   type LogSheet,
-} from '../../../store/state/log-sheet.js';
+} from '../../../../teaching/log-questions/log-sheet.js';
 import { showsLogsOfClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';

@@ -1,19 +1,15 @@
 import { useState } from 'react';
+import { parseLogSheetHash } from '../../../../formats/parse-logs-link.js';
 import { EXAMPLE_LOGS, isExample } from '../../../../teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
-import type { LogSheet } from '../../../store/state/log-sheet.js';
+import type { LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
 import { useApp } from '../../../ui/app-context.js';
 import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { createLogEditorState, type LogEditorState } from './log-input.js';
-import {
-  LOGS_DRAFT_KEY,
-  parseLogSheetHash,
-  logQuestionFromWorld,
-  type LogsDraft,
-} from './open-log-sheet.js';
+import { LOGS_DRAFT_KEY, logQuestionFromWorld, type LogsDraft } from './open-log-sheet.js';
 
 const hashOf = (question: LogQuestion): string => formatLogSheetHash({ question, hidden: [] });
 

@@ -1,13 +1,14 @@
 import type { ValidationProblem } from '../../../../core/history/validation-problem.js';
 import type { World } from '../../../../core/simulation/world.js';
+import { parseLogSheetHash } from '../../../../formats/parse-logs-link.js';
 import { EXAMPLE_LOGS } from '../../../../teaching/log-questions/example-logs.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogInputProblem,
   type LogQuestion,
 } from '../../../../teaching/log-questions/log-question.js';
+import { questionOf } from '../../../../teaching/log-questions/question-of.js';
 import { findLogLimitViolation } from '../../../../teaching/log-questions/reader/log-limits.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../../store/state/log-sheet.js';
 import type { Raftarium } from '../../../store/store.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 import {
@@ -18,8 +19,6 @@ import {
   throwUnexpectedValue,
   validatorWithDefault,
 } from '../../../../core/history/json-validators.js';
-import { numbersToCurrentTerms, questionOf } from './edit-question.js';
-import { tidyCommand } from '../../../../teaching/log-questions/typed-commands.js';
 
 export interface LogsDraft {
   /** The question, encoded as a URL hash. */
@@ -92,32 +91,4 @@ function addressProblemOf({ kind, name = 'logs', count = 0 }: LogInputProblem): 
   if (kind !== 'too-many-servers' && kind !== 'too-many-entries') return { kind: 'damaged' };
   const most = kind === 'too-many-servers' ? maxServers : maxEntries;
   return { kind: 'too-many', path: name, of: 'items', count, most };
-}
-
-const numbersIn = (text: string | null) =>
-  text === null || text === '-' ? [] : text.split(',').map(Number);
-
-const decodeCommand = (text: string): string =>
-  tidyCommand(text.replaceAll(/%2[5CF]/g, (sign) => decodeURIComponent(sign)));
-
-/** The inverse of `formatLogSheetHash`. The question can be damaged or beyond the limits. */
-export function parseLogSheetHash(hash: string): LogSheet {
-  const params = new URLSearchParams(hash.slice(1));
-  const serversIn = (name: string) => numbersIn(params.get(name)).map((number) => number - 1);
-  const [index] = numbersIn(params.get('differ'));
-  const question = questionOf({
-    logs: (params.get('logs') ?? '').split('/').map(numbersIn),
-    currentTerms: numbersToCurrentTerms(numbersIn(params.get('terms'))),
-    leader: serversIn('leader')[0],
-    crashed: [...new Set(serversIn('crashed'))],
-    names: params.get('names')?.split(','),
-    commands: params
-      .get('commands')
-      ?.split('/')
-      .map((log) => log.split(',').map(decodeCommand)),
-    differentCommands:
-      index === undefined ? undefined : { index, servers: serversIn('differ').slice(1) },
-  });
-  const hidden = LOG_ANSWER_NAMES.filter((name) => params.get('hide')?.split(',').includes(name));
-  return { question, hidden };
 }

@@ -1,9 +1,12 @@
 import { useState } from 'react';
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
+import {
+  numbersToCurrentTerms,
+  questionOf,
+} from '../../../../teaching/log-questions/question-of.js';
 import { userEnteredServerName, serversOf } from '../../../../teaching/log-questions/term-logs.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
-import { numbersToCurrentTerms, questionOf } from './edit-question.js';
 import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../../ui/check.css';

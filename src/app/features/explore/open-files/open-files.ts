@@ -6,10 +6,10 @@ import { findUndecodableCharacter } from '../../../../formats/diagnose-json-erro
 import { decodeRunLink } from '../../../../formats/run-link.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
+import { fetchFile, type InputFile } from '../../../urls/fetch-file.js';
 import { loadTraceReport } from '../../real-systems/recordings/lazy.js';
 import type { TraceInputFile } from '../../../../external/traces/parse-trace.js';
 import { precompressTraceFiles } from '../../../store/runs/stored-trace-files.js';
-import { decodeIfEncoded } from '../../../urls/decode-if-encoded.js';
 import { rememberRemoteLessonUrl } from '../../../urls/remote-lesson-link.js';
 import { loadLesson } from '../../course/lesson/lazy.js';
 import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
@@ -67,13 +67,6 @@ export async function openRunLink(raftarium: Raftarium, text: string): Promise<b
   const isOpen = await openParsedRun(raftarium, await decodeRunLink(text), null);
   if (isOpen) raftarium.offerToWatchFromStart();
   return isOpen;
-}
-
-/** A file from the user, or something that can be read like one. */
-interface InputFile {
-  readonly name: string;
-  readonly size: number;
-  readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
 /** The size limit for all opened files together. Their parsed content needs several times as much memory. */
@@ -154,24 +147,6 @@ export async function openRemoteLesson(raftarium: Raftarium, file: string): Prom
   const lesson = raftarium.store.getState().runDescription?.lesson;
   if (isOpen && lesson !== undefined) rememberRemoteLessonUrl(lesson, file);
   return isOpen;
-}
-
-/** Fetches a file without credentials or a referrer. Returns null if the request fails. */
-async function fetchFile(url: string): Promise<InputFile | null> {
-  try {
-    const response = await fetch(url, {
-      credentials: 'omit',
-      referrerPolicy: 'no-referrer',
-      // Revalidate the cache, so that an author's corrections take effect at once.
-      cache: 'no-cache',
-    });
-    if (!response.ok) return null;
-    const blob = await response.blob();
-    const name = decodeIfEncoded(url.split(/[?#]/)[0]?.split('/').at(-1) ?? url);
-    return { name, size: blob.size, arrayBuffer: () => blob.arrayBuffer() };
-  } catch {
-    return null;
-  }
 }
 
 /** Continues a lesson where the learner stopped. Returns whether there was one. */

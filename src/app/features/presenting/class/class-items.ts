@@ -5,7 +5,7 @@ import {
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../../teaching/scenarios/scenario-names.js';
-import { decodeIfEncoded } from '../../../urls/decode-if-encoded.js';
+import { decodeIfEncoded } from '../../../../formats/decode-if-encoded.js';
 import { CLASS_HASH_PREFIX } from '../../../urls/page-urls.js';
 
 /** The length of a class's link up to which the editor accepts pasted links. */

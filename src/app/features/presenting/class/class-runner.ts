@@ -5,6 +5,7 @@ import type { AppState } from '../../../store/state/app-state.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../../store/playback/step-targets.js';
 import type { Raftarium } from '../../../store/store.js';
+import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
 import { readLinkedItem, type LinkedContent } from './linked-item.js';
 import { addStopsToOwnRun, openClassItem } from './open-class-item.js';
 import {
@@ -17,7 +18,6 @@ import {
 import { resumeReturnToEditor } from './return-to-editor.js';
 import { replaceHash } from '../../../store/util/browser-address.js';
 import { isClassItem, showsLogsOfClass } from '../../../store/modes/class-item.js';
-import { showsImpossibleLogs } from '../../explore/log-questions/answer-paging.js';
 
 /** A class's items, and the index and content of the current one. */
 interface ClassPosition extends LinkedContent {

@@ -1,11 +1,11 @@
 import type { ValidationProblem } from '../../../../core/history/validation-problem.js';
+import { parseLogSheetHash } from '../../../../formats/parse-logs-link.js';
 import { decodeRunLink } from '../../../../formats/run-link.js';
 import { findLogLimitViolation } from '../../../../teaching/log-questions/reader/log-limits.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../../store/state/log-sheet.js';
+import { LOG_ANSWER_NAMES, type LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
-import { parseLogSheetHash } from '../../explore/log-questions/open-log-sheet.js';
 import type { LinkedItem } from './class-items.js';
 
 /** What a pasted link contains. At most one field is set, and none for a built-in item. */

@@ -6,7 +6,7 @@ import type { Raftarium } from '../../../store/store.js';
 import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
 import { describeVerdict } from '../../../diagrams/headline/describe-verdict.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
-import { decodeIfEncoded } from '../../../urls/decode-if-encoded.js';
+import { decodeIfEncoded } from '../../../../formats/decode-if-encoded.js';
 import { createRunEventCounter, type RunEventCounts } from './run-event-counts.js';
 
 /** The functions that an embedding page can call, named as in the console. */

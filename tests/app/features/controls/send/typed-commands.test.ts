@@ -4,7 +4,6 @@ import {
   withPastedText,
   withServerLog,
 } from '../../../../../src/app/features/explore/log-questions/edit-question.js';
-import { parseLogSheetHash } from '../../../../../src/app/features/explore/log-questions/open-log-sheet.js';
 import { formatLogSheetHash } from '../../../../../src/app/urls/log-sheet-hash.js';
 import {
   shownEntryOf,
@@ -12,6 +11,7 @@ import {
 } from '../../../../../src/core/history/placeholder-command.js';
 import { fileVersionOfRun } from '../../../../../src/core/history/run-versions.js';
 import { EMPTY_KV_STATE } from '../../../../../src/core/kv/machine.js';
+import { parseLogSheetHash } from '../../../../../src/formats/parse-logs-link.js';
 import {
   freePlayFromRounds,
   scenarioFromRounds,

@@ -19,7 +19,6 @@ import { formatLogSheetHash } from '../../../../../src/app/urls/log-sheet-hash.j
 import {
   openLogSheetForRun,
   openLogSheetFromHash,
-  parseLogSheetHash,
 } from '../../../../../src/app/features/explore/log-questions/open-log-sheet.js';
 import {
   continueFromLogs,
@@ -33,7 +32,11 @@ import {
 import { shortcutActionFor } from '../../../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { visibleLogSheet } from '../../../../../src/app/store/actions/log-sheet-actions.js';
-import { LOG_ANSWER_NAMES, type LogSheet } from '../../../../../src/app/store/state/log-sheet.js';
+import { parseLogSheetHash } from '../../../../../src/formats/parse-logs-link.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogSheet,
+} from '../../../../../src/teaching/log-questions/log-sheet.js';
 import { currentPageMode } from '../../../../../src/app/store/modes/page-modes.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { answerLogQuestion } from '../../../../../src/teaching/log-questions/solver/answer-log-question.js';

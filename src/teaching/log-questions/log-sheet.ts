@@ -1,4 +1,4 @@
-import type { LogQuestion } from '../../../teaching/log-questions/log-question.js';
+import type { LogQuestion } from './log-question.js';
 
 /** The three answers in "Ask about any logs", in the order in which a presentation clicker reveals them. */
 export const LOG_ANSWER_NAMES = ['occur', 'elect', 'safe'] as const;
