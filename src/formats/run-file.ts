@@ -16,12 +16,18 @@ export function formatRunFile(document: ScenarioDocument): string {
 
 /** Reads a file's text; `size` is in bytes. Never throws. */
 export function parseRunFile(text: string, size: number): ValidationResult<ScenarioDocument> {
+  const parsed = parseVersionedJson(text, size);
+  return parsed.ok ? parseScenario(parsed.value) : parsed;
+}
+
+/** Reads the JSON of a run's or a class's file, and checks its size and that it has a version. */
+export function parseVersionedJson(text: string, size: number): ValidationResult<unknown> {
   if (Math.max(size, text.length) > MAX_RUN_FILE_BYTES) {
     return { ok: false, problems: [{ kind: 'too-large', most: MAX_RUN_FILE_BYTES }] };
   }
   const parsed = parseJsonWithDiagnosis(text);
   if (!parsed.ok) return parsed;
-  if (!hasRunFields(parsed.value) || hasVersion(parsed.value)) return parseScenario(parsed.value);
+  if (!hasRunFields(parsed.value) || hasVersion(parsed.value)) return parsed;
   const version = ownField(parsed.value, 'raftarium');
   const isQuoted = typeof version === 'string' && /^[1-9]\d*$/.test(version);
   return { ok: false, problems: [{ kind: isQuoted ? 'quoted-version' : 'no-version' }] };
@@ -55,4 +61,14 @@ export function looksLikeRunFile(text: string): boolean {
   if (parsed.ok) return hasRunFields(parsed.value);
   const [first = '', second = ''] = text.split(/\s*[\r\n]+\s*/).filter((line) => line !== '');
   return !(parseJsonWithDiagnosis(first).ok && second.startsWith('{'));
+}
+
+/** A run needs a seed, so a run's file with an unknown field `items` is not taken for a class. */
+export const hasClassFields = (value: unknown): boolean =>
+  isJsonObject(value) && 'raftarium' in value && 'items' in value && !('seed' in value);
+
+export function looksLikeClassFile(text: string): boolean {
+  if (!text.includes('"items"')) return false;
+  const parsed = parseVersionedJson(text, text.length);
+  return parsed.ok && hasClassFields(parsed.value);
 }

@@ -40,7 +40,11 @@ export type ExpectedValueKind =
   | 'picture-view'
   | 'picture-mark'
   | 'stop-explanation'
-  | 'goal';
+  | 'goal'
+  // For classes
+  | 'class-item'
+  | 'lesson'
+  | 'logs';
 
 /** Line and column in a text, both counted from 1. */
 export interface LineAndColumn {
@@ -71,6 +75,11 @@ export type JsonSyntaxErrorKind =
 export type ValidationProblem =
   /** Not a run at all. */
   | { readonly kind: 'not-a-run' }
+  | { readonly kind: 'not-a-class' }
+  /** The class has no items, or its address names a class that only another tab has. */
+  | { readonly kind: 'empty-class' }
+  /** The end of a class's link is missing. This many whole items were opened. */
+  | { readonly kind: 'cut-class'; readonly items: number }
   | { readonly kind: 'no-version' }
   | { readonly kind: 'quoted-version' }
   /** Written by a later version in an unknown format. */

@@ -19,12 +19,16 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
     nearest === undefined ? sentence : words.didYouMean(sentence, nearest);
   switch (problem.kind) {
     case 'not-a-run':
+    case 'not-a-class':
+    case 'empty-class':
     case 'no-version':
     case 'quoted-version':
     case 'damaged':
       return words[problem.kind];
     case 'no-json':
       return words.noJson(problem.line, problem.column, problem.mistake);
+    case 'cut-class':
+      return words.cutClass(problem.items);
     case 'newer':
       return words.newer(problem.version);
     case 'too-large':

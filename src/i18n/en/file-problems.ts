@@ -39,6 +39,16 @@ export const enFileProblems = {
   opening: (percent: number) => `Opening a long run: ${percent}%`,
   stop: 'Stop',
   'not-a-run': 'This is not a Raftarium run.',
+  'not-a-class':
+    'A class was expected, but a file contains something else. Open that file by itself.',
+  'empty-class':
+    'This link or file contains no items to present. Ask its author for the class’s file.',
+  cutClass: (items: number) =>
+    `The end of this link is missing. ${
+      ['None of the class’s items is complete.', 'Only the first item of the class was opened.'][
+        items
+      ] ?? `Only the first ${items} items of the class were opened.`
+    } Ask for the whole link, or for the class’s file.`,
   'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
   'quoted-version': 'The version after "raftarium" must be a number. Remove its quotation marks.',
   damaged: 'This run cannot be read: it is damaged or incomplete.',
@@ -75,7 +85,7 @@ export const enFileProblems = {
     }`,
   notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
   noRoom:
-    'This browser cannot save your work, so a reload would lose it. To keep a run, save it as a file in Share.',
+    'This browser cannot save your work, so a reload would lose it. To keep a run or a class, save it as a file in Share.',
   outgrown:
     'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
   notFetched: (address: string) =>
@@ -181,6 +191,9 @@ export const enFileProblems = {
     'picture-view': '"cluster" or "replication"',
     'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
     'page-part': 'a part of the page, such as "log",',
+    'class-item': 'exactly one of "run", "logs", "lesson", "scenario" and "comparison"',
+    lesson: 'the name of a lesson, such as "leader",',
+    logs: 'the text after #logs= in a link, such as "1,1,2/1,1/1",',
     goal: 'at least one goal, such as { "next": true, "role": "leader", "on": 2 },',
   },
   settings: {

@@ -33,6 +33,10 @@ export const zhFileProblems: FileProblemWords = {
   opening: (percent) => `运行记录较长，正在打开：${percent}%`,
   stop: '停止',
   'not-a-run': '这不是 Raftarium 的运行记录。',
+  'not-a-class': '有一个文件的内容不是一堂课。请单独打开那个文件。',
+  'empty-class': '这个链接或文件中没有可演示的内容。请向作者索取这堂课的文件。',
+  cutClass: (items) =>
+    `这个链接的末尾缺失了，${items === 0 ? '其中没有一项是完整的' : `只打开了这堂课的前 ${items} 项`}。请索取完整的链接，或这堂课的文件。`,
   'no-version': '文件缺少有效的版本号。请在开头加上字段 "raftarium": 1。',
   'quoted-version': '"raftarium" 后面的版本号必须是数字，请去掉它两边的引号。',
   damaged: '无法读取：内容已损坏，或者不完整。',
@@ -158,6 +162,9 @@ export const zhFileProblems: FileProblemWords = {
     'picture-view': ' "cluster" 或 "replication"',
     'picture-mark': ' "nextIndex"、"matchIndex"、"commitIndex"、"votes" 或 "countdowns"',
     'page-part': '页面某一部分的名称，例如 "log"',
+    'class-item': '"run"、"logs"、"lesson"、"scenario" 和 "comparison" 中的恰好一个',
+    lesson: '课程的名称，例如 "leader"',
+    logs: '链接中 #logs= 之后的文字，例如 "1,1,2/1,1/1"',
     goal: '至少一个目标，例如 { "next": true, "role": "leader", "on": 2 }',
   },
   settings: {

@@ -4,6 +4,8 @@ import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { ValidationResult } from '../../core/history/json-validators.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
+import { contentOfItem, kindOfItem, type ClassDocument } from '../../formats/class-document.js';
+import { parseClassFile } from '../../formats/class-file.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import {
   formatFileWarnings,
@@ -41,7 +43,7 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
 import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
-import { parseRunFile, looksLikeRunFile } from '../../formats/run-file.js';
+import { parseRunFile, looksLikeRunFile, looksLikeClassFile } from '../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
@@ -95,6 +97,30 @@ async function playOne(
   { out, err }: CliOutput,
 ): Promise<number> {
   const found = await findScenario(name);
+  if (!('items' in found)) return playFound(name, found, until, asTrace, { out, err });
+  const { items, ignored = [], garbled = null } = found;
+  printNotes(name, { ignored, garbled, difference: null }, err);
+  const codes = items.map((item, i) => {
+    if (!asTrace) out(JSON.stringify({ item: i + 1, kind: kindOfItem(item), title: item.title }));
+    const { document } = contentOfItem(item);
+    return document
+      ? playFound(`${name}, item ${i + 1}`, { document }, until, asTrace, { out, err })
+      : EXIT_MET;
+  });
+  const problems = codes.filter((code) => code !== EXIT_MET).length + Number(garbled !== null);
+  err(words.classSummary(name, items.length, problems));
+  return items.length === 0
+    ? EXIT_UNUSABLE
+    : Math.max(...codes, problems > 0 ? EXIT_MISSED : EXIT_MET);
+}
+
+function playFound(
+  name: string,
+  found: ScenarioLookup,
+  until: number,
+  asTrace: boolean,
+  { out, err }: CliOutput,
+): number {
   if ('errors' in found) {
     for (const error of found.errors) err(`${name}: ${error}`);
     return EXIT_UNUSABLE;
@@ -247,7 +273,9 @@ type ScenarioLookup =
   | { readonly errors: readonly string[] };
 
 /** Finds a file, or a lesson or scenario by its name. */
-async function findScenario(name: string): Promise<ScenarioLookup> {
+async function findScenario(
+  name: string,
+): Promise<ScenarioLookup | (ClassDocument & Partial<LoadWarnings>)> {
   const isFile = statSync(name, { throwIfNoEntry: false })?.isFile() === true;
   if (!isFile && name !== STDIN_FILE_NAME) {
     const builtIn = SCENARIO_NAMES.find((candidate) => candidate === name);
@@ -268,7 +296,10 @@ async function findScenario(name: string): Promise<ScenarioLookup> {
     const why = text.trim() === '' ? 'empty' : 'unknown';
     return { errors: [fileProblemWords.en.unreadable[why]] };
   }
-  return { ...toLookup(parseRunFile(text, size)), garbled: findUndecodableCharacter(text) };
+  const garbled = findUndecodableCharacter(text);
+  if (!looksLikeClassFile(text)) return { ...toLookup(parseRunFile(text, size)), garbled };
+  const parsed = parseClassFile(text);
+  return parsed.ok ? { ...parsed.value, ignored: parsed.ignored ?? [], garbled } : toLookup(parsed);
 }
 
 const toLookup = (parsed: ValidationResult<ScenarioDocument>): ScenarioLookup =>
@@ -306,7 +337,8 @@ const words = {
 FILE is a scenario file (docs/reference/scenarios.md), - for standard input, or the name of a scenario or lesson
 that comes with Raftarium; --list lists the scenarios.
 Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson
-(docs/reference/lessons.md), each run is played and each step is checked.
+(docs/reference/lessons.md), each run is played and each step is checked. For a class, each item is checked,
+and its own runs are played.
 The run ends after its last action or expectation, or at MS, whichever is later.
 The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
 --trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/reference/recordings.md).
@@ -317,6 +349,8 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if there was no
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
+  classSummary: (name: string, items: number, problems: number) =>
+    `${name}: a class of ${pluralize(items, 'item')}, ${problems === 0 ? 'no problems' : pluralize(problems, 'problem')}.`,
   solved: (name: string) => `${name}: the challenge is solved.`,
   unsolved: (name: string) => `${name}: the challenge is not solved.`,
   voided: (name: string, reason: string) =>

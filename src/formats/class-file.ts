@@ -1,0 +1,112 @@
+/* The file of a class (docs/reference/lessons.md). */
+import {
+  boundedStringValidator,
+  childJsonPath,
+  enumValidator,
+  integerRangeValidator,
+  isJsonObject,
+  listValidator,
+  mergeValidators,
+  objectValidator,
+  optionalFieldsValidator,
+  throwUnexpectedValue,
+  throwValidationProblems,
+  tryValidate,
+  unionValidator,
+  validatorWithDefault,
+  type ValidationResult,
+  type Validator,
+} from '../core/history/json-validators.js';
+import { checkRunFileVersion } from '../core/history/run-file-json.js';
+import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
+import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
+import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
+import { LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
+import { parseScenario } from '../teaching/scenarios/scenario-document.js';
+import {
+  CLASS_ITEM_KINDS,
+  CLASS_SCENARIO_NAMES,
+  MAX_TITLE_LENGTH,
+  logSheetOfItem,
+  runItemOf,
+  type BuiltInItem,
+  type ClassDocument,
+  type ClassItem,
+} from './class-document.js';
+import { MAX_RUN_FILE_BYTES, hasClassFields, parseVersionedJson } from './run-file.js';
+
+const CLASS_FILE_VERSION = 12;
+const MAX_CLASS_ITEMS = 1000;
+
+/** Formats a class as JSON. It is indented, unless the file would then be too large to open. */
+export function formatClassFile({ name, items }: ClassDocument): string {
+  const json = { raftarium: CLASS_FILE_VERSION, name, items };
+  const readable = `${JSON.stringify(json, null, 2)}\n`;
+  return new Blob([readable]).size <= MAX_RUN_FILE_BYTES ? readable : JSON.stringify(json);
+}
+
+/** Reads a file's text. Never throws. */
+export function parseClassFile(text: string): ValidationResult<ClassDocument> {
+  const parsed = parseVersionedJson(text, text.length);
+  if (!parsed.ok) return parsed;
+  return tryValidate((ctx) => {
+    if (!hasClassFields(parsed.value)) throwValidationProblems({ kind: 'not-a-class' });
+    checkRunFileVersion(parsed.value);
+    const { name, items } = fileValidator(parsed.value, '', ctx);
+    return { name, items };
+  });
+}
+
+export const parseClassItem = (value: unknown): ValidationResult<ClassItem> =>
+  tryValidate((ctx) => itemValidator(value, '', ctx));
+
+/** Checks a run, and returns it as the page would save it, so that equal runs have equal JSON. */
+const runValidator: Validator<unknown> = (value, path, { ignored }) => {
+  if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+  const nested = <T extends object>(one: T): T =>
+    'path' in one ? { ...one, path: childJsonPath(path, String(one.path)) } : one;
+  const parsed = parseScenario({ raftarium: CLASS_FILE_VERSION, ...value });
+  if (!parsed.ok) return throwValidationProblems(...parsed.problems.map(nested));
+  for (const field of parsed.ignored ?? []) ignored.push(nested(field));
+  // Saving omits the start of a run that has not been played that far, such as a handwritten scenario.
+  return {
+    ...('from' in value && { from: value.from }),
+    ...(runItemOf('', parsed.value).run as object),
+  };
+};
+
+const logsValidator: Validator<string> = (logs, path) =>
+  typeof logs === 'string' && findLogLimitViolation(logSheetOfItem({ logs }).question) === null
+    ? logs
+    : throwUnexpectedValue(path, 'logs');
+
+const title = boundedStringValidator(MAX_TITLE_LENGTH);
+
+const withOptionalTitle = (validator: Validator<BuiltInItem>): Validator<ClassItem> =>
+  mergeValidators(optionalFieldsValidator({ title }), validator);
+
+const itemValidator = unionValidator<ClassItem>(
+  {
+    run: objectValidator({ title, run: runValidator }),
+    logs: objectValidator({ title, logs: logsValidator }),
+    lesson: withOptionalTitle(objectValidator({ lesson: enumValidator(LESSON_NAMES, 'lesson') })),
+    scenario: withOptionalTitle(
+      objectValidator({ scenario: enumValidator(CLASS_SCENARIO_NAMES, 'scenario') }),
+    ),
+    comparison: withOptionalTitle(
+      objectValidator({ comparison: enumValidator(CAPABILITY_NAMES, 'capability') }),
+    ),
+  },
+  (value, path) => {
+    const [kind, other] = CLASS_ITEM_KINDS.filter((one) => Object.hasOwn(value as object, one));
+    return kind !== undefined && other === undefined
+      ? kind
+      : throwUnexpectedValue(path, 'class-item');
+  },
+);
+
+const fileValidator = objectValidator({
+  raftarium: integerRangeValidator(CLASS_FILE_VERSION, RUN_FILE_VERSION),
+  name: validatorWithDefault('', title),
+  items: listValidator(MAX_CLASS_ITEMS, itemValidator),
+});

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { BUILT_IN_ITEMS, type ClassDocument } from '../../src/formats/class-document.js';
+import { formatClassFile, parseClassFile } from '../../src/formats/class-file.js';
+import { decodeClassLink, encodeClassLink } from '../../src/formats/class-link.js';
+import { decodeRunLink, packRunJson } from '../../src/formats/run-link.js';
+import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+
+const RUN = { raftarium: 1, seed: 7, agenda: [{ at: 300, do: 'kill', node: 'S1' }], from: 200 };
+const CLASS: ClassDocument = {
+  name: 'Week 4: 选举?',
+  items: [
+    { title: 'My run', run: RUN },
+    { title: '谁, a/b & 100% ~2c', logs: '1,2/1/-&names=a,b,c' },
+    { scenario: 'figure-8-saved' },
+    { title: 'Home work.', lesson: 'write' },
+  ],
+};
+const UNNAMED = { ...CLASS, name: '' };
+
+const problemsOf = (json: object) =>
+  parseClassFile(JSON.stringify({ raftarium: 12, name: 'A', ...json }));
+
+describe('The file of a class', () => {
+  it('keeps the whole class, including the start of a handwritten run', () => {
+    expect(parseClassFile(formatClassFile(CLASS))).toEqual({ ok: true, value: CLASS });
+  });
+
+  it.each([
+    [{ items: [{ scenario: 'figure-88' }] }, { path: 'items[0].scenario', nearest: 'figure-8' }],
+    [{ items: [{ title: 'A', run: { seed: 'x' } }] }, { path: 'items[0].run.seed' }],
+    [{ items: [{ title: 'A', logs: 'x' }] }, { path: 'items[0].logs' }],
+    [{ items: [{ lesson: 'write', scenario: 'figure-8' }] }, { expected: 'class-item' }],
+    [{ items: [], raftarium: 99 }, { kind: 'newer' }],
+    [{ items: [], seed: 1 }, { kind: 'not-a-class' }],
+  ])('names the problem in %j', (json, problem) => {
+    expect(problemsOf(json)).toMatchObject({ problems: [problem] });
+  });
+
+  it('is refused if it is too large', () => {
+    expect(problemsOf({ items: [], name: 'x'.repeat(5e6) })).toMatchObject({
+      problems: [{ kind: 'too-large' }],
+    });
+  });
+
+  it('reports a misspelled field inside a run', () => {
+    expect(problemsOf({ items: [{ title: 'A', run: { seed: 1, wacth: 'B' } }] })).toMatchObject({
+      ignored: [{ path: 'items[0].run.wacth' }],
+    });
+  });
+});
+
+const MAIL_DAMAGE: readonly ((link: string) => string)[] = [
+  ...['.', ',', ').', '%3E', '%E3%80%82', '”', '%20'].map((end) => (link: string) => link + end),
+  ...['%20', '\r\n', '%0A%3E%20'].map(
+    (wrap) => (link: string) => link.replaceAll(/.{7}/g, `$&${wrap}`),
+  ),
+];
+
+describe('The link to a class', () => {
+  it.each([CLASS, UNNAMED, { name: 'All', items: BUILT_IN_ITEMS }])(
+    'keeps the class "$name" and the position',
+    async (document) => {
+      expect(await decodeClassLink(`${await encodeClassLink(document)}&at=3`)).toEqual({
+        document,
+        at: 2,
+        problems: [],
+      });
+    },
+  );
+
+  it.each([CLASS, UNNAMED])(
+    'opens the class "$name" after punctuation or line wraps were added',
+    async (document) => {
+      const link = (await encodeClassLink(document))!;
+      for (const damage of MAIL_DAMAGE)
+        expect(await decodeClassLink(damage(link))).toEqual({ document, at: 0, problems: [] });
+    },
+  );
+
+  it('reports a cut at any place among the items, and keeps exactly the whole ones', async () => {
+    const link = (await encodeClassLink(CLASS))!;
+    const endOfRun = link.indexOf(',logs');
+    for (let length = 1; length < link.indexOf('&'); length++) {
+      const text = link.slice(0, length);
+      const whole = length === endOfRun ? 1 : text.split(',').length - 2;
+      const { document, problems } = await decodeClassLink(text);
+      expect([document.items, problems]).toEqual([
+        CLASS.items.slice(0, whole),
+        [{ kind: 'cut-class', items: whole }],
+      ]);
+    }
+  });
+
+  it.each(['run/Mine/izbUMT', 'run/Mi', 'ru', 'scenario/fig'])(
+    'reports that an older link is cut at %s',
+    async (end) => {
+      expect((await decodeClassLink(`lesson/write,${end}`)).problems).toEqual([
+        { kind: 'cut-class', items: 1 },
+      ]);
+    },
+  );
+
+  it.each(['lesson/nope', '100%'])(
+    'reports %s as unknown, and keeps the other items',
+    async (path) => {
+      expect(await decodeClassLink(`lesson/write,${path}`)).toMatchObject({
+        document: { items: [{ lesson: 'write' }] },
+        problems: [{ kind: 'unknown', path: `"${path}"` }],
+      });
+    },
+  );
+
+  it('keeps the spaces and punctuation of a handwritten title', async () => {
+    expect((await decodeClassLink('lesson/write/Who%20leads?')).document.items[0]?.title).toBe(
+      'Who leads?',
+    );
+  });
+});
+
+it('The link to a run opens after punctuation or line wraps were added', async () => {
+  const link = (await packRunJson(RUN, 8000))!;
+  for (const damage of MAIL_DAMAGE)
+    expect(await decodeRunLink(damage(link))).toEqual(parseScenario(RUN));
+});
