@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
-import { encodeRunLink } from '../src/formats/run-link.js';
+import { CLASS_KEY_PREFIX } from '../src/app/features/presenting/my-classes/storage-keys.js';
+import { storedClassOf } from '../src/app/features/presenting/my-classes/stored-class.js';
+import { runItemOf, type ClassItem } from '../src/formats/class-document.js';
 import { enPictureExport } from '../src/i18n/en/picture-export.js';
 import { en } from '../src/i18n/en/words.js';
 import { parseScenario } from '../src/teaching/scenarios/scenario-document.js';
@@ -9,7 +11,7 @@ import { median, type Measurement } from './measurements.js';
 const TYPED = 'Who wins the vote?';
 
 /** Returns a class item with the given number of pages. Its logs grow by one entry for every ten pages. */
-async function itemWithPages(pages: number): Promise<string> {
+function itemWithPages(pages: number): ClassItem {
   const times = Array.from({ length: pages - 2 }, (_, i) => 400 + 20 * i);
   const scenario = parseScenario({
     raftarium: 11,
@@ -22,17 +24,25 @@ async function itemWithPages(pages: number): Promise<string> {
     end: { at: 400 + 20 * pages, explains: 'result' },
   });
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.problems));
-  return `run/Writes/${await encodeRunLink(scenario.value)}`;
+  return runItemOf('Writes', scenario.value);
 }
 
-async function openClassEditor({ browser, url }: BenchBrowser, pages: number): Promise<Page> {
+async function openClassEditor(
+  { browser, url }: BenchBrowser,
+  pages: number,
+  classes = 1,
+): Promise<Page> {
   const page = await browser.newPage({ serviceWorkers: 'block' });
   await page.addInitScript(
-    (item) => {
-      localStorage.setItem('raftarium.class', JSON.stringify([item]));
+    ([prefix, count, stored]) => {
+      for (let id = 0; id < count; id++) localStorage.setItem(prefix + id, stored);
       window.print = () => {};
     },
-    await itemWithPages(pages),
+    [
+      CLASS_KEY_PREFIX,
+      classes,
+      JSON.stringify(storedClassOf({ name: 'Week', items: [itemWithPages(pages)] })),
+    ] as const,
   );
   await page.goto(`${url}?play=no`);
   await waitForConsole(page);
@@ -78,10 +88,27 @@ async function timePlan(
   return { busy, idle, print };
 }
 
-/** Measures how printing grows with the number of pages, and whether missing pictures delay typing. */
+/** Compares typing with 20 stored classes and with one. The two take turns, so that a busy machine slows both. */
+async function typingRatioOfManyClasses(
+  bench: BenchBrowser,
+  pages: number,
+  rounds: number,
+): Promise<number> {
+  async function timeWith(classes: number): Promise<number> {
+    const page = await openClassEditor(bench, pages, classes);
+    const ms = await timeTyping(page);
+    await page.close();
+    return ms;
+  }
+  const ratios: number[] = [];
+  while (ratios.length < rounds) ratios.push((await timeWith(20)) / (await timeWith(1)));
+  return median(ratios);
+}
+
+/** Measures how printing grows with the number of pages, and whether missing pictures or other classes delay typing. */
 export async function measureHandOut(
   bench: BenchBrowser,
-  { few, many } = { few: 10, many: 100 },
+  { few, many, rounds } = { few: 10, many: 100, rounds: 5 },
 ): Promise<readonly Measurement[]> {
   const small = await timePlan(bench, few);
   const large = await timePlan(bench, many);
@@ -94,6 +121,12 @@ export async function measureHandOut(
       value: large.busy / large.idle,
       unit: '×',
       atMost: 1.5,
+    },
+    {
+      name: 'hand-out.key-press.many-classes',
+      value: await typingRatioOfManyClasses(bench, many, rounds),
+      unit: '×',
+      atMost: 1.2,
     },
   ];
 }

@@ -92,7 +92,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   'app/features/real-systems': ['recordings', 'live-cluster'],
   'app/features/course': ['progress', 'submit-result', 'scenarios', 'comparison', 'lesson'],
   'app/features/explore': ['open-files', 'gallery', 'log-questions', 'break-it'],
-  'app/features/presenting': ['class', 'presenter'],
+  'app/features/presenting': ['my-classes', 'class', 'presenter'],
   'app/features/sharing': ['export', 'hand-out', 'share', 'embed'],
   'app/features/teacher-tools': ['lesson-editor', 'class-editor', 'marking'],
 };

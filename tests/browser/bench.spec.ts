@@ -49,7 +49,7 @@ test('The "marking" benchmark reports a finite value for each metric', async ({ 
 });
 
 test('The "hand-out" benchmark reports a finite value for each metric', async ({ bench }) => {
-  expectFinite(await measureHandOut(bench, { few: 3, many: 3 }));
+  expectFinite(await measureHandOut(bench, { few: 3, many: 3, rounds: 1 }));
 });
 
 test('The "phone" benchmark measures tap latency', async ({ bench }) => {

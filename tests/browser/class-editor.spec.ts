@@ -4,7 +4,7 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { addCrashOfLeader } from './support/class-editor-steps.js';
 import { expect, test } from './support/fixtures.js';
 
-const { editor } = words.presenter;
+const { editor, classes } = words.presenter;
 const QUESTION = 'Who leads next?';
 
 const button = (page: Page, name: string): Locator =>
@@ -59,7 +59,7 @@ test('The keyboard presents from the start, and Escape returns to the stop that 
   const firstHeadline = await headlineField(page).inputValue();
   await stops.nth(3).click();
   await headlineField(page).focus();
-  for (let i = 0; i < 5; i++) await page.keyboard.press('Shift+Tab');
+  for (let i = 0; i < 6; i++) await page.keyboard.press('Shift+Tab');
   await expect(button(page, editor.start)).toBeFocused();
   await button(page, editor.startAtBeginning).press('Enter');
   await expect(page).toHaveURL(/#class=/);
@@ -99,3 +99,68 @@ for (const item of ['logs/Mine/1~2f1~2f1', 'comparison/pre-vote'])
     await page.keyboard.press('PageUp');
     await expect(end).toBeHidden();
   });
+
+test('Undo brings back a headline that was overwritten, and leaves the focus in its field', async ({
+  app,
+  page,
+}) => {
+  await (await addCrashOfLeader(app)).nth(2).click();
+  for (const text of [QUESTION, 'Oops']) {
+    await headlineField(page).press('Control+a');
+    await page.keyboard.type(text);
+  }
+  await page.keyboard.press('Control+z');
+  await expect(headlineField(page)).toHaveValue(QUESTION);
+  await expect(headlineField(page)).toBeFocused();
+  await expect(page.frameLocator('.class-editor-picture iframe').locator('h1')).toHaveText(
+    QUESTION,
+  );
+  await page.reload();
+  await button(page, words.page.playback.redo).click();
+  await expect(headlineField(page)).toHaveValue('Oops');
+});
+
+test('Share saves the whole class, and its file opens in My classes', async ({ app, page }) => {
+  await addCrashOfLeader(app);
+  await page.getByLabel(classes.name).fill('Week 4');
+  await button(page, words.page.share.title).click();
+  await page.getByRole('tab', { name: words.share.tabs.file }).click();
+  const saving = page.waitForEvent('download');
+  await page.locator('.share').getByRole('button', { name: words.share.save }).click();
+  const file = await saving;
+  expect(file.suggestedFilename()).toBe('Week-4.json');
+  await page.keyboard.press('Escape');
+  for (const name of [classes.title, classes.delete, classes.title])
+    await button(page, name).click();
+  await expect(page.locator('.class-editor-item')).toHaveCount(0);
+  await expectNoAxeViolations(page, 'My classes', '.sheet');
+  await page.getByLabel(classes.openFile).setInputFiles(await file.path());
+  await expect(page.getByLabel(classes.name)).toHaveValue('Week 4');
+  await expect(page.locator('.class-editor-item')).toHaveCount(1);
+});
+
+test('A hosted class gets corrections, and can be edited and presented although no link could hold it', async ({
+  app,
+  page,
+}) => {
+  const filler = Array.from({ length: 100 }, () => ({ title: '长'.repeat(80), lesson: 'write' }));
+  let title = 'Tpyo';
+  await page.route('**/week.json', (route) => {
+    const run = { seed: 1, title, end: { at: 300, title: QUESTION } };
+    return route.fulfill({
+      json: { raftarium: 12, name: 'Week 4', items: [{ title, run }, ...filler] },
+    });
+  });
+  await app.open('/?lesson=week.json.');
+  await expect(app.headlineRegion).toContainText('Tpyo');
+  title = 'Typo';
+  await page.reload();
+  await expect(app.headlineRegion).toContainText('Typo');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('Week 4');
+  for (const name of [words.page.top.menu, classes.edit]) await button(page, name).click();
+  await headlineField(page).fill('Mine');
+  await button(page, editor.startAtBeginning).click();
+  await expect(page).toHaveURL(/\/#class=$/);
+  await page.reload();
+  await expect(page.locator('.class-name')).toContainText('1/101 Mine');
+});

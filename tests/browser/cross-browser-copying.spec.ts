@@ -121,8 +121,9 @@ test('The panel and the sheets copy during the click', async ({ visit }) => {
     await visitor.clickControl(sheets.lessons);
     await visitor.clickControl(sheets.class);
     await visitor.clickControl(words.presenter.editor.addRun, '.sheet button');
-    await visitor.clickControl(words.presenter.editor.links, '.sheet button');
-    expect(await copyAndPaste(visitor, words.presenter.editor.copy)).toContain('#class=');
+    await visitor.expectText('.class-editor-item', /./);
+    await visitor.clickControl('', '.to-share');
+    expect(await copyAndPaste(visitor, share.copy)).toContain('#class=');
   });
 
   await test.step('The link to a question in Break it', async () => {

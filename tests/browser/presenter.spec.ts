@@ -170,15 +170,14 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   for (const [link, refusal] of [
     ['1 1 2', ownItem.notALink],
     ['?lesson=mine.json', ownItem.remote],
-    [`#logs=1/1/1&${','.repeat(30_000)}`, ownItem.tooLong],
   ] as const) {
     await page.getByLabel(ownItem.link).fill(link);
     await click(ownItem.add);
     await expect(page.locator('.class-editor [role="alert"]')).toHaveText(refusal);
   }
   await page.getByRole('textbox', { name: ownItem.title }).fill('Who leads?');
-  await page.getByLabel(ownItem.hideAnswers).check();
   await page.getByLabel(ownItem.link).fill('https://raftarium.example/#logs=1,1,2/1,1/1,1,2');
+  await page.getByLabel(ownItem.hideAnswers).check();
   await click(ownItem.add);
   await expect(page.locator('.class-editor-item')).toHaveCount(1);
   await click(editor.addOther);

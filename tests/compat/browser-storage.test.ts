@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { savePresenterMode } from '../../src/app/features/presenting/presenter/presenter-mode-storage.js';
 import { keepPresenterWindowForReload } from '../../src/app/features/presenting/presenter/presenter-window-lifecycle.js';
-import { saveStoredItemNames } from '../../src/app/features/presenting/class/stored-item-names.js';
 import { saveChallengeScore } from '../../src/app/features/course/scenarios/challenge-scores.js';
 import {
   answerLessonQuestion,
@@ -105,11 +104,6 @@ describe('localStorage', () => {
   it('holds the best result of each challenge in its released form', () => {
     saveChallengeScore('two-leaders', 3);
     expect([...local]).toEqual([['raftarium.challenges', '{"two-leaders":3}']]);
-  });
-
-  it('holds the class in its released form', () => {
-    saveStoredItemNames(['figure-8']);
-    expect([...local]).toEqual([['raftarium.class', '["figure-8"]']]);
   });
 
   it('holds the progress in a lesson with the released fields', () => {

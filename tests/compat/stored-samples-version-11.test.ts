@@ -1,13 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
-import { openClassEntry } from '../../src/app/features/teacher-tools/class-editor/open-entry.js';
-import {
-  itemOfEntry,
-  loadClassEntries,
-} from '../../src/app/features/teacher-tools/class-editor/class-storage.js';
+import { openForEditing } from '../../src/app/features/teacher-tools/class-editor/scratch-item.js';
 import { withRestoredText } from '../../src/app/features/teacher-tools/class-editor/stop-editing.js';
 import { makeGoalMove } from '../../src/app/features/course/lesson/goal-runner.js';
-import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import { lessonGoalOf } from '../../src/app/store/state/app-state.js';
@@ -27,6 +22,8 @@ import {
   openWithoutNotes,
   stubAddress,
   stubBrowserStorage,
+  itemsOfLink,
+  migratedItems,
 } from './stored-samples.js';
 
 /* Files, links and browser storage of release 888b1a75. Every later release must read them in the same way. */
@@ -36,7 +33,8 @@ const classLink = () => readSample('class-link.txt').trim();
 const openFile = (name: string) =>
   openWithoutNotes(documentOf(parseRunFile(readSample(name), 0)), descriptionWithOutline);
 const newPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
-const openStoredItem = (index: number) => openClassEntry(newPage(), loadClassEntries()[index]!);
+const openStoredItem = async (index: number) =>
+  openForEditing(newPage(), (await migratedItems())[index]!);
 
 async function openItemLink(): Promise<Raftarium> {
   const link = readSample('item-link.txt').trim().replace('#run=', '');
@@ -84,10 +82,10 @@ it('opens the file of version 11 with S3 cut off', () => {
 });
 
 it.each([
-  ['the class link', () => parseClassHash(classLink()).items],
-  ['the stored class', () => loadClassEntries().map(itemOfEntry)],
-])('reads the three items in %s', (_, readItems) => {
-  expect(readItems()).toMatchObject([
+  ['the class link', () => itemsOfLink(classLink())],
+  ['the stored class', migratedItems],
+])('reads the three items in %s', async (_, readItems) => {
+  expect(await readItems()).toMatchObject([
     { title: RUN_TITLE },
     { title: 'Leader crash' },
     { title: 'Homework, part 1', lesson: 'write' },

@@ -1,7 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { activeStepAtPlayhead } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { exitPageMode } from '../../src/app/shell/exit-page-mode.js';
 import { isOnClassDetour } from '../../src/app/store/modes/class-item.js';
@@ -18,6 +17,8 @@ import {
   openItemOfLink,
   openWithoutNotes,
   stubAddress,
+  itemsOfLink,
+  migratedItems,
 } from './stored-samples.js';
 
 /* Files, links, results and browser storage of release 7cff5ffc. Every later release must read them in the same way. */
@@ -71,12 +72,20 @@ it('opens the file of version 9 with its foreign commands', () => {
   expect(summarize(open(readSample('run-version-9.json')))).toMatchObject(RUN_OF_VERSION_9);
 });
 
-it('reads the titles in the class link', () => {
-  expect(parseClassHash(classLink()).items).toMatchObject([
+it('reads the titles in the class link', async () => {
+  expect(await itemsOfLink(classLink())).toMatchObject([
     { title: '=1+1 <b>x</b>, 50% & ~选举/2' },
     { title: 'Who can lead?' },
     { title: 'Week 3: Élections, 选举' },
   ]);
+});
+
+it('makes the stored class the first of My classes', async () => {
+  localStorage.setItem(
+    'raftarium.class',
+    JSON.stringify(classLink().replace('#class=', '').split(',')),
+  );
+  expect(await migratedItems()).toEqual(await itemsOfLink(classLink()));
 });
 
 it('opens the pasted run in the class link at its start', async () => {

@@ -2,10 +2,16 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
 import { buildLessonResult } from '../../src/app/features/course/submit-result/submit-result.js';
-import { openClassFromHash } from '../../src/app/features/presenting/class/class-runner.js';
+import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
+import { ClassLibrary } from '../../src/app/features/presenting/my-classes/class-library.js';
+import { migrateLegacyClass } from '../../src/app/features/presenting/my-classes/legacy-class.js';
+import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
+import { createDrafts } from '../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';
+import type { ClassItem } from '../../src/formats/class-document.js';
+import { decodeClassLink } from '../../src/formats/class-link.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
@@ -64,4 +70,14 @@ export function installSamplesOf(release: string): (name: string) => string {
   afterEach(() => void vi.unstubAllGlobals());
 
   return readSample;
+}
+
+export const itemsOfLink = async (link: string): Promise<readonly ClassItem[]> =>
+  (await decodeClassLink(link.replace('#class=', ''))).document.items;
+
+/** Returns the items of the first class, after the stored class of an earlier release has been migrated. */
+export async function migratedItems(): Promise<readonly ClassItem[]> {
+  const library = new ClassLibrary(createDrafts(() => false));
+  await migrateLegacyClass(library, 'Class 1');
+  return classDocumentOf(library.list()[0]!.stored).items;
 }

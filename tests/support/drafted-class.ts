@@ -1,9 +1,9 @@
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
 import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
-import { parseClassHash } from '../../src/app/features/presenting/class/class-items.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { decodeClassLink } from '../../src/formats/class-link.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import { loadedWords, loadLanguage } from '../../src/i18n/languages.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
@@ -15,7 +15,7 @@ import { TestRun } from './test-run.js';
 export async function openItemNamed(name: string): Promise<Raftarium> {
   await loadLanguage('en');
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  await openClassItem(page, parseClassHash(`#class=${name}`).items[0]!, 1, () => {});
+  await openClassItem(page, (await decodeClassLink(name)).document.items[0]!, 1, () => {});
   return page;
 }
 

@@ -1,4 +1,12 @@
 export class MemoryStorage extends Map<string, string> {
+  get length(): number {
+    return this.size;
+  }
+
+  key(index: number): string | null {
+    return [...this.keys()][index] ?? null;
+  }
+
   getItem(key: string): string | null {
     return this.get(key) ?? null;
   }

@@ -16,7 +16,7 @@ export function LoadProblemsBanner() {
   return (
     <div className="banner" role="alert">
       <p>
-        {!problems.some(({ kind }) => kind === 'no-room' || kind === 'outgrown') && (
+        {!problems.some(({ kind }) => ['no-room', 'outgrown', 'cut-class'].includes(kind)) && (
           <b>{words.title}. </b>
         )}
         {problems.map((problem) => formatFileProblem(problem, words)).join(' ')}

@@ -5,6 +5,7 @@ import { OpenFullPageLink } from '../features/sharing/embed/lazy.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
 import { openPresenterWindow } from '../features/presenting/presenter/presenter-window-lifecycle.js';
 import { ShareMenu } from '../features/sharing/share/share-menu.js';
+import { isInClass } from '../store/modes/class-item.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';
 import { BrandLogo, ChineseLanguageIcon } from '../ui/icons.js';
 import { isEmbedded } from '../ui/is-embedded.js';
@@ -14,6 +15,7 @@ import { SheetToggleButton } from '../ui/sheet-button.js';
 import { AppearanceSettings } from './appearance-settings.js';
 import { PageModeBar } from './page-mode-bar.js';
 import { goHome } from './exit-page-mode.js';
+import { EditClassButton } from '../features/presenting/class/lazy.js';
 
 /** One button for each feature, and Exit. `top-bar.css` moves the buttons that do not fit into ☰. */
 export function TopBar() {
@@ -132,10 +134,12 @@ function ToolButtons() {
 function PresenterButtons(): Markup {
   const { raftarium } = useApp();
   const { sheets, top } = useWords();
+  const hasClass = useAppState(isInClass);
   return (
     <>
       <SheetToggleButton sheet="setup">{sheets.setup}</SheetToggleButton>
       <ShareMenu />
+      <Suspense>{hasClass && <EditClassButton />}</Suspense>
       <button
         type="button"
         className="to-presenter-window"

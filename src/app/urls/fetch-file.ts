@@ -3,6 +3,8 @@ import { decodeIfEncoded } from '../../formats/decode-if-encoded.js';
 /** A file from the user, or something that can be read like one. */
 export interface InputFile {
   readonly name: string;
+  /** Set if the file was fetched. */
+  readonly url?: string;
   readonly size: number;
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
@@ -19,7 +21,7 @@ export async function fetchFile(url: string): Promise<InputFile | null> {
     if (!response.ok) return null;
     const blob = await response.blob();
     const name = decodeIfEncoded(url.split(/[?#]/)[0]?.split('/').at(-1) ?? url);
-    return { name, size: blob.size, arrayBuffer: () => blob.arrayBuffer() };
+    return { name, url, size: blob.size, arrayBuffer: () => blob.arrayBuffer() };
   } catch {
     return null;
   }

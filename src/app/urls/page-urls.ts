@@ -58,9 +58,13 @@ export function lessonNameInUrl(url: UrlParts = window.location): string | null 
   return nameInUrl(url, 'lesson/', LESSON_HASH_PREFIX);
 }
 
-/** The URL after `?lesson=`, of a lesson or challenge on another server; null if there is none. */
+/** The URL after `?lesson=`, of a lesson, challenge or class on another server; null if there is none. */
 export function remoteLessonUrl({ search }: Pick<URL, 'search'> = window.location): string | null {
-  return new URLSearchParams(search).get(LESSON_URL_PARAM);
+  // Punctuation after the file's name belongs to the sentence around the link.
+  return (
+    new URLSearchParams(search).get(LESSON_URL_PARAM)?.replace(/(?<=\.json)[\s>\p{P}]+$/u, '') ??
+    null
+  );
 }
 
 type UrlParts = Pick<URL, 'hash' | 'href'>;

@@ -14,6 +14,9 @@ export function rememberRemoteLessonUrl({ parts }: Lesson, url: string): void {
 /** A link that fetches this lesson from its server; null for any other run. */
 export function remoteLessonLink({ runDescription }: ScenarioDocument): string | null {
   const url = runDescription?.lesson && urlByLesson.get(runDescription.lesson.parts);
-  if (url === undefined) return null;
+  return url === undefined ? null : linkToHostedFile(url);
+}
+
+export function linkToHostedFile(url: string): string {
   return `${pageBaseUrl()}?${LESSON_URL_PARAM}=${encodeURIComponent(url).replaceAll(/%3A|%2F/g, decodeURIComponent)}`;
 }

@@ -5,7 +5,6 @@ export const enPresenter = {
       'Play with the cluster, and then add your run here. It becomes a series of stops that you can edit, present and print.',
     addRun: 'Add my current run',
     addOther: 'Add a scenario, lesson or link',
-    addOpenClass: 'Add the items of the open class',
     untitled: 'My run',
     separator: ', ',
     topics: {
@@ -47,19 +46,31 @@ export const enPresenter = {
     stepForward: 'Step forward',
     openAsRun: 'Continue this run',
     putBack: (title: string) => `Put my run back into “${title}”`,
-    links: 'Get a link',
+    links: 'Link to this item',
     itemLink: 'Link to this item alone',
     itemEmbed: 'Code that embeds this item',
     copyCode: 'Copy code',
     opening: 'Opening…',
+    itemTooLong:
+      'This item is too long for a link of its own. Use Share to hand out the whole class.',
+    stopsReplaced: (count: number) =>
+      count === 0
+        ? 'The stops after your change are new. No typed text was replaced.'
+        : `The stops after your change are new. They replace ${count} ${count === 1 ? 'stop' : 'stops'} with typed text, which Undo brings back.`,
+    history: {
+      undo: (name: string) => `Your last change to “${name}” was undone.`,
+      redo: (name: string) => `Your change to “${name}” was made again.`,
+    },
     notices: {
+      conflict:
+        'Another tab has changed the same part, so its version was kept. Check the list for two versions of an item.',
+      classDeleted: 'The class was deleted. You can restore it in My classes.',
+      classAdded: 'Added to My classes. Your other classes are unchanged.',
+      classFound: 'You already have this class, so your copy was opened.',
       stopDeleted: 'The stop was deleted.',
       runContinues: 'The stops that repeat the previous item were left out. Undo brings them back.',
       runTrimmed: 'The earlier stops were deleted.',
-      editsKept: 'Undo has kept what you added, because you have edited it since.',
       itemRemoved: 'The item was removed.',
-      stopsReplaced:
-        'The stops after your change are new. Undo adds the earlier version to the plan.',
       lastStop:
         'A run needs at least one stop after its title. Add another stop first, or remove the item.',
       tooManyStops: 'This run cannot have more stops. Delete one first.',
@@ -68,35 +79,51 @@ export const enPresenter = {
         'A class cannot contain a recording or real servers. Add a simulated run instead.',
       runTooLong:
         'This run is too long for a class. Save it as a file from Share, or make a shorter run.',
-      classTooLong:
-        'This class is too long for a link. You can still present and print it. To share it, remove an item.',
-      notSaved: 'Your browser could not save the plan. Copy its link before you close this tab.',
     },
-    itemTooLong: (title: string) =>
-      `“${title}” is too long to present or link. Your text is saved. Shorten it, or delete some stops.`,
     what: 'Lesson or scenario',
     lessons: 'Lessons',
     add: 'Add',
     earlier: (title: string) => `Move “${title}” up`,
     later: (title: string) => `Move “${title}” down`,
     remove: (title: string) => `Remove “${title}”`,
-    link: 'Link to this class',
     copy: 'Copy link',
     copied: 'Copied',
     start: 'Present from here',
     startAtBeginning: 'Present from the start',
   },
+  classes: {
+    title: 'My classes',
+    name: 'Name of this class',
+    defaultName: (number: number) => `Class ${number}`,
+    itemCount: (count: number) => `${count} ${count === 1 ? 'item' : 'items'}`,
+    onlyHere: 'Your classes are only in this browser until you save each as a file.',
+    notSaved: (name: string) =>
+      `This browser could not store “${name}”. Save it as a file before you close this tab.`,
+    create: 'New',
+    rename: 'Rename',
+    duplicate: 'Duplicate',
+    delete: 'Delete',
+    openFile: 'Open a class file',
+    pasteLink: 'Or paste the link to a class',
+    openLink: 'Open',
+    notALink: 'No class was found at this link. Open the class, and copy its link from Share.',
+    deleted: 'Recently deleted',
+    restore: 'Restore',
+    added: (time: Date) =>
+      `added ${time.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' })}`,
+    viewing: (name: string) =>
+      `You were viewing ${name === '' ? 'a class' : `“${name}”`}. Viewing a class does not store it.`,
+    edit: 'Edit this class',
+  },
   ownItem: {
-    link: 'Or paste a link to your own run, logs or lesson',
+    link: 'Or paste a link to your own run, logs, lesson or class',
     title: 'Title',
     hideAnswers: 'Hide the answers at first',
     add: 'Insert link',
     notALink:
-      'This is not a link to your own run, logs or lesson. Open your example, and copy its link from Share. Built-in lessons and scenarios are in the list above.',
+      'This is not a link to your own run, logs, lesson or class. Open your example, and copy its link from Share. Built-in lessons and scenarios are in the list above.',
     remote:
       'This link loads a file from a server, so it would not work offline. For a lesson, open the link, and copy a new one from Share.',
-    tooLong:
-      'This example would make the link to the class too long. Remove another example, or plan a second class.',
   },
   presenterWindow: {
     title: 'Lecturer’s window · Raftarium',

@@ -10,7 +10,24 @@ export const enShare = {
   },
   link: 'Link to this run',
   copy: 'Copy link',
-  addToClass: 'Add to my class',
+  addToClass: (name: string) => `Add to my class “${name}”`,
+  class: {
+    link: 'Link to this class',
+    note: 'The link contains the whole class as it is now. After a correction, copy a new link.',
+    hostedNote: 'The link opens the whole class from its file, with any later corrections.',
+    copied: 'Copied. The link opens the whole class.',
+    longLink: 'This link is so long that a mail program may cut it.',
+    noLink: 'This class is too long for a link. You can still present it, print it and save it.',
+    frame: 'Code to embed this class',
+    frameNote: 'Use this code to embed the whole class in a course page.',
+    pdfNote: 'The hand-out contains the whole class, with one page for each stop.',
+    fileNote:
+      'The file contains the whole class. To open it again, choose it in My classes, or drop it on the page.',
+    hosting:
+      'For a short link that also gets your later corrections, put the class’s file on a web server, and hand out:',
+    fileAddress: 'ADDRESS-OF-THE-FILE',
+    empty: 'This class has no items to share yet.',
+  },
   localLink: {
     warning: 'This link opens only on this computer.',
     advice:
@@ -68,7 +85,7 @@ export const enShare = {
     'The file contains the whole run. To open it again, choose Scenarios, or drop it on the page.',
   save: 'Save as file',
   openNote:
-    'Open a recording of your own Raft, or a saved run. You can also drop it on the page, or paste it.',
+    'Open a recording of your own Raft, or a saved run or class. You can also drop it on the page, or paste it.',
   ownRaft: {
     check: 'Check one server against Figure 2, over HTTP:',
     watch: 'Watch three of your servers live on this page:',

@@ -4,7 +4,22 @@ export const zhShare: ShareWords = {
   tabs: { link: '链接', picture: '图片', clip: '动画', pdf: 'PDF', embed: '嵌入', file: '文件' },
   link: '这次运行的链接',
   copy: '复制链接',
-  addToClass: '加入备课',
+  addToClass: (name) => `加入备课“${name}”`,
+  class: {
+    link: '这堂课的链接',
+    note: '链接包含这堂课现在的全部内容。修改之后，请重新复制链接。',
+    hostedNote: '链接会从文件打开整堂课，以后的修改也会生效。',
+    copied: '已复制。链接会打开整堂课。',
+    longLink: '这个链接很长，可能会被邮件程序截断。',
+    noLink: '这堂课太长，无法生成链接，但仍可演示、打印和保存。',
+    frame: '这堂课的嵌入代码',
+    frameNote: '用这段代码可以把整堂课嵌入课程网页。',
+    pdfNote: '讲义包含整堂课，每站一页。',
+    fileNote: '文件包含整堂课。要再次打开，请在“我的备课”中选择它，或把它拖到页面上。',
+    hosting: '如果想要一个简短、以后还能修改内容的链接，请把这堂课的文件放到网站上，再分发：',
+    fileAddress: '文件的网址',
+    empty: '这堂课还没有可分享的内容。',
+  },
   localLink: {
     warning: '这个链接只能在这台电脑上打开。',
     advice:

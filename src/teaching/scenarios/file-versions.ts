@@ -57,6 +57,15 @@ const DESCRIPTION_VERSIONS: readonly {
     isNeededBy: ({ headline }) => headline !== undefined,
   },
   {
+    // A longer explanation than older releases accept
+    version: 12,
+    isNeededBy: ({ stops = [], end }) =>
+      [...stops, end]
+        .flatMap((stop) => [stop?.why ?? '', stop?.original?.why ?? ''])
+        .flatMap((why) => (typeof why === 'string' ? why : Object.values(why)))
+        .some(({ length }) => length > 300),
+  },
+  {
     // A picture that chooses the view, or what its entries show
     version: 12,
     isNeededBy: (description) =>

@@ -10,7 +10,10 @@ export async function addCrashOfLeader(app: RaftariumPage): Promise<Locator> {
   await app.advance(500);
   await app.action('crashLeader').click();
   await app.advance(1000);
-  for (const name of [words.page.share.title, words.share.addToClass])
+  for (const name of [
+    words.page.share.title,
+    words.share.addToClass(words.presenter.classes.defaultName(1)),
+  ])
     await app.page.getByRole('button', { name, exact: true }).click();
   const stops = app.page.locator('.class-editor-strip button');
   await stops.first().waitFor();

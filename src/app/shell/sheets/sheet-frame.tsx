@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useRef } from 'react';
-import { LoadProblemsBanner } from '../../navigation/lazy.js';
+import { LoadProblemsBanner, LoadWarningsBanner } from '../../navigation/lazy.js';
 import { BreakItSheet } from '../../features/explore/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/controls/setup/lazy.js';
 import { HelpSheet } from '../../features/panels/help/lazy.js';
@@ -44,11 +44,14 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   const section = useRef<HTMLElement>(null);
   useEffect(() => moveFocusIntoSheet(section.current, raftarium), [raftarium]);
   const hasProblems = useAppState(({ problems }) => problems.length > 0);
+  // Only the class editor stays open when it opens a file.
+  const hasWarnings = useAppState(({ loadNotes }) => sheet === 'class' && loadNotes !== null);
   const Content = CONTENT_BY_SHEET[sheet];
   return (
     <section className="sheet scrolling" aria-label={words[sheet]} ref={section} tabIndex={-1}>
       {/* Show load errors here, because the sheet hides the headline, where they normally appear. */}
       <Suspense>{hasProblems && <LoadProblemsBanner />}</Suspense>
+      <Suspense>{hasWarnings && <LoadWarningsBanner />}</Suspense>
       <Suspense>
         <Content />
       </Suspense>

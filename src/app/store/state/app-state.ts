@@ -1,5 +1,6 @@
 import type { Branch } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
+import type { ClassDocument } from '../../../formats/class-document.js';
 import type {
   DecisionOutcome,
   PredictionQuestion,
@@ -211,8 +212,9 @@ export type SheetName =
 
 /** A sequence of lessons and scenarios that a lecturer presents. */
 export interface ActiveClass {
-  /** The names of its items, in order. */
-  readonly items: readonly string[];
+  readonly document: ClassDocument;
+  /** The URL of the class's file, if it was opened with `?lesson=`. */
+  readonly url: string | null;
   /** The index of the current item. */
   readonly at: number;
   /** The URL hash of the class at its current item. */

@@ -26,14 +26,40 @@ export function readStoredFields(area: StorageArea, key: string): Record<string,
   return typeof stored === 'object' ? { ...stored } : {};
 }
 
-/** Stores a value as JSON, or removes it if it is undefined. Returns false if storage is full or forbidden. */
-export function writeStored(area: StorageArea, key: string, value: unknown): boolean {
+/** Returns the keys with a prefix, in alphabetical order; none if storage is forbidden. */
+export function storedKeys(area: StorageArea, prefix: string): readonly string[] {
   try {
-    if (value === undefined) storageOf(area).removeItem(key);
-    else storageOf(area).setItem(key, JSON.stringify(value));
+    const storage = storageOf(area);
+    const keys = Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? '');
+    return keys.filter((key) => key.startsWith(prefix)).toSorted();
+  } catch {
+    return [];
+  }
+}
+
+/** Starts the keys of earlier versions of the user's work. The oldest must come first in alphabetical order. */
+export const HISTORY_KEY_PREFIX = 'raftarium.history.';
+
+/**
+ * Stores a value as JSON, or removes it if it is undefined. If storage is full, history is dropped to make room.
+ * Returns false if that does not help, or if storage is forbidden.
+ */
+export function writeStored(area: StorageArea, key: string, value: unknown): boolean {
+  const text = JSON.stringify(value);
+  if (tryWrite(area, key, text)) return true;
+  for (const oldest of storedKeys(area, HISTORY_KEY_PREFIX))
+    if (tryWrite(area, oldest, undefined) && tryWrite(area, key, text)) return true;
+  if (value !== undefined && !key.startsWith(HISTORY_KEY_PREFIX))
+    globalThis.dispatchEvent?.(new Event(SAVE_FAILED_EVENT));
+  return false;
+}
+
+function tryWrite(area: StorageArea, key: string, text: string | undefined): boolean {
+  try {
+    if (text === undefined) storageOf(area).removeItem(key);
+    else storageOf(area).setItem(key, text);
     return true;
   } catch {
-    if (value !== undefined) globalThis.dispatchEvent?.(new Event(SAVE_FAILED_EVENT));
     return false;
   }
 }

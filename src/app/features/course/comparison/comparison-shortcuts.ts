@@ -30,8 +30,7 @@ export function interceptComparisonKeys(
     const leavesComparison =
       activeClass !== null && (isAtEdge(direction) || activeClass.slideAt(state) === 'end');
     if (!leavesComparison) runs.step(direction);
-    else if (activeClass.items[activeClass.at] === `comparison/${state.comparison}`)
-      activeClass.stepToItem(direction);
+    else if (activeClass.comparison === state.comparison) activeClass.stepToItem(direction);
     // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
     // Exit.
     else raftarium.setComparison(null);

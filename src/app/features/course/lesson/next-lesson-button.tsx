@@ -37,7 +37,7 @@ export function NextLessonButton({
   }
   const courseLabel = next === undefined ? words.toList : words.toNext;
   const secondPart =
-    activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.items);
+    activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.document.items);
   return (
     <>
       {secondPart && (

@@ -1,3 +1,4 @@
+import type { ClassItem } from '../../../../formats/class-document.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
 import {
@@ -76,9 +77,13 @@ export function adjacentLesson(
 export function omittedSplitLessonHalf(
   course: readonly RunDescription[],
   runDescription: RunDescription,
-  items: readonly string[],
+  items: readonly ClassItem[],
 ): RunDescription | undefined {
   const next = adjacentLesson(course, runDescription, 1);
-  if (next === undefined || items.includes(`lesson/${lessonIdOf(next)}`)) return undefined;
+  if (
+    next === undefined ||
+    items.some((item) => 'lesson' in item && item.lesson === lessonIdOf(next))
+  )
+    return undefined;
   return versionKeyCoversLesson(lessonIdOf(runDescription), lessonIdOf(next)) ? next : undefined;
 }

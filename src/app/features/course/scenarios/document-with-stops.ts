@@ -30,7 +30,7 @@ export function documentWithStops(
   const [first, last] = [stops[0], stops.at(-1)];
   if (first === undefined || last === undefined) throw new RangeError('a scenario needs a stop');
   const start = savedPointOf(first);
-  const eventsAt = (point: RunPoint): number => playTo(run, id, point).world.events;
+  const eventsAt = (point: RunPoint): number => momentAtPoint(run, id, point).world.events;
   // A script needs no recorded future, which Space-time would give away.
   const isScripted = actions.length === 0 && (run.origin.agenda ?? []).length > 0;
   const events = Math.max(eventsAt(isScripted ? start : last), (actions.at(-1)?.after ?? -1) + 1);
@@ -63,7 +63,7 @@ export function documentWithStops(
   };
 }
 
-function playTo(run: Run, id: number, point: RunPoint): Moment {
+export function momentAtPoint(run: Run, id: number, point: RunPoint): Moment {
   let moment = momentBeforeTime(run, id, point.at);
   while (!isNextEventPast(point, moment.world, run.nextAt(id, moment)))
     moment = run.peek(id, moment);

@@ -11,7 +11,10 @@ export function openRelatedScenario(raftarium: Raftarium, name: ScenarioName): v
   const activeClass = presentedClass(raftarium.store.getState());
   const neighbours =
     activeClass === null ? [] : [activeClass.at + 1, activeClass.at - 1, activeClass.at];
-  const position = neighbours.find((i) => activeClass?.items[i] === `scenario/${name}`);
+  const position = neighbours.find((i) => {
+    const item = activeClass?.document.items[i];
+    return item !== undefined && 'scenario' in item && item.scenario === name;
+  });
   if (position === undefined) openScenario(raftarium, name);
   else activeClass?.openItem(position);
 }

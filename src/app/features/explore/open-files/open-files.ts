@@ -1,12 +1,17 @@
 import type { ValidationResult } from '../../../../core/history/json-validators.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
 import { decodeTextFile } from '../../../../formats/decode-text-file.js';
-import { parseRunFile, looksLikeRunFile } from '../../../../formats/run-file.js';
+import {
+  parseRunFile,
+  looksLikeRunFile,
+  looksLikeClassFile,
+} from '../../../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../../../formats/diagnose-json-errors.js';
 import { decodeRunLink } from '../../../../formats/run-link.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
 import { fetchFile, type InputFile } from '../../../urls/fetch-file.js';
+import { loadClass } from '../../presenting/class/lazy.js';
 import { loadTraceReport } from '../../real-systems/recordings/lazy.js';
 import type { TraceInputFile } from '../../../../external/traces/parse-trace.js';
 import { precompressTraceFiles } from '../../../store/runs/stored-trace-files.js';
@@ -73,7 +78,7 @@ export async function openRunLink(raftarium: Raftarium, text: string): Promise<b
 export const MAX_OPENED_BYTES = 100_000_000;
 
 /**
- * Opens any files from the user: a saved run, or one or several files recorded by another Raft. Their content
+ * Opens any files from the user: a saved run, classes, or one or several files recorded by another Raft. Their content
  * decides which it is. Returns whether they were opened.
  */
 export async function openUserFiles(
@@ -104,6 +109,9 @@ export async function openUserFiles(
   }
   const [first] = files;
   if (first === undefined) return false;
+  const texts = files.map(({ text }) => text);
+  if (texts.some(looksLikeClassFile))
+    return (await loadClass()).openClassFiles(raftarium, texts, inputs[0]?.url);
   const { looksLikeTrace } = await import('../../../../external/traces/parse-trace.js');
   // Parse anything that resembles a run file as one, so that the author of a handwritten file sees its JSON errors.
   if (files.length === 1 && looksLikeRunFile(first.text) && !looksLikeTrace(first.text)) {
@@ -122,8 +130,12 @@ export async function openUserFiles(
 
 const PASTED_FILE_NAME = '📋';
 
-export const openPastedText = (raftarium: Raftarium, text: string): Promise<boolean> =>
-  openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
+export async function openPastedText(raftarium: Raftarium, text: string): Promise<boolean> {
+  const isEditingClass = raftarium.store.getState().sheet === 'class';
+  if (isEditingClass && (await (await loadClass()).openPastedClassLink(raftarium, text)))
+    return true;
+  return openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
+}
 
 export async function openFilesFromUrls(
   raftarium: Raftarium,

@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { MenuButton } from '../../../ui/menu.js';
-import { findClassItem } from './class-items.js';
+import { EditClassButton } from './edit-class-button.js';
 import { useClassTitleLookup } from './use-item-titles.js';
 import { isOnClassDetour } from '../../../store/modes/class-item.js';
 import './class-menu.css';
@@ -10,8 +10,7 @@ import './class-menu.css';
 /** The titles of the current class's items, in order. */
 function useClassTitles(): readonly string[] {
   const titleFor = useClassTitleLookup();
-  const names = useAppState((state) => state.activeClass?.items) ?? [];
-  return names.flatMap((name) => findClassItem(name) ?? []).map(titleFor);
+  return useAppState((state) => state.activeClass?.document.items)?.map(titleFor) ?? [];
 }
 
 /** The items of the class, with the current one marked. Pressing an item opens it. */
@@ -44,6 +43,7 @@ export function ClassItemList({ onOpen }: { readonly onOpen?: () => void }) {
 export function ClassMenu() {
   const titles = useClassTitles();
   const { presenterWindow, end } = useLocalizedCatalog(presenterWords);
+  const name = useAppState((state) => state.activeClass?.document.name ?? '');
   // Logs and comparisons cover the headline, which otherwise announces the end.
   const showsEnd = useAppState(
     (state) =>
@@ -65,7 +65,13 @@ export function ClassMenu() {
           </>
         }
       >
-        {(close) => <ClassItemList onOpen={close} />}
+        {(close) => (
+          <div className="stack">
+            {name !== '' && <b>{name}</b>}
+            <ClassItemList onOpen={close} />
+            <EditClassButton />
+          </div>
+        )}
       </MenuButton>
       {showsEnd && (
         <p className="class-end section-title" role="alert">

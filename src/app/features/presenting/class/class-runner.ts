@@ -1,57 +1,53 @@
-import { formatUntrustedName, findSimilarName } from '../../../../core/history/did-you-mean.js';
 import { isNextEventPast, type RunPoint } from '../../../../core/history/run-point.js';
+import { contentOfItem, type ItemContent } from '../../../../formats/class-document.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
-import type { AppState } from '../../../store/state/app-state.js';
+import type { AppState, ActiveClass } from '../../../store/state/app-state.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../../store/playback/step-targets.js';
 import type { Raftarium } from '../../../store/store.js';
 import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
-import { readLinkedItem, type LinkedContent } from './linked-item.js';
+import { CLASS_HASH_PREFIX } from '../../../urls/page-urls.js';
+import { showClassAddress } from './class-address.js';
 import { addStopsToOwnRun, openClassItem } from './open-class-item.js';
-import {
-  formatClassHash,
-  ALL_CLASS_ITEMS,
-  classItemName,
-  parseClassHash,
-  type ClassItem,
-} from './class-items.js';
 import { resumeReturnToEditor } from './return-to-editor.js';
-import { replaceHash } from '../../../store/util/browser-address.js';
 import { isClassItem, showsLogsOfClass } from '../../../store/modes/class-item.js';
 
-/** A class's items, and the index and content of the current one. */
-interface ClassPosition extends LinkedContent {
-  readonly items: readonly ClassItem[];
+/** A class, and how the address refers to it. */
+export interface AddressedClass extends Pick<ActiveClass, 'document' | 'url'> {
+  /** The text after `#class=`. It is empty if the class is hosted, or too long for a link. */
+  readonly link: string;
+}
+
+/** A class, and the index and content of its current item. */
+interface ClassPosition extends ItemContent {
+  readonly source: AddressedClass;
   readonly at: number;
 }
 
-/** Opens the first item of a class's link, or the one where the lecturer was. Returns false if it has no items. */
-export async function openClassFromHash(raftarium: Raftarium, hash: string): Promise<boolean> {
-  const { items, at, unknown } = parseClassHash(hash);
-  if (items.length > 0) {
-    raftarium.setPresenting(true);
-    await openItem(raftarium, items, at, 1);
-  }
-  const names = ALL_CLASS_ITEMS.map(classItemName);
-  if (unknown.length > 0)
-    raftarium.showProblems(
-      unknown.map((name) => ({
-        kind: 'unknown',
-        path: formatUntrustedName(name),
-        nearest: findSimilarName(name, names),
-      })),
-    );
-  return items.length > 0;
+const hashOf = ({ source, at }: ClassPosition): string =>
+  `${CLASS_HASH_PREFIX}${source.link}${at === 0 ? '' : `&at=${at + 1}`}`;
+
+/** Presents a class from the item at an index, or from its last item if it has fewer. */
+export async function runClass(
+  raftarium: Raftarium,
+  source: AddressedClass,
+  at: number,
+): Promise<void> {
+  raftarium.setPresenting(true);
+  await openItem(raftarium, source, Math.min(at, source.document.items.length - 1), 1);
 }
 
 /** Continues a class whose current item is already open, as after a reload. */
-export async function resumeClassFromHash(raftarium: Raftarium, hash: string): Promise<void> {
-  const { items, at } = parseClassHash(hash);
-  const item = items[at];
+export async function resumeClass(
+  raftarium: Raftarium,
+  source: AddressedClass,
+  at: number,
+): Promise<void> {
+  const item = source.document.items[at];
   if (item === undefined) return;
-  const content = 'kind' in item ? await readLinkedItem(item) : {};
+  const content = contentOfItem(item);
   await addStopsToOwnRun(raftarium, item, content);
-  enterItem(raftarium, { items, at, ...content });
+  enterItem(raftarium, { source, at, ...content });
   resumeReturnToEditor(raftarium);
 }
 
@@ -73,17 +69,19 @@ function setClassPosition(
    */
   closedAt?: AppState,
 ): void {
-  const { items, at, logSheet = null } = position;
+  const { source, at, logSheet = null } = position;
+  const { items } = source.document;
   const item = items[at];
   const isClosed = (state: AppState) =>
     closedAt !== undefined && PICTURE_FIELDS.every((field) => state[field] === closedAt[field]);
   raftarium.startClass({
-    items: items.map(classItemName),
+    document: source.document,
+    url: source.url,
     at,
-    hash: formatClassHash(position),
+    hash: hashOf(position),
     logSheet,
     comparison: item !== undefined && 'comparison' in item ? item.comparison : null,
-    openItem: (to) => void openItem(raftarium, items, to, 1),
+    openItem: (to) => void openItem(raftarium, source, to, 1),
     stepToItem(direction) {
       const state = raftarium.store.getState();
       if (!isClassItem(state)) return false;
@@ -95,7 +93,7 @@ function setClassPosition(
       else if (direction === 1 && raftarium.playhead().time < scenarioEnd(raftarium).at)
         showSummary(raftarium, position);
       else if (at + direction === items.length) setClassPosition(raftarium, position, state);
-      else void openItem(raftarium, items, at + direction, direction);
+      else void openItem(raftarium, source, at + direction, direction);
       return true;
     },
     slideAt(state) {
@@ -137,17 +135,17 @@ function showSummary(raftarium: Raftarium, position: ClassPosition): void {
 /** Opens a class item at its start. If the lecturer is stepping backwards, the item opens at its last step. */
 async function openItem(
   raftarium: Raftarium,
-  items: readonly ClassItem[],
+  source: AddressedClass,
   at: number,
   direction: 1 | -1,
 ): Promise<void> {
-  const item = items[at];
+  const item = source.document.items[at];
   if (item === undefined) return;
   await openClassItem(raftarium, item, direction, (content) => {
-    const position = { ...content, items, at };
+    const position = { ...content, source, at };
     if (direction === -1) showSummary(raftarium, position);
     else enterItem(raftarium, position);
-    replaceHash(formatClassHash(position));
+    showClassAddress(hashOf(position), source.url);
     // The sheet stays open between two items with logs, and would keep its scroll position.
     if (content.logSheet !== undefined)
       document.querySelector('.sheet')?.scrollTo({ top: 0, behavior: 'instant' });

@@ -2,14 +2,22 @@
 import {
   integerRangeValidator,
   objectValidator,
+  boundedStringValidator,
+  listValidator,
 } from '../../../../core/history/json-validators.js';
-import { checkboxDraftKey, type DraftKey } from '../../../store/state/drafts.js';
+import { checkboxDraftKey, textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 
 /** Set while a class that was started from the editor is being presented. */
 export const STARTED_FROM_EDITOR = checkboxDraftKey('playlist.presented');
 
-/** Asks the editor to add the current run when it opens. */
-export const ADDS_CURRENT_RUN = checkboxDraftKey('playlist.adding');
+/** Asks the editor to add the current run when it opens. The value is the note that was typed in Share. */
+export const ADDS_CURRENT_RUN = textDraftKey('playlist.adding');
+
+/** The files of the classes that the editor is asked to open. */
+export const CLASSES_TO_EDIT: DraftKey<readonly string[]> = {
+  name: 'class.to-edit',
+  validate: listValidator(Infinity, boundedStringValidator(Infinity)),
+};
 
 const index = integerRangeValidator(0, 1000);
 

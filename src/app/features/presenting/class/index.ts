@@ -1,3 +1,9 @@
 export { ClassMenu } from './class-menu.js';
 export { ClassSlideHeadline } from './class-slide-headline.js';
-export { openClassFromHash, resumeClassFromHash } from './class-runner.js';
+export { EditClassButton } from './edit-class-button.js';
+export {
+  openClassFiles,
+  openClassFromHash,
+  openPastedClassLink,
+  resumeClassFromHash,
+} from './open-class.js';

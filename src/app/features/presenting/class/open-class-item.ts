@@ -1,5 +1,10 @@
 import { Run } from '../../../../core/history/run.js';
 import type { ValidationProblem } from '../../../../core/history/validation-problem.js';
+import {
+  contentOfItem,
+  type ClassItem,
+  type ItemContent,
+} from '../../../../formats/class-document.js';
 import { LESSON_LOADERS } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
@@ -12,9 +17,7 @@ import { openLessonStep } from '../../course/lesson/lesson-runner.js';
 import { countLessonSteps } from '../../course/progress/step-lookup.js';
 import { loadLessonFile } from '../../course/progress/syllabus.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
-import { readLinkedItem, type LinkedContent } from './linked-item.js';
 import { draftStops } from './own-run-stops.js';
-import type { ClassItem } from './class-items.js';
 
 /**
  * Opens an item's run, and then calls `onOpen`, unless the user has cancelled the loading. A lesson opens at its last
@@ -24,9 +27,9 @@ export async function openClassItem(
   raftarium: Raftarium,
   item: ClassItem,
   direction: 1 | -1,
-  onOpen: (content: LinkedContent) => void,
+  onOpen: (content: ItemContent) => void,
 ): Promise<void> {
-  const content: LinkedContent = 'kind' in item ? await readLinkedItem(item) : {};
+  const content = contentOfItem(item);
   if ('lesson' in item)
     openLesson(raftarium, await loadLessonFile(LESSON_LOADERS[item.lesson]), direction);
   else if ('scenario' in item) openScenario(raftarium, item.scenario);
@@ -59,10 +62,10 @@ export async function openClassItem(
 export async function addStopsToOwnRun(
   raftarium: Raftarium,
   item: ClassItem,
-  { document }: LinkedContent,
+  { document }: ItemContent,
 ): Promise<boolean> {
   const own = raftarium.store.getState().runDescription;
-  if (document === undefined || !('kind' in item) || own?.lesson !== undefined) return true;
+  if (document === undefined || !('run' in item) || own?.lesson !== undefined) return true;
   const run = raftarium.run();
   const branch = run.branches[document.view.branch] ?? run.branch(0);
   if (own?.outline && departureFromScript(own.outline, branch) === undefined) return true;

@@ -1,4 +1,5 @@
 import { use } from 'react';
+import type { ClassItem } from '../../../../formats/class-document.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { scenarioTitle } from '../../../../i18n/catalogs/scenarios.js';
 import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
@@ -7,7 +8,6 @@ import { capitalizeName } from '../../../ui/formatting.js';
 import { loadCourseLessons } from '../../course/progress/syllabus.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
-import type { ClassItem } from './class-items.js';
 
 /** Returns a function that gives an item's title in the current language. Suspends until the lessons are loaded. */
 export function useClassTitleLookup(): (item: ClassItem) => string {
@@ -16,7 +16,7 @@ export function useClassTitleLookup(): (item: ClassItem) => string {
   const localize = useLocalizer();
   const course = use(loadCourseLessons());
   return (item) => {
-    if ('kind' in item) return item.title;
+    if ('run' in item || 'logs' in item) return item.title;
     if (item.title !== undefined) return item.title;
     if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
     return 'lesson' in item

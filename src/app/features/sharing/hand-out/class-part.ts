@@ -1,6 +1,6 @@
+import type { ClassItem } from '../../../../formats/class-document.js';
 import { LESSON_HASH_PREFIX } from '../../../urls/page-urls.js';
 import { openClassItem } from '../../presenting/class/open-class-item.js';
-import type { ClassItem } from '../../presenting/class/class-items.js';
 import type { HandOutPart } from './hand-out-pages.js';
 
 /** Returns an item of a class as a part of its hand-out. Answers that the item hides stay hidden. */

@@ -10,6 +10,7 @@ import {
   useWords,
 } from '../../../ui/app-context.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { TabList } from '../../../ui/tab-list.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
@@ -17,9 +18,11 @@ import { PictureExportForm } from '../export/lazy.js';
 import { PrintRunTab } from '../hand-out/lazy.js';
 import { WarnIfLessonHasProblems } from '../../course/lesson/lazy.js';
 import { ADDS_CURRENT_RUN } from '../../presenting/class/editor-drafts.js';
+import { ClassTab } from './class-tabs.js';
 import { noteDraftKey } from './note-draft-key.js';
 import { ShareFileTab } from './share-file-tab.js';
 import { EmbedTab, ShareLinkTab } from './link-and-embed-tabs.js';
+import { useCurrentClass, useSharedClass } from './use-shared-class.js';
 import './share-form.css';
 
 const TABS = ['link', 'picture', 'clip', 'pdf', 'embed', 'file'] as const;
@@ -28,7 +31,9 @@ type ShareTab = (typeof TABS)[number];
 
 const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
 
-/** The content of the Share menu: a tab for each way to share the run. The user's note goes with all of them. */
+const CLASS_TABS: readonly ShareTab[] = ['link', 'pdf', 'embed', 'file'];
+
+/** The content of the Share menu: a tab for each way to share the run or class. The user's note goes with all of them. */
 export function ShareForm({ onClose }: { readonly onClose: () => void }) {
   const words = useLocalizedCatalog(shareWords);
   const { title } = useWords().share;
@@ -45,7 +50,10 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
     noteDraftKey(raftarium.run().origin, runDescription, actions),
   );
   const isRecorded = useIsRecorded();
-  const acceptsNote = !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
+  const sharedClass = useSharedClass();
+  const isEditingClass = useAppState(({ sheet }) => sheet === 'class');
+  const acceptsNote =
+    sharedClass === null && !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
   const note = acceptsNote ? typed : '';
   const setNote = (text: string): void => setDraft(text === senderNote ? undefined : text);
   const isLesson = runDescription?.lesson !== undefined;
@@ -54,14 +62,31 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
     (name) => name !== 'pdf' || !(isLive || isLesson),
   );
   const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
-  const tabs = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
+  const tabsOfView = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
+  // Pictures and clips show the current view, also during a class.
+  const tabs = TABS.filter(
+    (name) =>
+      (sharedClass !== null && CLASS_TABS.includes(name)) ||
+      (!isEditingClass && tabsOfView.includes(name)),
+  );
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
-  const isInClass = useAppState(({ sheet, presenting }) => sheet === 'class' || presenting);
-  const offersClass = acceptsNote && !isLesson && !isInClass && !isEmbedded();
-  function addToClass(): void {
-    onClose();
-    raftarium.drafts.write(ADDS_CURRENT_RUN, true);
-    raftarium.toggleSheet('class');
+  const presenting = useAppState((state) => state.presenting);
+  const offersClass = acceptsNote && !isLesson && !presenting && !isEmbedded();
+  function renderTab(): Markup {
+    if (tab === 'picture' || tab === 'clip')
+      return <PictureExportForm kind={tab} note={note.trim()} />;
+    if (sharedClass !== null) return <ClassTab tab={tab} shared={sharedClass} />;
+    if (tab === 'pdf') return <PrintRunTab />;
+    if (tab === 'file') return <ShareFileTab note={note} />;
+    return (
+      <WarnIfLessonHasProblems>
+        {tab === 'link' ? (
+          <ShareLinkTab note={note} onNote={acceptsNote ? setNote : null} />
+        ) : (
+          <EmbedTab note={note} />
+        )}
+      </WarnIfLessonHasProblems>
+    );
   }
   return (
     <div className="share">
@@ -78,33 +103,36 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
         }}
       />
       <div className="stack" role="tabpanel" id={`${id}-panel`} aria-labelledby={`${id}-${tab}`}>
-        <Suspense>
-          {(tab === 'link' || tab === 'embed') && (
-            <WarnIfLessonHasProblems>
-              {tab === 'link' ? (
-                <ShareLinkTab note={note} onNote={acceptsNote ? setNote : null} />
-              ) : (
-                <EmbedTab note={note} />
-              )}
-            </WarnIfLessonHasProblems>
-          )}
-          {(tab === 'picture' || tab === 'clip') && (
-            <PictureExportForm kind={tab} note={note.trim()} />
-          )}
-          {tab === 'pdf' && <PrintRunTab />}
-          {tab === 'file' && <ShareFileTab note={note} />}
-        </Suspense>
+        <Suspense>{renderTab()} </Suspense>
         {tab === 'link' && acceptsNote && senderNote !== '' && (
           <DiscardDraftButton draft={note === senderNote ? undefined : note} onChange={setDraft} />
         )}
       </div>
-      {offersClass && (
-        <div className="share-to-class">
-          <button type="button" onClick={addToClass}>
-            {words.addToClass}
-          </button>
-        </div>
-      )}
+      {offersClass && <AddToClassButton note={note.trim()} onClick={onClose} />}
+    </div>
+  );
+}
+
+function AddToClassButton({
+  note,
+  onClick,
+}: {
+  readonly note: string;
+  readonly onClick: () => void;
+}): Markup {
+  const { addToClass } = useLocalizedCatalog(shareWords);
+  const { raftarium } = useApp();
+  const { name } = useCurrentClass(raftarium);
+  function add(): void {
+    onClick();
+    raftarium.drafts.write(ADDS_CURRENT_RUN, note);
+    raftarium.toggleSheet('class');
+  }
+  return (
+    <div className="share-to-class">
+      <button type="button" onClick={add}>
+        <span className="truncated">{addToClass(name)}</span>
+      </button>
     </div>
   );
 }

@@ -1,30 +1,30 @@
 import { useState } from 'react';
+import {
+  MAX_TITLE_LENGTH,
+  contentOfItem,
+  type ClassItem,
+} from '../../../../formats/class-document.js';
+import { decodeOwnItem } from '../../../../formats/class-link.js';
 import { fileProblemWords, formatFileProblem } from '../../../../i18n/catalogs/file-problems.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
+import { LOG_ANSWER_NAMES } from '../../../../teaching/log-questions/log-sheet.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
-import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useLocalizedCatalog, useApp } from '../../../ui/app-context.js';
 import { Form } from '../../../ui/form.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
-import {
-  linkedItemOf,
-  readLinkedItem,
-  withAnswersHidden,
-} from '../../presenting/class/linked-item.js';
-import {
-  MAX_CLASS_LINK_LENGTH,
-  MAX_TITLE_LENGTH,
-  classItemName,
-} from '../../presenting/class/class-items.js';
+import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
+import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
+import { openPastedClassLink } from '../../presenting/class/open-class.js';
 import '../../../ui/check.css';
 
-const LINK_DRAFT = textDraftKey('playlist.link', MAX_CLASS_LINK_LENGTH);
+const LINK_DRAFT = textDraftKey('playlist.link');
 const TITLE_DRAFT = textDraftKey('playlist.title', MAX_TITLE_LENGTH);
 
 interface Props {
-  /** The current length of the class's link. */
-  readonly usedLength: number;
-  readonly onAdd: (name: string) => void;
+  readonly onAdd: (item: ClassItem) => void;
+  /** Called if the link is that of a class, which opens as a class of its own. */
+  readonly onOpenClass: () => void;
 }
 
 function reveal(element: HTMLElement | null): void {
@@ -32,7 +32,7 @@ function reveal(element: HTMLElement | null): void {
 }
 
 /** Adds the lecturer's own run, logs or lesson to the class, or says why its link cannot be added. */
-export function AddLinkForm({ usedLength, onAdd }: Props) {
+export function AddLinkForm({ onAdd, onOpenClass }: Props) {
   const { ownItem: words, editor } = useLocalizedCatalog(presenterWords);
   const problemWords = useLocalizedCatalog(fileProblemWords);
   const localize = useLocalizer();
@@ -40,24 +40,26 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
   const [title = '', setTitle] = usePersistedDraft(TITLE_DRAFT);
   const [hidesAnswers, setHidesAnswers] = useState(false);
   const [refusal, setRefusal] = useState<string | null>(null);
-  const pasted = linkedItemOf(link, title);
+  const { raftarium } = useApp();
+  const [, kind, text = ''] = /#(run|logs)=(.+)/s.exec(link.trim()) ?? [];
 
   /** Returns the reason if the link is refused. */
   async function add(): Promise<string | null> {
-    if (pasted === null) return /[?&]lesson=|#trace=/.test(link) ? words.remote : words.notALink;
-    const { document, logSheet, problems } = await readLinkedItem(pasted);
-    if (problems !== undefined)
-      return problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ');
-    const item = {
-      ...pasted,
-      title:
-        pasted.title ||
-        localize(document?.runDescription?.title ?? '') ||
-        editor.kinds[pasted.kind],
-    };
-    const name = classItemName(logSheet && hidesAnswers ? withAnswersHidden(item, logSheet) : item);
-    if (usedLength + name.length >= MAX_CLASS_LINK_LENGTH) return words.tooLong;
-    onAdd(name);
+    if (kind === 'run' || kind === 'logs') {
+      const result = await decodeOwnItem(kind, '', text);
+      if (!result.ok)
+        return result.problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ');
+      const { document, logSheet } = contentOfItem(result.value);
+      const ownTitle = localize(document?.runDescription?.title ?? '').slice(0, MAX_TITLE_LENGTH);
+      const hash =
+        logSheet && hidesAnswers && formatLogSheetHash({ ...logSheet, hidden: LOG_ANSWER_NAMES });
+      onAdd({
+        ...result.value,
+        title: title.trim() || ownTitle || editor.kinds[kind],
+        ...(hash && { logs: hash.slice(LOGS_HASH_PREFIX.length) }),
+      });
+    } else if (await openPastedClassLink(raftarium, link)) onOpenClass();
+    else return /[?&]lesson=|#trace=/.test(link) ? words.remote : words.notALink;
     setLink(undefined);
     setTitle(undefined);
     return null;
@@ -78,7 +80,7 @@ export function AddLinkForm({ usedLength, onAdd }: Props) {
             onChange={({ target }) => setTitle(target.value)}
           />
         </label>
-        {pasted?.kind === 'logs' && (
+        {kind === 'logs' && (
           <label className="check">
             <input
               type="checkbox"

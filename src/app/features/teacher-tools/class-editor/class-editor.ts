@@ -1,23 +1,25 @@
+import { deepEqual } from 'fast-equals';
 import { createStore } from 'zustand/vanilla';
-import {
-  boundedStringValidator,
-  integerRangeValidator,
-  listValidator,
-} from '../../../../core/history/json-validators.js';
-import { encodeRunLink } from '../../../../formats/run-link.js';
+import { integerRangeValidator } from '../../../../core/history/json-validators.js';
+import type { ClassItem } from '../../../../formats/class-document.js';
+import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import type { PresenterWords } from '../../../../i18n/en/presenter.js';
-import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 import type { Raftarium } from '../../../store/store.js';
-import { LEFT_CLASS_AT } from '../../presenting/class/editor-drafts.js';
-import { findClassItem, classItemName } from '../../presenting/class/class-items.js';
 import {
-  itemOfEntry,
-  loadClassEntries,
-  saveClassEntries,
-  type ClassEntry,
-} from './class-storage.js';
-import { editableStopsOf, openClassEntry, unpackedDocumentOf } from './open-entry.js';
+  classLibraryOf,
+  type ClassLibrary,
+  type ClassVersions,
+} from '../../presenting/my-classes/class-library.js';
+import type { ListedClass } from '../../presenting/my-classes/class-storage.js';
+import {
+  createId,
+  storedClassOf,
+  withItem,
+  type StoredClass,
+} from '../../presenting/my-classes/stored-class.js';
+import { ClassHistory, type EditorPlace } from './class-history.js';
+import { editableStopsOf, openForEditing, stopsOf } from './scratch-item.js';
 
 const SELECTED_ITEM = textDraftKey('playlist.item');
 const SELECTED_STOP: DraftKey<number> = {
@@ -25,184 +27,175 @@ const SELECTED_STOP: DraftKey<number> = {
   validate: integerRangeValidator(0, 1000),
 };
 
-/** Earlier releases kept a separate class in each tab. */
-const CLASS_OF_TAB: DraftKey<readonly string[]> = {
-  name: 'playlist',
-  validate: listValidator(Infinity, boundedStringValidator(Infinity)),
-};
+export type EditorNotice =
+  | keyof PresenterWords['editor']['notices']
+  | { readonly replacedStops: number }
+  | { readonly direction: 'undo' | 'redo'; readonly className: string };
 
-type EditorNotice = keyof PresenterWords['editor']['notices'];
+export interface ClassEntry {
+  readonly id: string;
+  readonly item: ClassItem;
+}
 
-/** Neighbouring items of the class, or stops of the item with this ID. */
-export type ClassSection =
-  | { readonly entries: readonly ClassEntry[]; readonly index: number }
-  | { readonly id: string; readonly stops: readonly StoryStop[] };
-
-/** A part that was removed or added. Undo reverses only that, so text that was typed since stays. */
-type ClassChange = ClassSection & { readonly isAddition?: true };
+export const entriesOf = (stored: StoredClass | undefined): readonly ClassEntry[] =>
+  stored?.order.map((id) => ({ id, item: stored.items[id]! })) ?? [];
 
 interface EditorState {
-  readonly entries: readonly ClassEntry[];
+  /** The class on the screen. It is undefined until the lecturer has one. */
+  readonly shown: ListedClass | undefined;
+  /** The selected item, in the version that `scratch` has open. */
   readonly selected: ClassEntry | undefined;
   /** The store that has the selected item open; null while it loads. */
   readonly scratch: Raftarium | null;
-  readonly changes: readonly ClassChange[];
-  /** The additions that Undo has taken out, and that Redo puts back. */
-  readonly undone: readonly ClassSection[];
   readonly notice: EditorNotice | null;
-  /** The IDs of the entries whose edits do not fit into a link. */
-  readonly oversized: readonly string[];
 }
 
-export const randomId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
+interface ChangeOptions extends Partial<Pick<EditorPlace, 'itemId' | 'stop'>> {
+  readonly notice?: EditorNotice | null;
+}
 
-/** The lecturer's list of items, and the selection in it. Every change is saved at once. */
+/** Shows one of the lecturer's classes, and the selection in it. Every change is saved and recorded for Undo at once. */
 export class ClassEditor {
   readonly store = createStore<EditorState>()(() => ({
-    entries: [],
+    shown: undefined,
     selected: undefined,
     scratch: null,
-    changes: [],
-    undone: [],
     notice: null,
-    oversized: [],
   }));
   readonly page: Raftarium;
-  #isSaved = true;
+  readonly library: ClassLibrary;
+  readonly history = new ClassHistory();
   #opening: Promise<Raftarium> | undefined;
+  #isTyping = false;
 
   constructor(page: Raftarium) {
     this.page = page;
+    this.library = classLibraryOf(page);
   }
 
   get state(): EditorState {
     return this.store.getState();
   }
 
-  /** The index of the selected stop, or of the last one before the selected moment. */
-  get stopIndex(): number {
-    return this.page.drafts.read(SELECTED_STOP) ?? 0;
+  get words(): PresenterWords {
+    return presenterWords[this.page.store.getState().preferences.language];
   }
 
-  /** Reads the stored class, and reopens the selected item if another tab has edited it. After a class, selects its last shown stop. */
-  async load(): Promise<void> {
-    this.#adoptClassOfTab();
-    const entries = this.#latestEntries();
-    const before = this.state.selected;
-    const selected =
-      entries.find(({ id }) => id === this.page.drafts.read(SELECTED_ITEM)) ?? entries[0];
-    this.store.setState({ entries, selected });
-    const left = this.page.drafts.read(LEFT_CLASS_AT);
-    if (left !== undefined) {
-      this.page.drafts.write(LEFT_CLASS_AT, undefined);
-      await this.select((entries[left.item] ?? selected)?.id, left.stop);
-    } else if (selected?.id !== before?.id || selected?.revision !== before?.revision)
-      await this.select(selected?.id, this.stopIndex);
+  /** The class on the screen. A lecturer without a class sees an empty one, which is stored at its first change. */
+  get class(): StoredClass {
+    return (
+      this.state.shown?.stored ??
+      storedClassOf({ name: this.words.classes.defaultName(1), items: [] })
+    );
   }
 
-  async select(id: string | undefined, stopIndex = 0): Promise<void> {
+  get entries(): readonly ClassEntry[] {
+    return entriesOf(this.class);
+  }
+
+  /** The selection. Between two stops, `stop` is the index of the earlier one. */
+  get place(): EditorPlace {
     const { drafts } = this.page;
-    const selected = this.state.entries.find((entry) => entry.id === id);
-    this.store.setState({ selected, scratch: null });
-    drafts.write(SELECTED_ITEM, id);
-    drafts.write(SELECTED_STOP, stopIndex);
-    const opening = selected && openClassEntry(this.page, selected);
+    return {
+      classId: this.state.shown?.id ?? '',
+      itemId: drafts.read(SELECTED_ITEM) ?? '',
+      stop: drafts.read(SELECTED_STOP) ?? 0,
+    };
+  }
+
+  /** Shows the latest version of a class. The selection stays, except for the given parts. */
+  async show(target: Partial<EditorPlace> = {}): Promise<void> {
+    if (target.classId !== undefined) this.library.setCurrent(target.classId);
+    const shown = this.library.current();
+    if (shown !== undefined) this.library.setCurrent(shown.id);
+    this.store.setState({ shown });
+    const { itemId, stop } = { ...this.place, ...target };
+    const selected = this.entries.find(({ id }) => id === itemId) ?? this.entries[0];
+    this.page.drafts.write(SELECTED_ITEM, selected?.id);
+    this.page.drafts.write(SELECTED_STOP, selected?.id === itemId ? stop : 0);
+    if (this.state.scratch === null || !deepEqual(selected, this.state.selected))
+      return this.#open(selected);
+    this.#opening = undefined;
+    if (target.stop !== undefined) this.#goToSelectedStop(this.state.scratch);
+  }
+
+  /** Replaces the class on the screen, or deletes it. */
+  change(after: StoredClass | null, options: ChangeOptions = {}): Promise<void> {
+    const { id = createId(), stored: before = null } = this.state.shown ?? {};
+    return this.#commit(id, { before, after }, options);
+  }
+
+  /** Adds a class to the library, and shows it. */
+  addClass({ id, stored }: ListedClass, notice: EditorNotice | null = null): Promise<void> {
+    return this.#commit(id, { before: null, after: stored }, { itemId: '', notice });
+  }
+
+  /** Saves a new version of the selected item. The caller has updated the scratch store, so the item is not reopened. */
+  saveSelected(item: ClassItem, options: ChangeOptions = {}): void {
+    const { shown, selected } = this.state;
+    if (shown === undefined || selected === undefined) return;
+    // The scratch store may still have an older version than the class, and the edit is based on that one.
+    const before = withItem(shown.stored, selected.id, selected.item);
+    this.store.setState({ selected: { id: selected.id, item } });
+    void this.#commit(shown.id, { before, after: withItem(before, selected.id, item) }, options);
+  }
+
+  /** Saves a keystroke, which Undo reverses together with those just before it. */
+  type(save: () => void): void {
+    this.#isTyping = true;
+    try {
+      save();
+    } finally {
+      this.#isTyping = false;
+    }
+  }
+
+  async step(direction: 'undo' | 'redo'): Promise<void> {
+    const result = this.history.step(direction, this.library);
+    if (result === null) return;
+    this.notify(result.hasConflict ? 'conflict' : { direction, className: result.className });
+    await this.show(result.place);
+  }
+
+  notify(notice: EditorNotice | null): void {
+    this.store.setState({ notice });
+  }
+
+  #commit(
+    classId: string,
+    change: ClassVersions,
+    { notice = null, ...target }: ChangeOptions,
+  ): Promise<void> {
+    const { hasConflict, ...versions } = this.library.apply(classId, change);
+    const from = this.place;
+    this.history.record(
+      { classId, ...versions, from, to: { ...from, ...target, classId } },
+      this.#isTyping,
+    );
+    this.notify(hasConflict ? 'conflict' : notice);
+    return this.show({ ...target, classId });
+  }
+
+  async #open(selected: ClassEntry | undefined): Promise<void> {
+    // An older version of the same item stays on the screen meanwhile, so that the focus is not lost.
+    if (selected?.id !== this.state.selected?.id) this.store.setState({ selected, scratch: null });
+    const opening = selected && openForEditing(this.page, selected.item);
     this.#opening = opening;
     const scratch = await opening;
     if (scratch === undefined || opening !== this.#opening) return;
     scratch.store.subscribe((state, { lastStop }) => {
-      if (state.lastStop !== null && state.lastStop !== lastStop)
-        drafts.write(SELECTED_STOP, Math.max(0, editableStopsOf(state).indexOf(state.lastStop)));
+      const index =
+        state.lastStop === lastStop
+          ? -1
+          : editableStopsOf(state).findIndex((stop) => stop === state.lastStop);
+      if (index >= 0) this.page.drafts.write(SELECTED_STOP, index);
     });
-    const stops = editableStopsOf(scratch.store.getState());
-    const stop = stops[stopIndex] ?? stops.at(-1);
+    this.#goToSelectedStop(scratch);
+    this.store.setState({ selected, scratch });
+  }
+
+  #goToSelectedStop(scratch: Raftarium): void {
+    const stop = stopsOf(scratch)[this.place.stop] ?? stopsOf(scratch).at(-1);
     if (stop !== undefined) scratch.goToStop(stop);
-    this.store.setState({ scratch });
-  }
-
-  /** Appends items, and selects the first of them. */
-  add(names: readonly string[]): Promise<void> {
-    const entries = names.map((name) => ({ id: randomId(), name }));
-    this.notify(null, { entries, index: Infinity, isAddition: true });
-    return this.insert(entries, Infinity);
-  }
-
-  insert(added: readonly ClassEntry[], index: number): Promise<void> {
-    this.notify(null);
-    this.#save(this.#latestEntries().toSpliced(index, 0, ...added));
-    return this.select(added[0]?.id);
-  }
-
-  move(entry: ClassEntry, to: number): void {
-    this.#save(this.#entriesWithout([entry]).toSpliced(to, 0, entry));
-  }
-
-  remove(entry: ClassEntry): Promise<void> {
-    const index = this.state.entries.findIndex(({ id }) => id === entry.id);
-    this.notify('itemRemoved', { entries: [entry], index });
-    return this.takeOut([entry], index);
-  }
-
-  /** Removes items without recording that for Undo, and selects the item at an index. */
-  takeOut(entries: readonly ClassEntry[], index: number): Promise<void> {
-    const rest = this.#entriesWithout(entries);
-    this.#save(rest);
-    return this.select((rest[index] ?? rest.at(-1))?.id);
-  }
-
-  replace(entry: ClassEntry): void {
-    this.#save(this.#latestEntries().map((one) => (one.id === entry.id ? entry : one)));
-  }
-
-  /** Shows a notice, and records what Undo can reverse. */
-  notify(notice: EditorNotice | null, ...latest: readonly ClassChange[]): void {
-    this.store.setState(({ changes }) => ({ notice, changes: [...changes, ...latest] }));
-  }
-
-  /** Compresses the edited scenarios into their items' names. Returns false if one of them is too long. */
-  async pack(): Promise<boolean> {
-    const oversized: string[] = [];
-    for (const entry of this.state.entries) {
-      const { file, ...packed } = entry;
-      const item = itemOfEntry(entry);
-      if (file === undefined || !('kind' in item)) continue;
-      const document = unpackedDocumentOf(entry);
-      const text = document === undefined ? null : await encodeRunLink(document);
-      const latest = this.#latestEntries().find(({ id }) => id === entry.id);
-      if (text === null) oversized.push(entry.id);
-      else if (latest?.file === file)
-        this.replace({ ...packed, name: classItemName({ ...item, text }) });
-    }
-    this.store.setState({ oversized });
-    return oversized.length === 0;
-  }
-
-  /** Appends the items that only this tab's earlier class has. */
-  #adoptClassOfTab(): void {
-    const names = this.page.drafts.read(CLASS_OF_TAB);
-    if (names === undefined) return;
-    const entries = this.#latestEntries();
-    const missing = names.filter(
-      (name) => findClassItem(name) && !entries.some((entry) => entry.name === name),
-    );
-    this.#save([...entries, ...missing.map((name) => ({ id: randomId(), name }))]);
-    if (this.#isSaved) this.page.drafts.write(CLASS_OF_TAB, undefined);
-  }
-
-  #latestEntries(): readonly ClassEntry[] {
-    return this.#isSaved ? loadClassEntries() : this.state.entries;
-  }
-
-  #entriesWithout(entries: readonly ClassEntry[]): readonly ClassEntry[] {
-    return this.#latestEntries().filter(({ id }) => entries.every((entry) => entry.id !== id));
-  }
-
-  #save(entries: readonly ClassEntry[]): void {
-    this.#isSaved = saveClassEntries(entries);
-    this.store.setState({
-      entries,
-      selected: entries.find(({ id }) => id === this.state.selected?.id),
-    });
-    if (!this.#isSaved) this.notify('notSaved');
   }
 }

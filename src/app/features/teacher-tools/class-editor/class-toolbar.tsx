@@ -1,62 +1,77 @@
 import { Presentation, Redo2, Undo2 } from 'lucide-react';
 import { useStore } from 'zustand';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
-import { useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import type { PresenterWords } from '../../../../i18n/en/presenter.js';
+import { useLocalizedCatalog, useWords, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { PrintButton } from '../../sharing/hand-out/print-button.js';
-import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
-import type { ClassEditor } from './class-editor.js';
-import { handOutPartOf } from './open-entry.js';
-import { presentClass, presentClassFromStart } from './class-actions.js';
-import { ClassLinksMenu } from './class-links-menu.js';
-import { itemOfEntry } from './class-storage.js';
-import { redoAddition, undoClassChange } from './class-undo.js';
+import { SaveClassButton } from '../../presenting/my-classes/save-class-button.js';
+import { classDocumentOf } from '../../presenting/my-classes/stored-class.js';
+import { PrintClassButton } from '../../sharing/hand-out/print-class-tab.js';
+import type { ClassEditor, EditorNotice } from './class-editor.js';
+import { presentClass } from './class-actions.js';
+import { EditClassButton } from '../../presenting/class/edit-class-button.js';
 
 /** The buttons for the whole class, and the latest notice. */
 export function ClassToolbar({ editor }: { readonly editor: ClassEditor }): Markup {
-  const words = useLocalizedCatalog(presenterWords).editor;
+  const { editor: words, classes } = useLocalizedCatalog(presenterWords);
   const { undo, redo } = useWords().playback;
-  const titleOf = useClassTitleLookup();
-  const { entries, notice, changes, undone, oversized } = useStore(editor.store);
-  const tooLong = entries.find(({ id }) => oversized.includes(id));
-  const isReady = entries.length > 0 && tooLong === undefined;
+  const { notice } = useStore(editor.store);
+  const viewedName = useAppState(({ activeClass }) => activeClass?.document.name);
+  const isReady = editor.entries.length > 0;
   return (
     <div className="class-editor-tools row">
-      <p className="class-editor-notice detail" role="status">
-        {tooLong
-          ? words.itemTooLong(titleOf(itemOfEntry(tooLong)))
-          : notice && words.notices[notice]}
-      </p>
-      {/* Redo comes first, so that Undo stays under the pointer when Redo appears. */}
-      {undone.length > 0 && (
-        <button type="button" className="plain" onClick={() => void redoAddition(editor)}>
-          <Redo2 size="1.25em" aria-hidden="true" /> {redo}
-        </button>
+      {viewedName !== undefined && (
+        <div className="class-editor-banner spread">
+          <p>{classes.viewing(viewedName)}</p>
+          <EditClassButton />
+        </div>
       )}
+      {editor.library.listUnsaved().map(({ id, stored }) => (
+        <div key={id} className="class-editor-banner error-box spread">
+          <p role="alert">{classes.notSaved(stored.name)}</p>
+          <SaveClassButton document={classDocumentOf(stored)} />
+        </div>
+      ))}
+      <p className="class-editor-notice detail" role="status">
+        {notice !== null && formatNotice(notice, words)}
+      </p>
       <button
         type="button"
         className="plain"
-        disabled={changes.length === 0}
+        disabled={!editor.history.canUndo}
         aria-keyshortcuts="Control+Z Meta+Z"
-        onClick={() => void undoClassChange(editor)}
+        onClick={() => void editor.step('undo')}
       >
         <Undo2 size="1.25em" aria-hidden="true" /> {undo}
       </button>
-      <PrintButton
-        parts={entries.map((entry) => handOutPartOf(entry, titleOf(itemOfEntry(entry))))}
-      />
-      {isReady && <ClassLinksMenu editor={editor} />}
-      <button type="button" disabled={!isReady} onClick={() => void presentClassFromStart(editor)}>
+      <button
+        type="button"
+        className="plain"
+        disabled={!editor.history.canRedo}
+        aria-keyshortcuts="Control+Shift+Z Meta+Shift+Z"
+        onClick={() => void editor.step('redo')}
+      >
+        <Redo2 size="1.25em" aria-hidden="true" /> {redo}
+      </button>
+      <PrintClassButton document={classDocumentOf(editor.class)} />
+      <button type="button" disabled={!isReady} onClick={() => void presentClass(editor, 'start')}>
         {words.startAtBeginning}
       </button>
       <button
         type="button"
         className="primary"
         disabled={!isReady}
-        onClick={() => void presentClass(editor)}
+        onClick={() => void presentClass(editor, 'selection')}
       >
         <Presentation size={17} aria-hidden="true" /> {words.start}
       </button>
     </div>
   );
+}
+
+function formatNotice(notice: EditorNotice, words: PresenterWords['editor']): string {
+  if (typeof notice === 'string') return words.notices[notice];
+  return 'direction' in notice
+    ? words.history[notice.direction](notice.className)
+    : words.stopsReplaced(notice.replacedStops);
 }

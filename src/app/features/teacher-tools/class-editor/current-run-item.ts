@@ -1,6 +1,11 @@
 import type { RunOutcome } from '../../../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../../../core/history/outcomes/run-outcomes.js';
-import { encodeRunLink } from '../../../../formats/run-link.js';
+import {
+  contentOfItem,
+  findBuiltInItem,
+  runItemOf,
+  type ClassItem,
+} from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { commandLabel } from '../../../../i18n/command-labels.js';
 import { loadedWords } from '../../../../i18n/languages.js';
@@ -8,11 +13,7 @@ import { localizeText } from '../../../../i18n/localized-text.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
-import {
-  findClassItem,
-  MAX_TITLE_LENGTH,
-  type ClassItem,
-} from '../../presenting/class/class-items.js';
+import { distinctTitle } from './distinct-title.js';
 
 const ACTIONS_IN_TITLE = 2;
 
@@ -29,15 +30,15 @@ const TOPICS: readonly RunOutcome['kind'][] = [
 ];
 
 /** Returns the open run as an item that plays from its start, or the reason why a class cannot contain it. */
-export async function itemOfCurrentRun(
+export function itemOfCurrentRun(
   page: Raftarium,
   takenTitles: readonly string[] = [],
-): Promise<ClassItem | 'notSimulated' | 'runTooLong'> {
+): ClassItem | 'notSimulated' | 'runTooLong' {
   const { liveSource, runDescription, branch } = page.store.getState();
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
-  const scenario = findClassItem(`scenario/${runDescription?.name}`);
+  const scenario = findBuiltInItem(`scenario/${runDescription?.name}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
-  const document = toRunDocument(page);
+  const { says: _, ...document } = toRunDocument(page);
   const title = distinctTitle(defaultTitleOf(page), takenTitles);
   const start = runDescription?.outline?.stops[0];
   const time = start?.at ?? 0;
@@ -45,18 +46,11 @@ export async function itemOfCurrentRun(
     start?.events ?? (time === 0 ? 0 : page.run().atTime(branch.id, time).world.events);
   // At a high speed, the headline omits its questions and the class cannot follow the messages.
   const speed = Math.min(page.store.getState().speed, DEFAULT_PLAYBACK_SPEED);
-  const text = await encodeRunLink({
+  const item = runItemOf(title, {
     ...document,
     view: { ...document.view, events, time, speed, selected: null },
   });
-  return text === null ? 'runTooLong' : { kind: 'run', title, text };
-}
-
-/** Shortens a title to the limit, and numbers it if it is taken. */
-function distinctTitle(title: string, taken: readonly string[], number = 1): string {
-  const suffix = number === 1 ? '' : ` (${number})`;
-  const numbered = title.slice(0, MAX_TITLE_LENGTH - suffix.length) + suffix;
-  return taken.includes(numbered) ? distinctTitle(title, taken, number + 1) : numbered;
+  return contentOfItem(item).problems === undefined ? item : 'runTooLong';
 }
 
 /** Returns the run's own title, or else names its last actions and the main outcome since them. */

@@ -16,8 +16,8 @@ import { goToStoryItem } from '../../../ui/use-story-items.js';
 import { useTimelineItems } from '../../controls/playback/use-timeline-items.js';
 import type { ClassEditor } from './class-editor.js';
 import { LivePicture } from './live-picture.js';
-import { addStopAtPlayhead } from './class-actions.js';
-import { editableStopsOf } from './open-entry.js';
+import { editableStopsOf } from './scratch-item.js';
+import { addStopAtPlayhead } from './stop-actions.js';
 import { StopFields } from './stop-fields.js';
 import { StopStrip } from './stop-strip.js';
 

@@ -1,14 +1,14 @@
 import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react';
 import { useStore } from 'zustand';
+import { MAX_TITLE_LENGTH } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { MAX_TITLE_LENGTH } from '../../presenting/class/class-items.js';
 import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
-import type { ClassEditor } from './class-editor.js';
-import { continueRun, renameItem } from './class-actions.js';
-import { itemOfEntry, type ClassEntry } from './class-storage.js';
-import { editableStopsOf } from './open-entry.js';
+import type { ClassEditor, ClassEntry } from './class-editor.js';
+import { continueRun, renameItem, moveItem, removeItem } from './item-actions.js';
+import { ItemLinksMenu } from './item-links-menu.js';
+import { stopsOf } from './scratch-item.js';
 import { useTypedText } from './use-typed-text.js';
 
 /** Renames, continues, moves and removes the selected item. */
@@ -20,21 +20,22 @@ export function ItemHeader({
   readonly entry: ClassEntry;
 }): Markup {
   const { editor: words, ownItem } = useLocalizedCatalog(presenterWords);
-  const { entries, scratch } = useStore(editor.store);
-  const item = itemOfEntry(entry);
+  const { scratch } = useStore(editor.store);
+  const { id, item } = entry;
+  const { order } = editor.class;
   const title = useClassTitleLookup()(item);
   const field = useTypedText(editor, title, MAX_TITLE_LENGTH, (text) => renameItem(editor, text));
-  const index = entries.indexOf(entry);
-  const hasStops = scratch !== null && editableStopsOf(scratch.store.getState()).length > 0;
+  const index = order.indexOf(id);
+  const hasStops = scratch !== null && stopsOf(scratch).length > 0;
   const buttons = [
-    [ArrowUp, words.earlier(title), index === 0, () => editor.move(entry, index - 1)],
+    [ArrowUp, words.earlier(title), index === 0, () => void moveItem(editor, id, index - 1)],
     [
       ArrowDown,
       words.later(title),
-      index === entries.length - 1,
-      () => editor.move(entry, index + 1),
+      index === order.length - 1,
+      () => void moveItem(editor, id, index + 1),
     ],
-    [Trash2, words.remove(title), false, () => void editor.remove(entry)],
+    [Trash2, words.remove(title), false, () => void removeItem(editor, id)],
   ] as const;
   return (
     <div className="class-editor-title row">
@@ -44,6 +45,7 @@ export function ItemHeader({
           {words.openAsRun}
         </button>
       )}
+      {hasStops && <ItemLinksMenu scratch={scratch} title={title} />}
       <div className="unbroken">
         {buttons.map(([Icon, label, disabled, onClick], i) => (
           <button

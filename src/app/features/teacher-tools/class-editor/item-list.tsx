@@ -2,6 +2,14 @@ import { Plus } from 'lucide-react';
 import { use, useId } from 'react';
 import { useStore } from 'zustand';
 import { CAPABILITY_NAMES } from '../../../../core/raft/capabilities.js';
+import {
+  BUILT_IN_ITEMS,
+  builtInItemName,
+  findBuiltInItem,
+  kindOfItem,
+  type ClassItem,
+  type BuiltInItem,
+} from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
 import {
@@ -9,47 +17,32 @@ import {
   type ScenarioTopic,
 } from '../../../../teaching/scenarios/scenario-names.js';
 import { choiceDraftKey } from '../../../store/state/drafts.js';
-import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { countLessonSteps } from '../../course/progress/step-lookup.js';
 import { loadCourseLessons } from '../../course/progress/syllabus.js';
-import {
-  ALL_CLASS_ITEMS,
-  classItemName,
-  type ClassItem,
-} from '../../presenting/class/class-items.js';
 import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import { AddLinkForm } from './add-link-form.js';
-import type { ClassEditor } from './class-editor.js';
-import { addCurrentRun, continuedEntryOf, putRunBack } from './class-actions.js';
-import { classLinkOf } from './class-links-menu.js';
-import { itemOfEntry, type ClassEntry } from './class-storage.js';
+import type { ClassEditor, ClassEntry } from './class-editor.js';
+import { addCurrentRun, continuedEntryOf, putRunBack, addItem } from './item-actions.js';
 import { useStopCounts } from './use-stop-counts.js';
 
-const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', ALL_CLASS_ITEMS.map(classItemName));
-
-function kindOf(item: ClassItem): 'run' | 'logs' | 'lesson' | 'scenario' | 'comparison' {
-  if ('kind' in item) return item.kind;
-  if ('lesson' in item) return 'lesson';
-  return 'scenario' in item ? 'scenario' : 'comparison';
-}
+const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', BUILT_IN_ITEMS.map(builtInItemName));
 
 /** The items of the class, and the ways to add one. */
 export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
   const { editor: words, presenterWindow } = useLocalizedCatalog(presenterWords);
   const titleOf = useClassTitleLookup();
-  const { entries, selected } = useStore(editor.store);
-  const continued = continuedEntryOf(editor.page, entries);
-  const openItems = useAppState(({ activeClass }) => activeClass?.items) ?? [];
-  const missing = openItems.filter((name) => entries.every((entry) => entry.name !== name));
+  const { selected } = useStore(editor.store);
+  const continued = continuedEntryOf(editor);
   const course = use(loadCourseLessons());
   const stopCountOf = useStopCounts(editor);
   function captionOf(entry: ClassEntry): string {
-    const item = itemOfEntry(entry);
-    const kind = words.kinds[kindOf(item)];
+    const { item } = entry;
+    const kind = words.kinds[kindOfItem(item)];
     const lesson = 'lesson' in item ? course[LESSON_NAMES.indexOf(item.lesson)]?.lesson : undefined;
     if (lesson !== undefined) return `${kind} · ${words.stepCount(countLessonSteps(lesson))}`;
     const count = stopCountOf(entry) ?? 0;
@@ -57,18 +50,18 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
   }
   const plus = <Plus size={16} aria-hidden="true" />;
   return (
-    <div className="class-editor-items stack scrolling">
+    <>
       <ol aria-label={presenterWindow.order}>
-        {entries.map((entry, i) => (
+        {editor.entries.map((entry, i) => (
           <li key={entry.id}>
             <button
               type="button"
               className="class-editor-item text-button"
               aria-current={entry.id === selected?.id}
-              onClick={() => void editor.select(entry.id)}
+              onClick={() => void editor.show({ itemId: entry.id, stop: 0 })}
             >
               <b>
-                {i + 1}. {titleOf(itemOfEntry(entry))}
+                {i + 1}. {titleOf(entry.item)}
               </b>{' '}
               <span className="caption">{captionOf(entry)}</span>
             </button>
@@ -81,7 +74,7 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
           className="primary"
           onClick={() => void putRunBack(editor, continued)}
         >
-          {words.putBack(titleOf(itemOfEntry(continued)))}
+          {words.putBack(titleOf(continued.item))}
         </button>
       )}
       <button type="button" onClick={() => void addCurrentRun(editor)}>
@@ -96,24 +89,19 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
         }
       >
         {(close) => {
-          function add(name: string): void {
+          function add(item: ClassItem): void {
             close();
-            void editor.add([name]);
+            void addItem(editor, item);
           }
           return (
             <div className="class-editor-menu stack">
               <AddItemField titleFor={titleOf} onAdd={add} />
-              <AddLinkForm usedLength={classLinkOf(entries).length} onAdd={add} />
+              <AddLinkForm onAdd={add} onOpenClass={close} />
             </div>
           );
         }}
       </MenuButton>
-      {missing.length > 0 && (
-        <button type="button" onClick={() => void editor.add(missing)}>
-          {plus} {words.addOpenClass}
-        </button>
-      )}
-    </div>
+    </>
   );
 }
 
@@ -122,15 +110,15 @@ function AddItemField({
   onAdd,
 }: {
   readonly titleFor: (item: ClassItem) => string;
-  readonly onAdd: (name: string) => void;
+  readonly onAdd: (item: ClassItem) => void;
 }) {
   const { editor } = useLocalizedCatalog(presenterWords);
   const words = useScenarioWords();
-  const [selected = classItemName(ALL_CLASS_ITEMS[0] as ClassItem), setSelected] =
+  const [selected = builtInItemName(BUILT_IN_ITEMS[0]!), setSelected] =
     usePersistedDraft(NEXT_ITEM_DRAFT);
   const id = useId();
-  const option = (item: ClassItem) => (
-    <option key={classItemName(item)} value={classItemName(item)}>
+  const option = (item: BuiltInItem) => (
+    <option key={builtInItemName(item)} value={builtInItemName(item)}>
       {titleFor(item)}
     </option>
   );
@@ -150,7 +138,7 @@ function AddItemField({
           {CAPABILITY_NAMES.map((comparison) => option({ comparison }))}
         </optgroup>
       </select>
-      <button type="button" onClick={() => onAdd(selected)}>
+      <button type="button" onClick={() => onAdd(findBuiltInItem(selected)!)}>
         {editor.add}
       </button>
     </p>

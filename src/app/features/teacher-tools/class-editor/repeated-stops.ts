@@ -1,6 +1,6 @@
 import { compareRunPoints } from '../../../../core/history/run-point.js';
 import type { Raftarium } from '../../../store/store.js';
-import { editableStopsOf } from './open-entry.js';
+import { editableStopsOf } from './scratch-item.js';
 import { canonicalJson, lastSharedPoint } from './stop-editing.js';
 
 /** Counts the first stops of a run that an earlier item has shown. It is 0 unless the run adds actions to that item's. */

@@ -18,6 +18,15 @@ function arrange(stops: Stops): Stops {
   );
 }
 
+/** Returns a new stop, whose text the page generates. */
+export const stopAt = (point: RunPoint): StoryStop => ({
+  ...point,
+  kind: 'stop',
+  place: 'between',
+  number: 0,
+  explains: 'event',
+});
+
 /** Identifies a stop while its text and its number change. */
 export const stopKeyOf = ({ at, events }: RunPoint): string => `${at} ${events}`;
 
@@ -37,9 +46,9 @@ export function withStop(stops: Stops, added: StoryStop): Stops {
   return arrange([...others, added]);
 }
 
-/** Removes `count` stops from an index on. Returns null if nothing but the start would be left. */
-export function withoutStops(stops: Stops, index: number, count = 1): Stops | null {
-  const rest = stops.toSpliced(index, count);
+/** Removes the stop at an index. Returns null if nothing but the start would be left. */
+export function withoutStop(stops: Stops, index: number): Stops | null {
+  const rest = stops.toSpliced(index, 1);
   return rest.some(({ place }) => place !== 'start') ? arrange(rest) : null;
 }
 

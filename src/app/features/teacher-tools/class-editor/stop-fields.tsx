@@ -1,3 +1,4 @@
+import { MAX_TITLE_LENGTH } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
 import { STOP_TEXT_LIMITS } from '../../../../teaching/scenarios/scenario-stops.js';
@@ -6,13 +7,19 @@ import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { CopyPictureButton } from '../../sharing/hand-out/copy-picture-button.js';
-import { MAX_TITLE_LENGTH } from '../../presenting/class/class-items.js';
 import { introductionOf } from '../../course/scenarios/document-with-stops.js';
 import { useLocalizedText, useRunTitle } from '../../course/scenarios/words.js';
 import type { ClassEditor } from './class-editor.js';
-import { deleteStop, renameItem, restoreText, saveStop, startAtStop } from './class-actions.js';
-import { editableStopsOf } from './open-entry.js';
-import { hasTypedText, indexOfStop, stopKeyOf, withTypedText } from './stop-editing.js';
+import { renameItem } from './item-actions.js';
+import { editableStopsOf } from './scratch-item.js';
+import { deleteStop, saveStop, startAtStop } from './stop-actions.js';
+import {
+  hasTypedText,
+  indexOfStop,
+  stopKeyOf,
+  withTypedText,
+  withRestoredText,
+} from './stop-editing.js';
 import { stopLabelOf } from './stop-strip.js';
 import { useTypedText } from './use-typed-text.js';
 
@@ -74,7 +81,7 @@ export function StopFields({
         <button
           type="button"
           disabled={isStart || !hasTypedText(stop)}
-          onClick={() => restoreText(editor, stop)}
+          onClick={() => saveStop(editor, withRestoredText(stop))}
         >
           {words.restore}
         </button>

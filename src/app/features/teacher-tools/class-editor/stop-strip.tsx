@@ -6,8 +6,8 @@ import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import type { ClassEditor } from './class-editor.js';
-import { deleteStop } from './class-actions.js';
-import { editableStopsOf } from './open-entry.js';
+import { editableStopsOf } from './scratch-item.js';
+import { deleteStop } from './stop-actions.js';
 import { countNumberedStops, indexOfStop, stopKeyOf } from './stop-editing.js';
 import { useStopThumbnails } from './use-stop-thumbnails.js';
 

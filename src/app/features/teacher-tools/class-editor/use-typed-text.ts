@@ -1,7 +1,12 @@
-import { useState, type ChangeEvent } from 'react';
+import { useState, useEffect, useRef, type ChangeEvent } from 'react';
 import type { ClassEditor } from './class-editor.js';
 
+/** After a pause of this many ms, further typing is a new change for Undo. */
+const TYPING_PAUSE_MS = 10_000;
+
 interface FieldProps {
+  /** Tells `listenForUndo` that this field's text belongs to the class. */
+  readonly 'data-class-text': true;
   readonly value: string;
   readonly maxLength: number;
   readonly onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => void;
@@ -19,16 +24,31 @@ export function useTypedText(
   save: (text: string) => void,
 ): FieldProps {
   const [typed, setTyped] = useState<string | null>(null);
+  // An emptied field must show the saved text again after Undo.
+  useEffect(
+    () =>
+      editor.store.subscribe(({ notice }) => {
+        if (notice instanceof Object && 'direction' in notice) setTyped(null);
+      }),
+    [editor],
+  );
+  const lastInputAt = useRef(0);
   return {
+    'data-class-text': true,
     value: typed !== null && ['', saved.trim()].includes(typed.trim()) ? typed : saved,
     maxLength,
-    onChange({ target }) {
+    onChange({ target, timeStamp }) {
       // A generated text can exceed the limit, which browsers do not enforce while it is being shortened.
       const text = target.value.slice(0, maxLength);
+      if (timeStamp - lastInputAt.current > TYPING_PAUSE_MS) editor.history.endTyping();
+      lastInputAt.current = timeStamp;
+      editor.type(() => save(text));
       setTyped(text);
-      save(text);
       if (text.length === maxLength) editor.notify('textFull');
     },
-    onBlur: () => setTyped(null),
+    onBlur() {
+      setTyped(null);
+      editor.history.endTyping();
+    },
   };
 }

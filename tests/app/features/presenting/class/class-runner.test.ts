@@ -1,4 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  openClassFromHash,
+  resumeClassFromHash,
+} from '../../../../../src/app/features/presenting/class/open-class.js';
 import { currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
@@ -14,15 +18,7 @@ import { startAddServerDraft } from '../../../../../src/app/features/controls/me
 import { handleEscapeKey } from '../../../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../../../src/app/features/controls/predict/prediction-mode.js';
 import { openRelatedScenario } from '../../../../../src/app/features/course/scenarios/open-related-scenario.js';
-import {
-  formatClassHash,
-  ALL_CLASS_ITEMS,
-  parseClassHash,
-} from '../../../../../src/app/features/presenting/class/class-items.js';
-import {
-  openClassFromHash,
-  resumeClassFromHash,
-} from '../../../../../src/app/features/presenting/class/class-runner.js';
+import type { ClassItem } from '../../../../../src/formats/class-document.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { lessonProgressOf } from '../../../../../src/app/store/state/app-state.js';
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
@@ -83,26 +79,6 @@ describe('A class', () => {
   afterEach(() => {
     vi.unstubAllGlobals();
     replaceState.mockReset();
-  });
-
-  it('round-trips its class and position through its link, and reports unknown items', () => {
-    expect(parseClassHash(formatClassHash({ items: ALL_CLASS_ITEMS, at: 3 }))).toEqual({
-      items: ALL_CLASS_ITEMS,
-      at: 3,
-      unknown: [],
-    });
-    const { items, at, unknown } = parseClassHash('#class=scenario/split-vote,lesson/nope&at=9');
-    expect(items).toEqual([{ scenario: 'split-vote' }]);
-    expect([at, unknown]).toEqual([0, ['lesson/nope']]);
-  });
-
-  it('reports a name with a stray percent sign as unknown, and keeps the other items', () => {
-    expect(parseClassHash('#class=%')).toEqual({ items: [], at: 0, unknown: ['%'] });
-    expect(parseClassHash('#class=scenario/split-vote,100%')).toEqual({
-      items: [{ scenario: 'split-vote' }],
-      at: 0,
-      unknown: ['100%'],
-    });
   });
 
   it(
@@ -342,15 +318,8 @@ describe('A class', () => {
     expect([hiddenAfter(1), hiddenAfter(-1)]).toEqual([0, 3]);
   });
 
-  it('keeps any characters in the title and link of a pasted item', () => {
-    const items = [
-      { kind: 'logs', title: '谁, a/b & 100% ~2c', text: '1,2/1&names=a%2Cb' },
-    ] as const;
-    expect(parseClassHash(formatClassHash({ items, at: 0 })).items).toEqual(items);
-  });
-
   it(
-    'plays a pasted run from its title to its outcome, and passes a damaged item with a message',
+    'plays a pasted run from its title to its outcome, and reports a damaged item on opening',
     { tags: 'slow' },
     async () => {
       const author = newPage();
@@ -362,15 +331,15 @@ describe('A class', () => {
       await openClassFromHash(raftarium, `#class=run/Mine/${text},run/Bad/xx,scenario/split-vote`);
       const state = raftarium.store.getState();
       expect([currentStop(state)?.place, state.runDescription?.title]).toEqual(['start', 'Mine']);
-      while (!state.activeClass?.stepToItem(1)) raftarium.stepEvent();
-      const { world } = raftarium.playhead().moment;
+      let { world } = state.moment;
+      while (!state.activeClass?.stepToItem(1)) {
+        raftarium.stepEvent();
+        ({ world } = raftarium.playhead().moment);
+      }
       expect(world.events).toBeGreaterThan(events);
       expect(world.servers.some(({ node }) => node.leadership)).toBe(true);
-      await vi.waitFor(() =>
-        expect(raftarium.store.getState().problems).toEqual([{ kind: 'damaged' }]),
-      );
-      raftarium.stepByStop(1);
-      expect(currentItem(raftarium)).toEqual([2, 'split-vote']);
+      expect(state.problems).toEqual([{ kind: 'damaged' }]);
+      expect(currentItem(raftarium)).toEqual([1, 'split-vote']);
       await openClassFromHash(raftarium, `#class=run/Mine/${text},scenario/split-vote&at=2`);
       raftarium.stepByStop(-1);
       await vi.waitFor(() => expect(raftarium.store.getState().activeClass?.at).toBe(0));
@@ -398,10 +367,10 @@ describe('A class', () => {
 
 it('A class offers the second part of a split lesson, unless it has that part already', async () => {
   const course = await loadCourseLessons();
-  const offered = (items: readonly string[]) =>
+  const offered = (items: readonly ClassItem[]) =>
     course.flatMap(
       (runDescription) => omittedSplitLessonHalf(course, runDescription, items)?.lesson?.name ?? [],
     );
   expect(offered([])).toEqual(['leases', 'joint-consensus']);
-  expect(offered(['lesson/joint-consensus'])).toEqual(['leases']);
+  expect(offered([{ lesson: 'joint-consensus' }])).toEqual(['leases']);
 });

@@ -3,7 +3,7 @@ import { stopHeadlineOf } from '../../../../../src/app/diagrams/headline/stop-he
 import {
   openClassFromHash,
   resumeClassFromHash,
-} from '../../../../../src/app/features/presenting/class/class-runner.js';
+} from '../../../../../src/app/features/presenting/class/open-class.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import {

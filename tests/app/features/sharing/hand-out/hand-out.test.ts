@@ -68,7 +68,7 @@ test('links a drafted stop to its moment and its headline', async () => {
 
 test('gives typed logs one page, and keeps their hidden answers hidden', async () => {
   const scratch = await opened(
-    handOutPartOfItem({ kind: 'logs', title: 'Logs', text: '1,1/1/1&hide=safe' }, 'Logs'),
+    handOutPartOfItem({ title: 'Logs', logs: '1,1/1/1&hide=safe' }, 'Logs'),
   );
   expect(stopsToPrint(scratch)).toEqual([null]);
   expect(scratch.store.getState()).toMatchObject({ sheet: 'logs', logSheet: { hidden: ['safe'] } });
@@ -84,7 +84,7 @@ test('gives a lesson one page, and saves no progress in it', async () => {
 });
 
 test('refuses a damaged item instead of printing an empty cluster', async () => {
-  await expect(
-    opened(handOutPartOfItem({ kind: 'run', title: 'Run', text: 'x' }, 'Run')),
-  ).rejects.toThrow('damaged');
+  await expect(opened(handOutPartOfItem({ title: 'Run', run: {} }, 'Run'))).rejects.toThrow(
+    'not-a-run',
+  );
 });

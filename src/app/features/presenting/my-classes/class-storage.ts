@@ -1,0 +1,56 @@
+/* The classes in local storage, which all tabs share. */
+import {
+  boundedStringValidator,
+  objectValidator,
+} from '../../../../core/history/json-validators.js';
+import {
+  HISTORY_KEY_PREFIX,
+  storedKeys,
+  writeStored,
+} from '../../../store/util/browser-storage.js';
+import { readValidated } from '../../../store/util/read-validated.js';
+import { CLASS_KEY_PREFIX } from './storage-keys.js';
+import { storedClassValidator, type StoredClass } from './stored-class.js';
+
+const MAX_DELETED_CLASSES = 10;
+
+export interface ListedClass {
+  readonly id: string;
+  readonly stored: StoredClass;
+}
+
+const listedClassValidator = objectValidator<ListedClass>({
+  id: boundedStringValidator(Infinity),
+  stored: storedClassValidator,
+});
+
+export const loadClassIds = (): readonly string[] =>
+  storedKeys('local', CLASS_KEY_PREFIX).map((key) => key.slice(CLASS_KEY_PREFIX.length));
+
+export function loadStoredClass(id: string): StoredClass | null {
+  const stored = readValidated('local', CLASS_KEY_PREFIX + id, storedClassValidator);
+  return (
+    stored && {
+      ...stored,
+      order: stored.order.filter((itemId) => Object.hasOwn(stored.items, itemId)),
+    }
+  );
+}
+
+/** Saves a class, or deletes it if it is null. Returns false if the browser refuses. */
+export const saveStoredClass = (id: string, stored: StoredClass | null): boolean =>
+  writeStored('local', CLASS_KEY_PREFIX + id, stored ?? undefined);
+
+/** Returns the last version of each recently deleted class, newest first. It may have been restored since. */
+export const loadDeletedClasses = (): readonly ListedClass[] =>
+  storedKeys('local', HISTORY_KEY_PREFIX)
+    .toReversed()
+    .flatMap((key) => readValidated('local', key, listedClassValidator) ?? []);
+
+/** Keeps a deleted class as history, so that it can be restored after its tab has closed. */
+export function saveDeletedClass(deleted: ListedClass): void {
+  const keys = storedKeys('local', HISTORY_KEY_PREFIX);
+  const kept = keys.filter((key) => !key.endsWith(`.${deleted.id}`)).slice(1 - MAX_DELETED_CLASSES);
+  for (const key of keys) if (!kept.includes(key)) writeStored('local', key, undefined);
+  writeStored('local', `${HISTORY_KEY_PREFIX}${Date.now()}.${deleted.id}`, deleted);
+}

@@ -1,0 +1,129 @@
+/* What the editor's controls do to the items of the class on the screen. */
+import type { ClassItem } from '../../../../formats/class-document.js';
+import { visibleSenderNote } from '../../../store/actions/view-actions.js';
+import { openRunDocumentWithProgress, toRunDocument } from '../../../store/runs/run-document.js';
+import { textDraftKey } from '../../../store/state/drafts.js';
+import type { Raftarium } from '../../../store/store.js';
+import { introductionOf } from '../../course/scenarios/document-with-stops.js';
+import { createId, withItem, withoutItem } from '../../presenting/my-classes/stored-class.js';
+import type { ClassEditor, ClassEntry } from './class-editor.js';
+import { itemOfCurrentRun } from './current-run-item.js';
+import { countRepeatedStops } from './repeated-stops.js';
+import { openForEditing, showStops, stopsOf, turnNoteIntoStop } from './scratch-item.js';
+import { findStopsProblem, runTitleOf, startAtStop } from './stop-actions.js';
+import {
+  canonicalJson,
+  hasTypedWords,
+  indexOfStop,
+  lastSharedPoint,
+  mergeStops,
+} from './stop-editing.js';
+
+/** The ID of the item that was last opened as a run, and that run's origin. */
+const CONTINUED_ITEM = textDraftKey('playlist.continued');
+
+/** Appends an item, and selects it. */
+export function addItem(editor: ClassEditor, item: ClassItem): Promise<void> {
+  const itemId = createId();
+  return editor.change(withItem(editor.class, itemId, item), { itemId, stop: 0 });
+}
+
+export function moveItem(editor: ClassEditor, id: string, to: number): Promise<void> {
+  const order = withoutItem(editor.class, id).order.toSpliced(to, 0, id);
+  return editor.change({ ...editor.class, order });
+}
+
+export function removeItem(editor: ClassEditor, id: string): Promise<void> {
+  const rest = withoutItem(editor.class, id);
+  const itemId = rest.order[editor.class.order.indexOf(id)] ?? rest.order.at(-1) ?? '';
+  return editor.change(rest, { itemId, stop: 0, notice: 'itemRemoved' });
+}
+
+/** Renames the selected item, unless the title is empty. */
+export function renameItem(editor: ClassEditor, typed: string): void {
+  const { selected, scratch } = editor.state;
+  const [title, stops] = [typed.trim(), stopsOf(scratch)];
+  if (selected === undefined || scratch === null || title === '') return;
+  const hasTitlePage = 'run' in selected.item && findStopsProblem(stops) === null;
+  editor.saveSelected(
+    hasTitlePage ? showStops(scratch, title, stops) : { ...selected.item, title },
+  );
+}
+
+/** Adds the user's run, with a note on its current moment. If it continues the last item, the repeated stops are left out. */
+export async function addCurrentRun(
+  editor: ClassEditor,
+  note = visibleSenderNote(editor.page.store.getState()) ?? '',
+): Promise<void> {
+  const { page, entries } = editor;
+  const item = itemOfCurrentRun(
+    page,
+    entries.map((entry) => runTitleOf(editor, entry.item)),
+  );
+  if (typeof item === 'string') return editor.notify(item);
+  page.drafts.write(CONTINUED_ITEM, undefined);
+  const { events } = page.playhead().moment.world;
+  const added = await openForEditing(page, item);
+  if (note !== '') turnNoteIntoStop(added, { text: note, events });
+  const last = entries.at(-1);
+  const repeated = last ? countRepeatedStops(await openForEditing(page, last.item), added) : 0;
+  const savesStops = ('run' in item || note !== '') && findStopsProblem(stopsOf(added)) === null;
+  await addItem(
+    editor,
+    savesStops ? showStops(added, runTitleOf(editor, item), stopsOf(added)) : item,
+  );
+  const isStillSelected = editor.state.selected?.id === editor.class.order.at(-1);
+  if (repeated > 1 && isStillSelected) startAtStop(editor, repeated, 'runContinues');
+}
+
+const continuationKey = (page: Raftarium, { id }: ClassEntry): string =>
+  canonicalJson([id, page.run().origin]);
+
+/** Opens the selected run as the user's own, at the selected moment. From its title, it opens at its end. */
+export async function continueRun({
+  page,
+  state: { selected, scratch },
+}: ClassEditor): Promise<void> {
+  const end = stopsOf(scratch).at(-1);
+  if (selected === undefined || scratch === null || end === undefined) return;
+  const { lastStop, isAtStop } = scratch.store.getState();
+  if (isAtStop && lastStop?.place === 'start') scratch.goToStop(end);
+  const { run, view } = toRunDocument(scratch);
+  page.exitAll();
+  await openRunDocumentWithProgress(page, { run, view });
+  page.drafts.write(CONTINUED_ITEM, continuationKey(page, selected));
+}
+
+/** Returns the entry from which the user's run was opened, if any. */
+export const continuedEntryOf = ({ page, entries }: ClassEditor): ClassEntry | undefined =>
+  entries.find((entry) => page.drafts.read(CONTINUED_ITEM) === continuationKey(page, entry));
+
+/** Replaces an entry's run with the user's. The stops before the first changed action stay as they are. */
+export async function putRunBack(editor: ClassEditor, { id, item }: ClassEntry): Promise<void> {
+  const current = itemOfCurrentRun(editor.page);
+  if (typeof current === 'string') return editor.notify(current);
+  const before = await openForEditing(editor.page, item);
+  const after = await openForEditing(editor.page, current);
+  const change = lastSharedPoint(before.branch().actions, after.branch().actions);
+  const intro = introductionOf(before.store.getState().runDescription);
+  const edited = stopsOf(before).map((stop) =>
+    stop.place === 'start' ? { ...stop, ...intro } : stop,
+  );
+  const stops = mergeStops(edited, stopsOf(after), change);
+  const problem = findStopsProblem(stopsOf(after)) ?? findStopsProblem(stops);
+  if (problem !== null) return editor.notify(problem);
+  editor.page.drafts.write(CONTINUED_ITEM, undefined);
+  await editor.change(
+    withItem(editor.class, id, showStops(after, runTitleOf(editor, item), stops)),
+    {
+      itemId: id,
+      stop: Math.max(
+        0,
+        stops.findIndex((stop) => indexOfStop(edited, stop) < 0),
+      ),
+      notice: {
+        replacedStops: edited.filter(hasTypedWords).length - stops.filter(hasTypedWords).length,
+      },
+    },
+  );
+}

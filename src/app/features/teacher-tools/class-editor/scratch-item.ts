@@ -1,0 +1,78 @@
+/* The editor opens an item in a store of its own, so that the lecturer's run stays as it is. */
+import {
+  contentOfItem,
+  runItemOf,
+  type ClassItem,
+  type RunItem,
+} from '../../../../formats/class-document.js';
+import { localizeText } from '../../../../i18n/localized-text.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { STOP_TEXT_LIMITS } from '../../../../teaching/scenarios/scenario-stops.js';
+import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+import { DEFAULT_RUN_ORIGIN } from '../../../store/runs/default-run.js';
+import type { AppState, SenderNote } from '../../../store/state/app-state.js';
+import { createRaftarium, type Raftarium } from '../../../store/store.js';
+import {
+  documentWithStops,
+  introductionOf,
+  momentAtPoint,
+} from '../../course/scenarios/document-with-stops.js';
+import { openClassItem } from '../../presenting/class/open-class-item.js';
+import { stopAt, withStop } from './stop-editing.js';
+
+const NO_STOPS: readonly StoryStop[] = [];
+
+export const editableStopsOf = ({ runDescription }: AppState): readonly StoryStop[] =>
+  runDescription?.outline === undefined || hasChallengeGoal(runDescription)
+    ? NO_STOPS
+    : runDescription.outline.stops;
+
+export const stopsOf = (page: Raftarium | null): readonly StoryStop[] =>
+  page === null ? NO_STOPS : editableStopsOf(page.store.getState());
+
+/** Opens an item's run or logs in a new store. A lesson is not opened, because that would record progress. */
+export async function openForEditing(page: Raftarium, item: ClassItem): Promise<Raftarium> {
+  const scratch = createRaftarium(DEFAULT_RUN_ORIGIN, page.store.getState().preferences);
+  const { document, logSheet } = contentOfItem(item);
+  if (logSheet !== undefined) scratch.showLogSheet(logSheet);
+  else if (!('lesson' in item) && document?.runDescription?.lesson === undefined)
+    await openClassItem(scratch, item, 1, () => {});
+  const { senderNote } = scratch.store.getState();
+  if (senderNote !== null) turnNoteIntoStop(scratch, senderNote);
+  scratch.select(null);
+  return scratch;
+}
+
+/** Makes a note the explanation of the stop at its moment, because a saved item has stops but no note. */
+export function turnNoteIntoStop(
+  scratch: Raftarium,
+  { text, events }: Pick<SenderNote, 'text' | 'events'>,
+): void {
+  const { runDescription, preferences } = scratch.store.getState();
+  const stops = stopsOf(scratch);
+  if (runDescription?.outline === undefined || stops.length === 0) return;
+  const [run, { id }] = [scratch.run(), scratch.branch()];
+  const stop =
+    stops.find((one) => momentAtPoint(run, id, one).world.events === events) ??
+    stopAt({ at: run.at(id, events).world.time, events });
+  const written = stop.place === 'start' ? introductionOf(runDescription).why : stop.why;
+  const why = `${text}\n${localizeText(written ?? '', preferences.language)}`
+    .trim()
+    .slice(0, STOP_TEXT_LIMITS.why);
+  scratch.setSenderNote(null);
+  showStops(scratch, itemTitleIn(scratch), withStop(stops, { ...stop, why }));
+}
+
+function itemTitleIn({ store }: Raftarium): string {
+  const { runDescription, preferences } = store.getState();
+  return localizeText(runDescription?.title ?? '', preferences.language);
+}
+
+/** Gives a scratch store's run a title and these stops, and returns it as an item. A built-in scenario becomes a copy. */
+export function showStops(scratch: Raftarium, title: string, stops: readonly StoryStop[]): RunItem {
+  const document = documentWithStops(scratch, title, stops);
+  const outline = scratch.store.getState().runDescription?.outline;
+  if (document.runDescription && outline)
+    scratch.setRunDescription({ ...document.runDescription, outline: { ...outline, stops } });
+  return runItemOf(title, document);
+}

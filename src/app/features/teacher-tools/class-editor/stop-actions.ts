@@ -1,0 +1,85 @@
+/* What the editor's controls do to the stops of the selected item. */
+import type { ClassItem } from '../../../../formats/class-document.js';
+import { scenarioTitle, scenarioWords } from '../../../../i18n/catalogs/scenarios.js';
+import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
+import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
+import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+import type { ClassEditor, EditorNotice } from './class-editor.js';
+import { showStops, stopsOf } from './scratch-item.js';
+import {
+  countNumberedStops,
+  indexOfStop,
+  stopAt,
+  trimStops,
+  withStop,
+  withoutStop,
+} from './stop-editing.js';
+
+/** Returns the title that a run keeps when its stops are saved. */
+export function runTitleOf({ page }: ClassEditor, item: ClassItem): string {
+  const words = scenarioWords[page.store.getState().preferences.language];
+  return item.title ?? ('scenario' in item ? scenarioTitle(item.scenario, words) : '');
+}
+
+/** Returns why an item cannot have these stops, or null if it can. */
+export function findStopsProblem(
+  stops: readonly StoryStop[],
+): 'runTooLong' | 'tooManyStops' | null {
+  if (stops.length === 0 || stops.some(({ at }) => at > SCENARIO_LIMITS.time)) return 'runTooLong';
+  return countNumberedStops(stops) > MAX_STOPS ? 'tooManyStops' : null;
+}
+
+/** Gives the selected run these stops, and selects the one at an index. */
+function setStops(
+  editor: ClassEditor,
+  stops: readonly StoryStop[],
+  stop: number,
+  notice: EditorNotice | null = null,
+): void {
+  const { selected, scratch } = editor.state;
+  if (selected === undefined || scratch === null) return;
+  const problem = findStopsProblem(stops);
+  if (problem !== null) return editor.notify(problem);
+  editor.saveSelected(showStops(scratch, runTitleOf(editor, selected.item), stops), {
+    stop,
+    notice,
+  });
+}
+
+/** Adds a stop to the selected run, in place of any at the same moment. */
+export function saveStop(editor: ClassEditor, stop: StoryStop): void {
+  const stops = withStop(stopsOf(editor.state.scratch), stop);
+  setStops(editor, stops, indexOfStop(stops, stop));
+}
+
+/** Adds a stop without an explanation, because the generated one may not suit the headline that the lecturer types. */
+export function addStopAtPlayhead(editor: ClassEditor): void {
+  const { scratch } = editor.state;
+  if (scratch === null) return;
+  const { time, moment } = scratch.playhead();
+  const point = { at: Math.floor(time), events: moment.world.events };
+  const existing = stopsOf(scratch)[indexOfStop(stopsOf(scratch), point)];
+  if (existing === undefined) saveStop(editor, { ...stopAt(point), why: '' });
+  else scratch.goToStop(existing);
+}
+
+export function deleteStop(editor: ClassEditor, index: number): void {
+  const rest = withoutStop(stopsOf(editor.state.scratch), index);
+  if (rest === null) editor.notify('lastStop');
+  else setStops(editor, rest, index, 'stopDeleted');
+}
+
+/** Deletes all stops before the one at an index, but keeps the title page. */
+export function startAtStop(
+  editor: ClassEditor,
+  index: number,
+  notice: 'runTrimmed' | 'runContinues' = 'runTrimmed',
+): void {
+  const rest = trimStops(stopsOf(editor.state.scratch), index);
+  setStops(
+    editor,
+    rest,
+    rest.findIndex(({ place }) => place !== 'start'),
+    notice,
+  );
+}

@@ -1,0 +1,27 @@
+import type { ClassEditor } from './class-editor.js';
+
+/** Handles the keys for Undo and Redo, and ends a stretch of typing before text is overwritten. Returns a function that stops this. */
+export function listenForUndo(editor: ClassEditor, page: Document): () => void {
+  function onKeyDown(event: KeyboardEvent): void {
+    const key = event.key.toLowerCase();
+    const isShortcut =
+      (event.ctrlKey && key === 'y') || ((event.ctrlKey || event.metaKey) && key === 'z');
+    // Other fields, such as the one for a link, keep the browser's own Undo.
+    const isInOtherField =
+      page.activeElement?.matches(':read-write:not([data-class-text])') === true;
+    if (!isShortcut || event.altKey || isInOtherField) return;
+    event.preventDefault();
+    void editor.step(event.shiftKey || key === 'y' ? 'redo' : 'undo');
+  }
+  function beforeTyping(event: InputEvent | CompositionEvent): void {
+    const { selectionStart, selectionEnd } = event.target as HTMLInputElement;
+    const isComposing = 'isComposing' in event && event.isComposing;
+    if (selectionStart !== selectionEnd && !isComposing) editor.history.endTyping();
+  }
+  const listening = new AbortController();
+  const { signal } = listening;
+  page.addEventListener('keydown', onKeyDown, { signal });
+  page.addEventListener('beforeinput', beforeTyping, { signal });
+  page.addEventListener('compositionstart', beforeTyping, { signal });
+  return () => listening.abort();
+}
