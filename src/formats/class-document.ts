@@ -1,6 +1,10 @@
 import type { ValidationProblem } from '../core/history/validation-problem.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../core/raft/capabilities.js';
-import type { LogSheet } from '../teaching/log-questions/log-sheet.js';
+import {
+  LOG_ANSWER_NAMES,
+  type LogSheet,
+  type LogAnswerName,
+} from '../teaching/log-questions/log-sheet.js';
 import { LESSON_NAMES, type LessonName } from '../teaching/scenarios/lesson-loaders.js';
 import {
   parseScenario,
@@ -34,6 +38,9 @@ export interface LogsItem {
   readonly title: string;
   /** The text after `#logs=` in a link. */
   readonly logs: string;
+  /** Default: the title. */
+  readonly headline?: string;
+  readonly why?: string;
 }
 
 export type BuiltInItem =
@@ -77,6 +84,13 @@ export const runItemOf = (title: string, document: ScenarioDocument): RunItem =>
 export const logSheetOfItem = ({ logs }: Pick<LogsItem, 'logs'>): LogSheet =>
   parseLogSheetHash(`#logs=${logs}`);
 
+/** Returns the first page of typed logs, or the page of one of their answers. */
+export const logSlideOfItem = (item: LogsItem, answer: LogAnswerName | null = null): LogSheet => ({
+  question: logSheetOfItem(item).question,
+  hidden: LOG_ANSWER_NAMES.filter((name) => name !== answer),
+  slide: { title: item.headline ?? item.title, why: item.why ?? '' },
+});
+
 /** What the lecturer's own item contains. At most one field is set, and none for a built-in item. */
 export interface ItemContent {
   readonly document?: ScenarioDocument;
@@ -85,7 +99,7 @@ export interface ItemContent {
 }
 
 export function contentOfItem(item: ClassItem): ItemContent {
-  if ('logs' in item) return { logSheet: logSheetOfItem(item) };
+  if ('logs' in item) return { logSheet: logSlideOfItem(item) };
   if (!('run' in item)) return {};
   const parsed = parseScenario(item.run);
   return parsed.ok ? { document: parsed.value } : { problems: parsed.problems };

@@ -23,6 +23,7 @@ import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
 import { LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../teaching/scenarios/scenario-document.js';
+import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';
 import {
   CLASS_ITEM_KINDS,
   CLASS_SCENARIO_NAMES,
@@ -88,7 +89,13 @@ const withOptionalTitle = (validator: Validator<BuiltInItem>): Validator<ClassIt
 const itemValidator = unionValidator<ClassItem>(
   {
     run: objectValidator({ title, run: runValidator }),
-    logs: objectValidator({ title, logs: logsValidator }),
+    logs: mergeValidators(
+      objectValidator({ title, logs: logsValidator }),
+      optionalFieldsValidator({
+        headline: boundedStringValidator(STOP_TEXT_LIMITS.title),
+        why: boundedStringValidator(STOP_TEXT_LIMITS.why),
+      }),
+    ),
     lesson: withOptionalTitle(objectValidator({ lesson: enumValidator(LESSON_NAMES, 'lesson') })),
     scenario: withOptionalTitle(
       objectValidator({ scenario: enumValidator(CLASS_SCENARIO_NAMES, 'scenario') }),

@@ -12,6 +12,7 @@ import {
   findBuiltInItem,
   type ClassDocument,
   type ClassItem,
+  type LogsItem,
 } from './class-document.js';
 import { parseClassItem } from './class-file.js';
 import { decodeIfEncoded } from './decode-if-encoded.js';
@@ -36,7 +37,10 @@ export async function encodeClassLink({ name, items }: ClassDocument): Promise<s
 
 async function encodeItem(item: ClassItem): Promise<string | null> {
   const title = item.title === undefined ? '' : `/${escapePart(item.title)}`;
-  if ('logs' in item) return `logs${title}/${escapePart(item.logs)}`;
+  if ('logs' in item) {
+    const texts = [item.logs, item.headline ?? '', item.why ?? ''].map(escapePart);
+    return `logs${title}/${texts.join('/').replace(/\/+$/, '')}`;
+  }
   if (!('run' in item)) return builtInItemName(item) + title;
   const text = await packRunJson(item.run, MAX_CLASS_LINK_LENGTH);
   return text && `run${title}/${text}`;
@@ -81,10 +85,13 @@ function isCutItem(
 
 /** Reads one item of a link, such as `scenario/figure-8` or `run/TITLE/TEXT`. */
 export async function decodeClassItem(part: string): Promise<ValidationResult<ClassItem>> {
-  const [first = '', second = '', third = ''] = part.split('/');
+  const [first = '', second = '', third = '', headline, why] = part.split('/');
   const kind = withoutMailDamage(first);
   if (kind === 'run' || kind === 'logs')
-    return decodeOwnItem(kind, titleIn(second), unescapePart(third));
+    return decodeOwnItem(kind, titleIn(second), unescapePart(third), {
+      ...(headline && { headline: unescapePart(headline) }),
+      ...(why && { why: unescapePart(why) }),
+    });
   const item = findBuiltInItem(`${kind}/${unescapePart(withoutMailDamage(second))}`);
   if (item !== undefined)
     return { ok: true, value: { ...(third !== '' && { title: titleIn(third) }), ...item } };
@@ -97,9 +104,10 @@ export async function decodeOwnItem(
   kind: 'run' | 'logs',
   title: string,
   text: string,
+  textsOfLogs: Pick<LogsItem, 'headline' | 'why'> = {},
 ): Promise<ValidationResult<ClassItem>> {
   if (kind === 'logs') {
-    const result = parseClassItem({ title, logs: text });
+    const result = parseClassItem({ title, logs: text, ...textsOfLogs });
     return result.ok ? result : { ok: false, problems: [{ kind: 'damaged' }] };
   }
   const unpacked = await unpackRunJson(text, MAX_CLASS_LINK_LENGTH);

@@ -241,4 +241,5 @@ export const runLinkCodec = objectCodec({
   end: asIs,
   headline: asIs,
   picture: asIs,
+  startPicture: asIs,
 });

@@ -164,3 +164,32 @@ test('A hosted class gets corrections, and can be edited and presented although 
   await page.reload();
   await expect(page.locator('.class-name')).toContainText('1/101 Mine');
 });
+
+test('Typed logs are added from Share, and get a typed headline', async ({ app, page }) => {
+  await app.open('/#logs=1,1,2/1,1/1');
+  for (const name of [words.page.share.title, words.share.addToClass(classes.defaultName(1))])
+    await button(page, name).click();
+  await headlineField(page).fill(QUESTION);
+  await button(page, editor.start).click();
+  await expect(page.locator('.log-slide h1')).toHaveText(QUESTION);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.log-rounds')).toBeVisible();
+  await expectNoAxeViolations(page, 'The slide of typed logs', '.sheet');
+});
+
+test('On a phone, the main button leads through every item to the end of the class', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.open(
+    '/#class=scenario/single-node,logs/Mine/1~2f1~2f1,comparison/pre-vote,scenario/single-node',
+  );
+  const main = page.locator(
+    ':is(.scenario-buttons, .log-slide, .comparison-controls) .primary:visible',
+  );
+  await expect(async () => {
+    if (await main.isVisible()) await main.click({ timeout: 2000 });
+    await expect(app.headlineRegion).toContainText(words.presenter.end, { timeout: 100 });
+  }).toPass({ intervals: [20] });
+});

@@ -161,7 +161,7 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   const { editor, ownItem } = words.presenter;
   const click = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
   const className = page.locator('.class-name');
-  const hiddenAnswers = page.locator('[data-answer="hidden"]');
+  const slideTitle = page.locator('.log-slide h1');
   await page.setViewportSize({ width: 1280, height: 720 });
   await app.open('/?play=no');
   await click(words.page.sheets.lessons);
@@ -186,15 +186,14 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   await page.locator('.class-editor-item').first().click();
   await click(editor.start);
   await expect(className).toContainText('1/2 Who leads?');
-  await expect(hiddenAnswers).toHaveCount(3);
-  await expect(page.locator('.log-editor').getByRole('button')).toHaveCount(0);
+  await expect(slideTitle).toHaveText('Who leads?');
   await page.keyboard.press('PageDown');
-  for (const detour of ['Show how', 'Continue from here']) {
+  for (const detour of ['Show how', 'Continue from here', 'Change the logs']) {
     await page.getByRole('button', { name: detour }).first().click();
-    await expect(hiddenAnswers).toHaveCount(0);
+    await expect(slideTitle).toHaveCount(0);
     await page.keyboard.press('PageDown');
     await click(words.page.top.exit);
-    await expect(hiddenAnswers).toHaveCount(2);
+    await expect(slideTitle).toHaveText('Can these logs occur?');
   }
   await expect(async () => {
     await page.keyboard.press('PageDown');

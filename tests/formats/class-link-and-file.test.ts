@@ -10,7 +10,12 @@ const CLASS: ClassDocument = {
   name: 'Week 4: 选举?',
   items: [
     { title: 'My run', run: RUN },
-    { title: '谁, a/b & 100% ~2c', logs: '1,2/1/-&names=a,b,c' },
+    {
+      title: '谁, a/b & 100% ~2c',
+      logs: '1,2/1/-&names=a,b,c',
+      headline: 'Who leads?',
+      why: 'A) S1\nB) S2',
+    },
     { scenario: 'figure-8-saved' },
     { title: 'Home work.', lesson: 'write' },
   ],

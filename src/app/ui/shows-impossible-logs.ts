@@ -1,3 +1,3 @@
-/** Returns whether "Ask about any logs" has found that its logs cannot occur. */
+/** Returns whether a slide has found that its logs cannot occur. */
 export const showsImpossibleLogs = (): boolean =>
-  document.querySelector('.log-sheet[data-impossible]') !== null;
+  document.querySelector('.log-slide[data-impossible]') !== null;

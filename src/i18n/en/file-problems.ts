@@ -188,7 +188,7 @@ export const enFileProblems = {
     diagram: '"cluster" or "logs"',
     'stop-explanation': '"event" or "result"',
     'entry-detail': '"terms" or "commands"',
-    'picture-view': '"cluster" or "replication"',
+    'picture-view': '"cluster", "replication", "space-time" or "text"',
     'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
     'page-part': 'a part of the page, such as "log",',
     'class-item': 'exactly one of "run", "logs", "lesson", "scenario" and "comparison"',

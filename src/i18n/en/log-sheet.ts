@@ -3,6 +3,7 @@ export const enLogSheet = {
   task: (servers: number) => `${servers} servers have these logs. What can you tell?`,
   taskHint:
     'Each number is the term of an entry. Work out the three answers, then check them one by one.',
+  slide: { change: 'Change the logs', back: 'Back', next: 'Next' },
   logs: 'The logs',
   howTo: 'Type or paste terms. Click an entry to raise its term.',
   logOf: (server: string) => `${server}’s log`,

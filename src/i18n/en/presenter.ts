@@ -38,6 +38,12 @@ export const enPresenter = {
     moreText: 'More text',
     shortTexts: { watch: 'Headline on the way to this stop', name: 'Name on the timeline' },
     restore: 'Restore the text',
+    view: 'Picture',
+    textAlone: 'Text alone',
+    applyView: 'Use for all stops',
+    duplicateStop: 'Duplicate stop',
+    lessonNote:
+      'A lesson is presented in full, but only its first step is printed, and its text cannot be edited here. For pages that you can edit and print, add a scenario on the same topic.',
     deleteStop: 'Delete stop',
     startHere: 'Start here',
     startHereHint: 'Delete all stops before this one',
@@ -67,6 +73,8 @@ export const enPresenter = {
       classDeleted: 'The class was deleted. You can restore it in My classes.',
       classAdded: 'Added to My classes. Your other classes are unchanged.',
       classFound: 'You already have this class, so your copy was opened.',
+      stopDuplicated: 'The stop was duplicated, and the copy is selected.',
+      viewApplied: 'All stops of this item now have this picture.',
       stopDeleted: 'The stop was deleted.',
       runContinues: 'The stops that repeat the previous item were left out. Undo brings them back.',
       runTrimmed: 'The earlier stops were deleted.',
@@ -115,10 +123,16 @@ export const enPresenter = {
       `You were viewing ${name === '' ? 'a class' : `“${name}”`}. Viewing a class does not store it.`,
     edit: 'Edit this class',
   },
+  logs: {
+    title: 'Logs',
+    headline: (servers: number) => `What do the logs of these ${servers} servers tell us?`,
+    answersNote:
+      'Hidden answers are not printed. In class, each answer appears only when you go to its page.',
+  },
   ownItem: {
     link: 'Or paste a link to your own run, logs, lesson or class',
     title: 'Title',
-    hideAnswers: 'Hide the answers at first',
+    hideAnswers: 'Hide the answers in print',
     add: 'Insert link',
     notALink:
       'This is not a link to your own run, logs, lesson or class. Open your example, and copy its link from Share. Built-in lessons and scenarios are in the list above.',

@@ -20,7 +20,8 @@ export const enShare = {
     noLink: 'This class is too long for a link. You can still present it, print it and save it.',
     frame: 'Code to embed this class',
     frameNote: 'Use this code to embed the whole class in a course page.',
-    pdfNote: 'The hand-out contains the whole class, with one page for each stop.',
+    pdfNote:
+      'The hand-out contains the whole class, with one page for each stop. A lesson prints only its first step.',
     fileNote:
       'The file contains the whole class. To open it again, choose it in My classes, or drop it on the page.',
     hosting:

@@ -60,6 +60,7 @@ export const en = {
     text: { title: 'Text size', smaller: 'Smaller text', larger: 'Larger text' },
     present: 'Presenter mode',
     /** The short label for presenter mode in the top bar. */
+    nextInClass: 'Continue',
     myClass: 'My class',
     presentWord: 'Present',
     presenterWindow: 'Lecturer’s window',

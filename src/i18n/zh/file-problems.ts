@@ -159,7 +159,7 @@ export const zhFileProblems: FileProblemWords = {
     diagram: ' "cluster" 或 "logs"',
     'stop-explanation': ' "event" 或 "result"',
     'entry-detail': ' "terms" 或 "commands"',
-    'picture-view': ' "cluster" 或 "replication"',
+    'picture-view': '"cluster"、"replication"、"space-time" 或 "text"',
     'picture-mark': ' "nextIndex"、"matchIndex"、"commitIndex"、"votes" 或 "countdowns"',
     'page-part': '页面某一部分的名称，例如 "log"',
     'class-item': '"run"、"logs"、"lesson"、"scenario" 和 "comparison" 中的恰好一个',

@@ -3,6 +3,7 @@ import type { LogSheetWords } from '../en/log-sheet.js';
 export const zhLogSheet: LogSheetWords = {
   task: (servers) => `${servers} 台服务器的日志如下。你能看出什么？`,
   taskHint: '每个数字是一个条目的任期。先想出三个问题的答案，再逐个核对。',
+  slide: { change: '修改日志', back: '上一页', next: '下一页' },
   logs: '日志',
   howTo: '输入或粘贴任期。点击条目可增大它的任期。',
   logOf: (server) => `${server} 的日志`,

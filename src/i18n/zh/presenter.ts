@@ -39,6 +39,12 @@ export const zhPresenter: PresenterWords = {
     moreText: '其他文字',
     shortTexts: { watch: '到达本站之前的标题', name: '时间轴上的名称' },
     restore: '恢复原文',
+    view: '画面',
+    textAlone: '仅文字',
+    applyView: '用于所有站',
+    duplicateStop: '复制这一站',
+    lessonNote:
+      '课程会完整演示，但只打印第一步，其中的文字也不能在这里编辑。如果需要可编辑、可打印的页面，请添加同一主题的场景。',
     deleteStop: '删除这一站',
     startHere: '以此站为起点',
     startHereHint: '删除这一站之前的所有站',
@@ -66,6 +72,8 @@ export const zhPresenter: PresenterWords = {
       classDeleted: '已删除这堂课，可以在“我的备课”中恢复。',
       classAdded: '已加入“我的备课”，其他各堂课不受影响。',
       classFound: '你已经有这堂课，因此打开了已有的那一份。',
+      stopDuplicated: '已复制这一站，并选中了副本。',
+      viewApplied: '这一项的所有站都已改用这种画面。',
       stopDeleted: '已删除这一站。',
       runContinues: '已略去与上一项重复的各站，撤销即可恢复。',
       runTrimmed: '已删除之前的各站。',
@@ -109,10 +117,15 @@ export const zhPresenter: PresenterWords = {
     viewing: (name) => `你刚才在查看${name === '' ? '一堂课' : `“${name}”`}。只查看不会保存它。`,
     edit: '编辑这堂课',
   },
+  logs: {
+    title: '日志',
+    headline: (servers) => `从这 ${servers} 台服务器的日志能看出什么？`,
+    answersNote: '隐藏的答案不会打印。上课时，翻到哪一页才显示哪个答案。',
+  },
   ownItem: {
     link: '或粘贴你自己的运行、日志、课程或一堂课的链接',
     title: '标题',
-    hideAnswers: '先隐藏答案',
+    hideAnswers: '打印时隐藏答案',
     add: '插入链接',
     notALink:
       '这不是你自己的运行、日志、课程或一堂课的链接。请打开示例，从“分享”中复制链接。内置课程和场景请在上方列表中选择。',

@@ -59,6 +59,7 @@ export const zh: Words = {
     themes: { title: '颜色', light: '浅色', dark: '深色' },
     text: { title: '文字大小', smaller: '缩小文字', larger: '放大文字' },
     present: '演示模式',
+    nextInClass: '继续',
     myClass: '备课',
     presentWord: '演示',
     presenterWindow: '教师窗口',

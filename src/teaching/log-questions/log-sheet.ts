@@ -9,4 +9,10 @@ export type LogAnswerName = (typeof LOG_ANSWER_NAMES)[number];
 export interface LogSheet {
   readonly question: LogQuestion;
   readonly hidden: readonly LogAnswerName[];
+  /** Set if the logs are an item of a class: the text of their first page. */
+  readonly slide?: { readonly title: string; readonly why: string };
 }
+
+/** Returns the answer that a slide shows, which is the last one revealed. Returns null on the page with the logs alone. */
+export const answerOnSlide = ({ hidden }: LogSheet): LogAnswerName | null =>
+  LOG_ANSWER_NAMES.findLast((name) => !hidden.includes(name)) ?? null;

@@ -4,7 +4,7 @@ import type { ScenarioName } from './scenario-names.js';
 import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
 import type { PictureNeeds, PictureStyle } from './picture-needs.js';
 import type { LessonPart, RunDescription } from './run-description.js';
-import { listStopsAtEvents } from './scenario-stops.js';
+import { listStopsAtEvents, repeatsMoment } from './scenario-stops.js';
 
 /* The file version that a scenario's or lesson's own fields need (docs/reference/run-file.md). Released rows never change. */
 
@@ -64,6 +64,13 @@ const DESCRIPTION_VERSIONS: readonly {
         .flatMap((stop) => [stop?.why ?? '', stop?.original?.why ?? ''])
         .flatMap((why) => (typeof why === 'string' ? why : Object.values(why)))
         .some(({ length }) => length > 300),
+  },
+  {
+    // Stops that share a moment, and a picture for the start
+    version: 12,
+    isNeededBy: ({ stops = [], end, startPicture }) =>
+      startPicture !== undefined ||
+      [...stops, ...(end ? [end] : [])].some((_, i, all) => repeatsMoment(all, i)),
   },
   {
     // A picture that chooses the view, or what its entries show

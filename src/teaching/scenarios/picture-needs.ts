@@ -8,7 +8,7 @@ import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 
 const DIAGRAMS = ['cluster', 'logs'] as const;
-const VIEWS = ['cluster', 'replication'] as const;
+export const STOP_VIEWS = ['cluster', 'replication', 'space-time', 'text'] as const;
 const ENTRY_DETAILS = ['terms', 'commands'] as const;
 const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
 
@@ -23,16 +23,19 @@ export interface MessageRoute {
   readonly to?: NodeId;
 }
 
+/** What a stop shows below its text. `text` shows nothing else, and applies only to that stop. */
+export type StopView = (typeof STOP_VIEWS)[number];
+
 export type EntryDetail = (typeof ENTRY_DETAILS)[number];
 
 /** How a run is drawn. A choice holds until a later step or stop makes another. */
 export interface PictureStyle {
-  readonly view?: (typeof VIEWS)[number];
+  readonly view?: StopView;
   readonly entries?: EntryDetail;
 }
 
 const STYLE_FIELDS = {
-  view: enumValidator(VIEWS, 'picture-view'),
+  view: enumValidator(STOP_VIEWS, 'picture-view'),
   entries: enumValidator(ENTRY_DETAILS, 'entry-detail'),
 };
 

@@ -3,7 +3,10 @@ import type { ScenarioStopFields } from './scenario-stops.js';
 
 /** The story of each recording that comes with the page. `from`, in ms, skips the silence before its first event. */
 export const RECORDING_STOPS: Readonly<
-  Record<BuiltInTraceName, Required<ScenarioStopFields> & { readonly from: number }>
+  Record<
+    BuiltInTraceName,
+    Required<Pick<ScenarioStopFields, 'stops' | 'end'>> & { readonly from: number }
+  >
 > = {
   'real-etcd': {
     from: 4822,

@@ -75,7 +75,15 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       picture,
       ...rest
     } = fields;
-    const { challenge: challengeFields, version, headline, stops, end, ...first } = rest;
+    const {
+      challenge: challengeFields,
+      version,
+      headline,
+      startPicture,
+      stops,
+      end,
+      ...first
+    } = rest;
     const versionField = version === null ? {} : { version };
     const { run, view, steps, expect, marks } = first;
     if (steps.length > 0 || next.length > 0) {
@@ -85,7 +93,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       return documentForLesson(about, { name: lesson, parts: all, part, test });
     }
     const { from, ...startEvent } = startFieldsOf(first.from);
-    checkStopTimes(fields, toRunPoint(first.from));
+    checkStopTimes(fields, toRunPoint(first.from), value.raftarium);
     const hasRunDescription =
       (name ?? title ?? headline ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
     const challenge = challengeFields && { ...challengeFields, from };
@@ -97,6 +105,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const optionalFields = {
       ...(marks && { marks }),
       ...(headline !== null && { headline }),
+      ...(startPicture && { startPicture }),
       ...(stops && { stops }),
       ...(end && { end }),
       ...(challenge && { challenge }),

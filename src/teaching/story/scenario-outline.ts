@@ -62,7 +62,7 @@ function outlineOf(
   run: Run,
 ): ScenarioOutline | null {
   const { from = 0, fromEvents, runDescription } = scenario;
-  const { stops: written, end, marks } = runDescription ?? {};
+  const { stops: written, end, marks, startPicture } = runDescription ?? {};
   const isFromLibrary = scenario !== saved;
   // Use branch 0 if the author wrote the stops, because their text describes that branch. A visitor's action always
   // starts a new branch.
@@ -81,10 +81,16 @@ function outlineOf(
   const activeUntil = awaitsTimers ? findSettleTimeAfter(run, id, run.at(id, 0), lastAt) : lastAt;
   const last = end ?? { at: defaultEndTime(scenario, run, activeUntil) };
   const between =
-    named?.filter((stop) => compareRunPoints(stop, last) < 0) ?? chooseStops(run, id, start, last);
+    (end && written) ??
+    named?.filter((stop) => compareRunPoints(stop, last) < 0) ??
+    chooseStops(run, id, start, last);
   const recordedUntil = script.length > 0 ? tip.world.time : 0;
   if (between === null) return null;
-  const stops = withNamingEvents(numberStops(start, between, last), run, id).map(withOriginalText);
+  const stops = withNamingEvents(
+    numberStops({ ...start, ...(startPicture && { picture: startPicture }) }, between, last),
+    run,
+    id,
+  ).map(withOriginalText);
   return { script, recordedUntil, fromEvents, stops };
 }
 
@@ -134,7 +140,7 @@ type UnnumberedStop = Omit<StoryStop, 'kind' | 'number' | 'place'>;
 
 /** Numbers the stops and the end, and prepends a start at `from` unless a stop is already there. */
 export function numberStops(
-  from: RunPoint,
+  from: UnnumberedStop,
   between: readonly UnnumberedStop[],
   end: UnnumberedStop,
 ): readonly StoryStop[] {

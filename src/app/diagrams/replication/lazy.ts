@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-export const ReplicationView = lazyComponent(
-  async () => (await import('./replication-view.js')).ReplicationView,
-);
+export const loadReplication = () => import('./replication-view.js');
+
+export const ReplicationView = lazyComponent(async () => (await loadReplication()).ReplicationView);

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy-component.js';
 
-export const SpaceTimeDiagram = lazyComponent(
-  async () => (await import('./space-time-diagram.js')).SpaceTimeDiagram,
-);
+export const loadSpaceTime = () => import('./space-time-diagram.js');
+
+export const SpaceTimeDiagram = lazyComponent(async () => (await loadSpaceTime()).SpaceTimeDiagram);

@@ -45,7 +45,10 @@ export const TimelineMarkers = memo(function TimelineMarkers({
         </g>
       ))}
       {placed.map(({ item, kind, x, label }) => (
-        <g key={x} className={item.kind === 'stop' ? stopState(item, current) : kind}>
+        <g
+          key={item.kind === 'stop' ? `stop ${item.number}` : x}
+          className={item.kind === 'stop' ? stopState(item, current) : kind}
+        >
           {kind === 'fault' && <path d={crossPath(x, y, radius)} />}
           {isDot(kind) && <circle cx={x} cy={y} r={radius} />}
           {label !== null && (

@@ -4,6 +4,7 @@ import {
   LiveClusterButtons,
 } from '../../features/real-systems/live-cluster/lazy.js';
 import { ScenarioButtons } from '../../features/course/scenarios/lazy.js';
+import { isInClass } from '../../store/modes/class-item.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
@@ -34,9 +35,10 @@ const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
 export function HeadlineBar() {
   const { label } = useWords().headline;
   const kind = useAppState(chooseHeadlineKind);
+  const inClass = useAppState(isInClass);
   const followsScenario =
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
-    ['description', 'stop', 'entry', 'run'].includes(kind);
+    (['description', 'stop', 'entry', 'run'].includes(kind) || (inClass && kind === 'broken'));
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isPresenting = useAppState((state) => state.presenting);
   const isLive = useIsLive();

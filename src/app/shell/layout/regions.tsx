@@ -8,7 +8,7 @@ import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
 import { SHOWS_ROLES_DRAFT_KEY } from '../../features/panels/roles/shows-roles.js';
 import { usePersistedDraft } from '../../ui/use-draft.js';
-import { mainViewOf } from '../../store/modes/authored-picture.js';
+import { mainViewOf, showsTextAlone } from '../../store/modes/authored-picture.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -62,6 +62,7 @@ export function layoutAttributes(
     'data-view': mainViewOf(state),
     'data-log-view': state.logView,
     'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
+    'data-text-alone': flag(layout === 'story' && showsTextAlone(state)),
     'data-tab': tab,
     'data-base-tab': state.baseTab,
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),

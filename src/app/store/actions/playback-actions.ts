@@ -7,6 +7,7 @@
  * the store, which is throttled, so the store's moment can be a few events behind.
  */
 import type { Moment } from '../../../core/history/moment.js';
+import { stopAtSameMoment } from '../playback/scenario-stops.js';
 import type { MakeLeaderAttempt, QuestionPauseTiming } from '../state/app-state.js';
 import { isNextEventPast } from '../../../core/history/run-point.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
@@ -113,7 +114,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
 
   function arriveAtStop(stop: StoryStop): void {
     controller.playhead = { moment: controller.playhead.moment, time: stop.at };
-    controller.lingerAtStop(stopReadingTimeMs(stop, get().preferences.language));
+    controller.lingerAtStop(stop, stopReadingTimeMs(stop, get().preferences.language));
     if (stops.pausesAt(stop)) controller.pause();
     else controller.publish();
   }
@@ -138,6 +139,7 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       if (controller.isLingering) return controller.advanceWait(realMs);
       const { moments, pacer, visiblePlayhead } = controller;
       const stop = stops.comingStop(get());
+      if (stop !== null && stop === stopAtSameMoment(get(), 1)) return arriveAtStop(stop);
       const from = get().isAtStop
         ? pacer.leaveStop(get(), controller.playhead)
         : controller.playhead;

@@ -7,7 +7,7 @@ import type { ViewActions } from './view-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
 import { planStepAnimation } from '../state/step-animation.js';
-import { activeStops } from '../playback/scenario-stops.js';
+import { activeStops, stopAtSameMoment } from '../playback/scenario-stops.js';
 import {
   findNextStep,
   findPreviousStep,
@@ -166,6 +166,9 @@ export function createStepActions(
       const stepIn = (tool: Tool) =>
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
+      const neighbour = stopAtSameMoment(get(), direction);
+      if (neighbour !== null && get().activeClass?.slideAt(get()) !== 'end')
+        return controller.moveToStop(neighbour);
       const { tool } = get();
       // Do not advance the class from here during a lesson, because the lesson opens the next item itself after its
       // last step.

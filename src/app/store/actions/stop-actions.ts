@@ -7,6 +7,7 @@ import {
   momentAtStop,
   nextStop,
   previousStop,
+  stopAtSameMoment,
 } from '../playback/scenario-stops.js';
 import type { createStepActions } from './step-actions.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
@@ -32,7 +33,7 @@ export function createScenarioStopActions(controller: PlayheadController, action
         return controller.moveTo({ moment, time: moment.world.time });
       moment = moments.next(moment);
     }
-    controller.moveTo({ moment, time: Math.max(stop.at, moment.world.time) });
+    controller.moveToStop(stop, { moment, time: Math.max(stop.at, moment.world.time) });
   }
 
   /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
@@ -41,7 +42,8 @@ export function createScenarioStopActions(controller: PlayheadController, action
     if (stop === null) return;
     const isPanelShown = panelVisibilityOf(get(), controller.run.isRecorded) === 'shown';
     if (isPanelShown && !get().presenting) actions.hideControls();
-    if (get().playing && !actions.isLingering()) goToStop(stop);
+    const isOnTheWay = get().playing && !actions.isLingering();
+    if (isOnTheWay || stopAtSameMoment(get(), 1) !== null) goToStop(stop);
     else actions.playToNextStop();
   }
 

@@ -20,7 +20,7 @@ import type {
   MainViewName,
   TimeWindow,
 } from '../state/app-state.js';
-import { showsReplication } from '../modes/authored-picture.js';
+import { showsReplication, mainViewOf } from '../modes/authored-picture.js';
 
 export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
   const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;
@@ -74,7 +74,7 @@ export function createViewActions(
 
     /** Switches the main view. Leaving the space-time diagram resets the zoom, which it shares with the timeline. */
     showView(view: MainViewName): void {
-      const { chosenView: before, timeWindow } = get();
+      const [before, { timeWindow }] = [mainViewOf(get()), get()];
       // Replication starts with the whole width.
       if (view === 'replication' && !showsReplication(get())) {
         this.hideControls();
@@ -88,7 +88,7 @@ export function createViewActions(
 
     /** Leaves Space-time, in which servers and messages cannot be picked for a tool. */
     showViewForTools(): void {
-      if (get().chosenView === 'space-time') this.showView('cluster');
+      if (mainViewOf(get()) === 'space-time') this.showView('cluster');
     },
 
     chooseEntries(chosenEntries: AppState['chosenEntries']): void {
@@ -97,7 +97,7 @@ export function createViewActions(
 
     /** Draws the run as a saved one asks. An embed with `parts` keeps its diagrams. */
     showPicture({ view, entries }: PictureStyle): void {
-      if (view !== undefined && get().embedding !== 'parts') this.showView(view);
+      if (view !== undefined && view !== 'text' && get().embedding !== 'parts') this.showView(view);
       if (entries !== undefined) this.chooseEntries(entries);
     },
 

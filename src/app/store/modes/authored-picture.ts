@@ -1,4 +1,8 @@
-import type { PictureNeeds, PictureStyle } from '../../../teaching/scenarios/picture-needs.js';
+import type {
+  PictureNeeds,
+  PictureStyle,
+  StopView,
+} from '../../../teaching/scenarios/picture-needs.js';
 import {
   lessonGoalOf,
   lessonProgressOf,
@@ -9,7 +13,7 @@ import { partsHiddenByLesson } from './lesson-view.js';
 
 /**
  * Lists the pictures of a lesson's steps or a scenario's stops, up to the current one. Between two stops, that is the
- * later one, so that the picture does not change on arrival. A scenario's start has the picture of its first stop.
+ * later one, so that the picture does not change on arrival. By default, a scenario's start has the picture of its first stop.
  */
 function picturesSoFar({
   runDescription,
@@ -19,18 +23,32 @@ function picturesSoFar({
 }: AppState): readonly PictureNeeds[] {
   if (runDescription === null || lessonGoalOf(tool) !== undefined) return [];
   const { lesson, outline } = runDescription;
-  const stopNumber = Math.max(1, (lastStop?.number ?? 0) + (isAtStop ? 0 : 1));
+  const stopNumber = Math.max(
+    lastStop?.picture ? 0 : 1,
+    (lastStop?.number ?? 0) + (isAtStop ? 0 : 1),
+  );
   const reached = lesson
     ? lesson.parts.flatMap(({ steps }) => steps).slice(0, (lessonProgressOf(tool)?.step ?? 0) + 1)
     : (outline?.stops.filter(({ number }) => number <= stopNumber) ?? []);
   return reached.flatMap(({ picture }) => picture ?? []);
 }
 
+const isDiagram = (view: StopView | undefined): view is MainViewName =>
+  view !== undefined && view !== 'text';
+
+/** Returns whether the current stop is a page of text. */
+export const showsTextAlone = ({ lastStop, isAtStop, tool, embedding }: AppState): boolean =>
+  isAtStop && lastStop?.picture?.view === 'text' && tool === null && embedding !== 'parts';
+
 /** Returns the view that is shown: the user's choice, or else the author's. An embed with `parts` ignores the author's. */
 export function mainViewOf(state: AppState): MainViewName {
   const { chosenView, embedding, logView } = state;
   const ofAuthor =
-    embedding === 'parts' ? undefined : picturesSoFar(state).findLast((one) => one.view)?.view;
+    embedding === 'parts'
+      ? undefined
+      : picturesSoFar(state)
+          .map(({ view }) => view)
+          .findLast(isDiagram);
   const view = chosenView ?? ofAuthor ?? 'cluster';
   if (view !== 'replication') return view;
   // Replication cannot do without the logs.

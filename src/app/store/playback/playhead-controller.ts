@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Branch, RunSource } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from '../state/update-selection.js';
 import { pausesForAnimations } from './visible-highlight.js';
 import { HighlightFinder } from './highlight-finder.js';
@@ -57,6 +58,8 @@ export class PlayheadController {
   branch: Branch;
   #playhead: Playhead;
   #wait: Wait | null = null;
+  /** The number of the stop that was reached or asked for last. It decides between stops that share a moment. */
+  #stopNumber = 0;
   readonly moments: MomentSource = {
     nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
     next: (moment) => this.source.next(this.branch.id, moment),
@@ -110,7 +113,8 @@ export class PlayheadController {
     return this.#wait?.kind === 'stop' && this.#wait.remainingMs > 0;
   }
 
-  lingerAtStop(realMs: number): void {
+  lingerAtStop(stop: StoryStop, realMs: number): void {
+    this.#stopNumber = stop.number;
     this.#wait = { kind: 'stop', remainingMs: realMs };
   }
 
@@ -263,7 +267,9 @@ export class PlayheadController {
       { runDescription, branch, liveSource },
       playhead,
       () => this.moments.nextAt(playhead.moment),
+      this.#stopNumber,
     );
+    this.#stopNumber = position.lastStop?.number ?? 0;
     return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }
 
@@ -289,6 +295,12 @@ export class PlayheadController {
     this.publish();
   }
 
+  /** Moves the playhead to a stop's moment, and shows that stop. */
+  moveToStop(stop: StoryStop, playhead = this.playhead): void {
+    this.#stopNumber = stop.number;
+    this.moveTo(playhead);
+  }
+
   /** Pauses right after an event of this branch, and explains that event. Throws a RangeError if it does not exist. */
   goToEvent(events: number): void {
     const moment = this.source.at(this.branch.id, events);
@@ -311,6 +323,7 @@ export class PlayheadController {
     state: Partial<SuspendedRun['state']>,
   ): void {
     this.source = source;
+    this.#stopNumber = 0;
     this.branch = source.branch(branchId);
     this.playhead = pausedPlayhead(playhead);
     this.#unpublishedMoments = [];

@@ -52,11 +52,15 @@ export function isFollowingScenarioStops({
   return departureFromScript(outline, branch) === undefined;
 }
 
-/** The playhead's place among the stops. `nextEventAt` is in ms. */
+/**
+ * The playhead's place among the stops. `nextEventAt` is in ms. Of several stops at one moment, it is at the one whose
+ * number is nearest to `nearNumber`.
+ */
 export function playheadPositionAmongStops(
   run: OpenRun,
   { moment, time, highlightProgress, readingMs, slotProgress }: Playhead,
   nextEventAt: () => number,
+  nearNumber = Infinity,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
   const outline = run.runDescription?.outline;
   const hasActed =
@@ -70,9 +74,14 @@ export function playheadPositionAmongStops(
     highlightProgress === undefined && isNextEventPast(stop, world, nextEventAt());
   const isReached = (stop: StoryStop): boolean =>
     isPassed(stop) || (stop.at === time && (hasActed || isComplete(stop)));
-  const lastStop = activeStops(run).findLast(isReached) ?? null;
+  const stops = activeStops(run);
+  const last = stops.findLast(isReached) ?? null;
   const isLeaving = hasActed || (readingMs ?? slotProgress) !== undefined;
-  return { lastStop, isAtStop: lastStop !== null && !isPassed(lastStop) && !isLeaving };
+  if (last === null || isPassed(last) || isLeaving) return { lastStop: last, isAtStop: false };
+  const nearest = stops.find(
+    (stop) => stop.number >= nearNumber && compareRunPoints(stop, last) === 0,
+  );
+  return { lastStop: nearest ?? last, isAtStop: true };
 }
 
 /**
@@ -105,6 +114,13 @@ export function previousStop(state: AppState): StoryStop | null {
   const { lastStop, isAtStop } = state;
   if (lastStop === null || !isAtStop) return lastStop;
   return activeStops(state).findLast(({ number }) => number < lastStop.number) ?? null;
+}
+
+/** Returns the next or previous stop if it shares the current stop's moment, as an answer does with its question. */
+export function stopAtSameMoment(state: AppState, direction: 1 | -1): StoryStop | null {
+  const current = currentStop(state);
+  const other = current && (direction === 1 ? nextStop(state) : previousStop(state));
+  return current && other && compareRunPoints(current, other) === 0 ? other : null;
 }
 
 /** Returns the moment at a stop, or the branch's latest moment if the branch has not got that far. */

@@ -30,7 +30,9 @@ export function nextStopHint(state: AppState, { language }: Words): string | nul
 export function textAfterEditedStop(state: AppState, { language }: Words): Headline | null {
   const { playing, isAtStop, lastStop } = state;
   if (!playing || isAtStop || lastStop === null || lastStop.place === 'start') return null;
-  const { title, why } = lastStop;
+  const { title, why, picture } = lastStop;
+  // A page of text would leave no room for the run.
+  if (picture?.view === 'text') return null;
   if ((title ?? why) === undefined || !nextStop(state)?.explains) return null;
   return {
     title: localizeText(title ?? betweenStopsWords[language].unnamed, language),

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { CapabilityWords } from '../../../../i18n/en/capabilities.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import { presentedClass } from '../../../store/modes/class-item.js';
 import type { ScreenReaderAnnouncer } from '../../../ui/screen-reader-announcer.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { formatMs, termColorClass } from '../../../ui/formatting.js';
@@ -23,6 +24,9 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
   const time = useStore(runs.clock, (state) => Math.floor(state.time));
   useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
   const presenterWindow = useAppState((state) => state.presenterWindow);
+  const activeClass = useAppState((state) =>
+    state.activeClass?.comparison === state.comparison ? presentedClass(state) : null,
+  );
   const { raftarium, announcer } = useApp();
   useEffect(
     () => announceSteps(runs, announcer, pageWords, words),
@@ -57,6 +61,11 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
           onChange={(event) => runs.seek(event.target.valueAsNumber)}
         />
       </div>
+      {activeClass && (
+        <button type="button" className="primary" onClick={() => activeClass.stepToItem(1)}>
+          {pageWords.top.nextInClass}
+        </button>
+      )}
     </PlaybackBarContainer>
   );
 }

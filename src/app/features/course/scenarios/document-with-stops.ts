@@ -57,6 +57,7 @@ export function documentWithStops(
       ...(intro.title !== undefined && { headline: intro.title }),
       watch: intro.why ?? null,
       expect: null,
+      ...(first.place === 'start' && first.picture && { startPicture: first.picture }),
       stops: between.map(toSavedStop),
       end: toSavedEnd(last),
     },

@@ -1,21 +1,23 @@
 import { ArrowRight, RotateCcw, ArrowLeft } from 'lucide-react';
+import { isClassItem, isInClass } from '../../../store/modes/class-item.js';
 import { currentPageMode } from '../../../store/modes/page-modes.js';
 import {
   activeStops,
   isFollowingScenarioStops,
   nextStop,
 } from '../../../store/playback/scenario-stops.js';
-import { useApp, useAppState } from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import { openSuggestedScenario, suggestedNextScenario } from './scenario-sequels.js';
 import { useScenarioWords } from './words.js';
 
 /**
  * The buttons beside a scenario's headline. Normally, one button plays to the next stop. After the user has branched
- * off to experiment, it returns to the scenario. At the end, the buttons offer a replay and what to watch next.
+ * off to experiment, it returns to the scenario. At the end, the buttons offer a replay and what to watch next, or lead on through a class.
  */
 export function ScenarioButtons() {
   const { raftarium } = useApp();
   const { buttons, descriptions } = useScenarioWords();
+  const { nextInClass } = useWords().top;
   const isShown = useAppState(isFollowingScenarioStops);
   const hasEnded = useAppState((state) => nextStop(state) === null);
   const number = useAppState((state) => state.lastStop?.number ?? 0);
@@ -25,6 +27,7 @@ export function ScenarioButtons() {
     (a, b) => a?.kind === b?.kind && a?.name === b?.name,
   );
   const presenting = useAppState((state) => state.presenting);
+  const inClass = useAppState((state) => isInClass(state) && isClassItem(state));
   const exitsDetour = useAppState((state) => currentPageMode(state) === 'detour');
   if (exitsDetour)
     return (
@@ -53,6 +56,19 @@ export function ScenarioButtons() {
     return presenting ? buttons.brief.next : buttons.next(descriptions[name].title);
   }
 
+  function mainAction(): Parameters<typeof PrimaryButton>[0] | null {
+    if (!hasEnded) return { label: buttons.nextStop, onClick: raftarium.advanceToNextStop };
+    if (inClass) return { label: nextInClass, onClick: () => raftarium.stepByStop(1) };
+    return (
+      sequel && {
+        label: labelOf(sequel),
+        briefLabel: buttons.brief[sequel.kind],
+        onClick: () => openSuggestedScenario(raftarium),
+      }
+    );
+  }
+
+  const main = mainAction();
   return (
     <div className="headline-actions scenario-buttons">
       {hasEnded ? (
@@ -62,18 +78,8 @@ export function ScenarioButtons() {
       ) : (
         number > 0 && <span className="note">{buttons.stop(number, count)}</span>
       )}
-      {/* React reuses one element for both buttons, so it keeps the keyboard focus when the scenario ends. */}
-      {!hasEnded ? (
-        <PrimaryButton label={buttons.nextStop} onClick={raftarium.advanceToNextStop} />
-      ) : (
-        sequel !== null && (
-          <PrimaryButton
-            label={labelOf(sequel)}
-            briefLabel={buttons.brief[sequel.kind]}
-            onClick={() => openSuggestedScenario(raftarium)}
-          />
-        )
-      )}
+      {/* One element serves every purpose, so it keeps the keyboard focus when the scenario ends. */}
+      {main && <PrimaryButton {...main} />}
     </div>
   );
 }

@@ -1,5 +1,3 @@
-import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
-
 /**
  * The fraction of the viewport that a key press scrolls. It is below 1, so that a line that was cut off is fully
  * visible afterwards.
@@ -12,36 +10,28 @@ const MIN_SCROLL_PX = 6;
 /** Returns the top and bottom of the part of the sheet that its footer does not cover. */
 function viewOf(sheet: Element): { readonly top: number; readonly bottom: number } {
   const { top, bottom } = sheet.getBoundingClientRect();
-  const footer = sheet.querySelector('.log-sheet > footer')?.getBoundingClientRect();
+  const footer = sheet.querySelector('footer')?.getBoundingClientRect();
   return { top, bottom: Math.min(bottom, footer?.top ?? bottom) };
 }
 
-/** Returns how far to scroll down to show a section's heading, and as much as fits down to the end of `last`. */
-function distanceTo(section: Element, sheet: Element, last = section): number {
+/** Returns how far to scroll down to show a section's heading, and as much of the section as fits. */
+function distanceTo(section: Element, sheet: Element): number {
   const [box, view] = [section.getBoundingClientRect(), viewOf(sheet)];
-  return Math.min(
-    box.top - view.top,
-    Math.max(0, last.getBoundingClientRect().bottom - view.bottom),
-  );
+  return Math.min(box.top - view.top, Math.max(0, box.bottom - view.bottom));
 }
 
-/** Scrolls to the start of an answer that has just been revealed. A class also sees the next question, if it fits. */
+/** Scrolls to the start of an answer that has just been revealed. */
 export function scrollToAnswer(section: Element): void {
   const sheet = section.closest('.sheet');
-  const isPlanned = section.matches('[data-planned] > *');
-  if (sheet === null || (isPlanned && showsImpossibleLogs() && !section.matches('.answer-occur')))
-    return;
-  const next = isPlanned ? sheet.querySelector('[data-answer="hidden"]') : null;
-  sheet.scrollBy({ top: distanceTo(section, sheet, next ?? section), behavior: 'instant' });
+  sheet?.scrollBy({ top: distanceTo(section, sheet), behavior: 'instant' });
 }
 
 /**
  * Scrolls by a page through the revealed answers, and then to the next question. Returns false if there is nothing
- * more to show in that direction, so that the press can reveal or hide an answer. In a planned class, a press never
- * scrolls just to reach a question, or a question without an answer.
+ * more to show in that direction, so that the press can reveal or hide an answer.
  */
 export function pageThroughAnswers(direction: 1 | -1): boolean {
-  const sheet = document.querySelector('.sheet:has(.log-sheet)');
+  const sheet = document.querySelector('.sheet:has(.log-sheet, .log-slide)');
   if (sheet === null) return false;
   const view = viewOf(sheet);
   const page = PAGE_SHARE * (view.bottom - view.top);
@@ -57,11 +47,8 @@ export function pageThroughAnswers(direction: 1 | -1): boolean {
     const last = [...sheet.querySelectorAll('[data-answer="shown"]')].at(-1);
     return scroll(Math.min(page, last ? view.top - last.getBoundingClientRect().top : page));
   }
-  const isPlanned = sheet.querySelector('.log-sheet[data-planned]') !== null;
-  const sections = isPlanned && showsImpossibleLogs() ? '.answer-occur' : '[data-answer]';
-  for (const section of sheet.querySelectorAll(sections)) {
-    if (section.matches('[data-answer="hidden"]'))
-      return !isPlanned && scroll(distanceTo(section, sheet));
+  for (const section of sheet.querySelectorAll('[data-answer]')) {
+    if (section.matches('[data-answer="hidden"]')) return scroll(distanceTo(section, sheet));
     if (scroll(Math.min(page, section.getBoundingClientRect().bottom - view.bottom))) return true;
   }
   return false;

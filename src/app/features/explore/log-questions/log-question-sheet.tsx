@@ -6,8 +6,8 @@ import {
   possibilityPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
-import type { LogCell, LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
-import { logOf, userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
+import type { LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
+import { userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
 import {
   LOG_ANSWER_NAMES,
   type LogAnswerName,
@@ -18,11 +18,12 @@ import { useApp, useAppState } from '../../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { ToggleSwitch } from '../../../ui/toggle-switch.js';
 import { AnswerSection } from './answer-section.js';
+import { markOf } from './cell-marks.js';
 import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
-import { safetyClass } from './safety-class.js';
 import { LogEditor } from './log-editor.js';
 import { findInputProblem } from './log-input.js';
+import { LogSlide } from './log-slide.js';
 import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
@@ -36,6 +37,11 @@ import './log-question-sheet.css';
 /** The sheet "Ask about any logs". */
 export function LogQuestionSheet() {
   const sheet = useAppState(({ logSheet }) => logSheet);
+  const hasLeftClass = useAppState(
+    (state) => state.activeClass !== null && !showsLogsOfClass(state),
+  );
+  if (sheet?.slide !== undefined && !hasLeftClass)
+    return <LogSlide sheet={sheet} text={sheet.slide} />;
   return sheet && <QuestionAndAnswers sheet={sheet} />;
 }
 
@@ -44,7 +50,6 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
   const { raftarium } = useApp();
-  const isPlanned = useAppState(showsLogsOfClass);
   const [input, setInput] = useLogEditorState(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
@@ -64,8 +69,6 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
     <div
       className="log-sheet"
       style={{ '--servers': question.logs.length }}
-      data-planned={isPlanned || undefined}
-      data-impossible={answered?.answer.possible === false || undefined}
       aria-busy={latest?.question !== question}
     >
       <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
@@ -106,26 +109,6 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
 
 const safetyPhrases = ({ question, answer }: QuestionWithPossibleLogs) =>
   entryRangesOf(answer.entries).map((range) => entryVerdictPhrases(question, answer, range)[0]);
-
-/**
- * Returns an entry's CSS class. If the logs can occur, the class shows whether the entry is safe. Otherwise, the
- * entries that make the logs impossible get `at-fault`. Returns an empty string while the corresponding answer is
- * hidden.
- */
-function markOf(
-  { server, index }: LogCell,
-  { question, hidden }: LogSheet,
-  { answer }: AnsweredQuestion,
-): string {
-  if (hidden.includes(answer.possible ? 'safe' : 'occur')) return '';
-  if (!answer.possible) {
-    const { cells } = answer.reason;
-    return cells.some((cell) => cell.server === server && cell.index === index) ? 'at-fault' : '';
-  }
-  const term = logOf(question.logs, server)[index - 1];
-  const entry = answer.entries.find((one) => one.index === index && one.term === term);
-  return entry === undefined ? '' : safetyClass(entry.safety);
-}
 
 function SheetHeadline({
   sheet,

@@ -26,16 +26,19 @@ export function LogRows({
   question,
   markCell,
   renderLog,
+  hasRoomToGrow = true,
 }: {
   readonly question: LogQuestion;
   readonly markCell?: CellClassNameGetter;
   readonly renderLog?: (server: number) => ReactNode;
+  /** Whether empty columns follow the longest log. */
+  readonly hasRoomToGrow?: boolean;
 }) {
   const words = useLogSheetWords();
   const { logs } = question;
   const columns = Math.max(
-    MIN_COLUMNS[question.commands ? 'commands' : 'terms'],
-    ...logs.map((log) => log.length + 1),
+    hasRoomToGrow ? MIN_COLUMNS[question.commands ? 'commands' : 'terms'] : 1,
+    ...logs.map((log) => log.length + Number(hasRoomToGrow)),
   );
   return (
     <div className="term-logs" style={{ '--columns': columns }}>

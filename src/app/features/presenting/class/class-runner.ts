@@ -1,5 +1,6 @@
 import { isNextEventPast, type RunPoint } from '../../../../core/history/run-point.js';
 import { contentOfItem, type ItemContent } from '../../../../formats/class-document.js';
+import { LOG_ANSWER_NAMES } from '../../../../teaching/log-questions/log-sheet.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import type { AppState, ActiveClass } from '../../../store/state/app-state.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
@@ -108,14 +109,14 @@ function setClassPosition(
   });
 }
 
-/** Returns whether a step reveals an answer about the item's logs, or hides one that the lecturer had hidden. */
+/** Returns whether a step leads to another page of the item's logs. */
 function hasAnswerToStep({ activeClass, logSheet }: AppState, direction: 1 | -1): boolean {
   if (activeClass?.logSheet == null || logSheet === null) return false;
   const { length } = logSheet.hidden;
-  return direction === 1 ? length > 0 : length < activeClass.logSheet.hidden.length;
+  return direction === 1 ? length > 0 : length < LOG_ANSWER_NAMES.length;
 }
 
-/** Reveals or hides one answer. If the logs cannot occur, the other questions have no answers and need no press. */
+/** Shows the next or previous answer. If the logs cannot occur, the other questions have no answers and need no press. */
 function stepAnswers(raftarium: Raftarium, direction: 1 | -1): void {
   do raftarium.stepLogAnswers(direction);
   while (showsImpossibleLogs() && hasAnswerToStep(raftarium.store.getState(), direction));
@@ -146,9 +147,6 @@ async function openItem(
     if (direction === -1) showSummary(raftarium, position);
     else enterItem(raftarium, position);
     showClassAddress(hashOf(position), source.url);
-    // The sheet stays open between two items with logs, and would keep its scroll position.
-    if (content.logSheet !== undefined)
-      document.querySelector('.sheet')?.scrollTo({ top: 0, behavior: 'instant' });
   });
 }
 

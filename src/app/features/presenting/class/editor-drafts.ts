@@ -13,6 +13,9 @@ export const STARTED_FROM_EDITOR = checkboxDraftKey('playlist.presented');
 /** Asks the editor to add the current run when it opens. The value is the note that was typed in Share. */
 export const ADDS_CURRENT_RUN = textDraftKey('playlist.adding');
 
+/** Asks the editor to add the typed logs when it opens. */
+export const ADDS_TYPED_LOGS = checkboxDraftKey('class.adding-logs');
+
 /** The files of the classes that the editor is asked to open. */
 export const CLASSES_TO_EDIT: DraftKey<readonly string[]> = {
   name: 'class.to-edit',

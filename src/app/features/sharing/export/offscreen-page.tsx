@@ -1,6 +1,9 @@
 import { createRoot } from 'react-dom/client';
 import { loadLanguage } from '../../../../i18n/languages.js';
+import { loadReplication } from '../../../diagrams/replication/lazy.js';
+import { loadSpaceTime } from '../../../diagrams/space-time/lazy.js';
 import { visibleLogSheet } from '../../../store/actions/log-sheet-actions.js';
+import { stopAtSameMoment } from '../../../store/playback/scenario-stops.js';
 import type { Preferences } from '../../../store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
 import { createAnnouncer } from '../../../ui/screen-reader-announcer.js';
@@ -24,7 +27,7 @@ import {
 } from '../../../../teaching/explain/client-intervals.js';
 import { PAST_FRACTION_BEFORE_TEXT } from '../../../diagrams/space-time/visible-window.js';
 import { rangeMadeByHand } from './range-by-hand.js';
-import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { chosenPictureOf } from './scratch-page.js';
 
 export interface PictureOptions {
   readonly subject: PictureView;
@@ -61,10 +64,7 @@ export async function openOffscreenPage(
   raftarium: Raftarium,
   options: PictureOptions,
 ): Promise<OffscreenPage> {
-  // Load the capabilities' styles before the page's styles are copied. A clip can reach a cluster with capabilities
-  // that the page has not drawn yet.
-  await Promise.all([loadLanguage(options.language), loadCapabilities()]);
-  await loadOverlayStyles(raftarium);
+  await Promise.all([loadLanguage(options.language), loadPictureStyles(raftarium)]);
   const frame = document.createElement('iframe');
   Object.assign(frame.style, {
     position: 'fixed',
@@ -151,9 +151,10 @@ export async function openOffscreenPage(
   };
 }
 
-/** Loads the code and the styles of an open comparison or logs sheet, which the page itself may never have shown. */
-async function loadOverlayStyles({ store }: Raftarium): Promise<void> {
+/** Loads the parts that a picture or clip can reach although the page has not drawn them, so that their styles can be copied. */
+export async function loadPictureStyles({ store }: Raftarium): Promise<void> {
   const { comparison, sheet } = store.getState();
+  await Promise.all([loadCapabilities(), loadReplication(), loadSpaceTime()]);
   if (comparison !== null) await loadComparison();
   if (sheet === 'logs') await loadLogQuestions();
 }
@@ -165,8 +166,7 @@ function copyRun(
 ): Raftarium {
   const state = raftarium.store.getState();
   const { preferences, causalChain, viewpoint, liveSource, logView, tab, tool, modeStack } = state;
-  const { comparison, chosenEntries } = state;
-  const chosenView = state.embedding === 'parts' ? mainViewOf(state) : state.chosenView;
+  const { comparison } = state;
   // Unless the user has opened Inspect, a selection is only left over from a menu.
   const selection = state.baseTab === 'inspect' ? state.selection : null;
   const copy = createRaftarium(
@@ -179,12 +179,14 @@ function copyRun(
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
+  // The moment alone does not tell a question from its answer.
+  if (state.lastStop !== null && stopAtSameMoment(state, -1) !== null)
+    copy.goToStop(state.lastStop);
   copy.store.setState({
     selection,
     causalChain,
     viewpoint,
-    chosenView,
-    chosenEntries,
+    ...chosenPictureOf(state),
     logView,
     comparison,
   });
@@ -221,10 +223,11 @@ function choosePartOfSpaceTime(raftarium: Raftarium, copy: Raftarium, root: HTML
 }
 
 /** Reduces the font size until a sheet fits without scrolling, because its picture must show all of it. */
-function shrinkSheetToFit(root: HTMLElement): void {
+export function shrinkSheetToFit(root: HTMLElement): void {
   const sheet = root.querySelector('.of-sheet');
-  let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
   if (sheet === null) return;
+  root.style.fontSize = '';
+  let fontPx = Number.parseFloat(getComputedStyle(root).fontSize);
   while (sheet.scrollHeight > sheet.clientHeight && fontPx > 1) {
     fontPx -= 1;
     root.style.fontSize = `${fontPx}px`;

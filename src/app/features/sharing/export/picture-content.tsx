@@ -20,7 +20,7 @@ import { RunIntroHeadline } from '../../course/scenarios/run-intro-headline.js';
 import { useStopHeadline } from '../../course/scenarios/stop-headline.js';
 import { StateMachineValuesView } from '../../panels/values/lazy.js';
 import { pictureOfStep, showsRun } from '../../course/lesson/step-picture.js';
-import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { mainViewOf, showsTextAlone } from '../../../store/modes/authored-picture.js';
 import { ReplicationView } from '../../../diagrams/replication/replication-view.js';
 import './picture-content.css';
 
@@ -47,10 +47,14 @@ export function PictureContent({
     (state) =>
       !partsHiddenByLesson(state).includes('log') || currentLessonStep(state)?.figure !== undefined,
   );
+  const isTextAlone = useAppState(showsTextAlone) && pictureView === 'all';
+  // On a slide, Space-time takes the room of the logs, as it does on a projector.
+  const isSlide = useAppState(({ runDescription }) => runDescription?.outline !== undefined);
+  const hasRoomForLogs = isSlide ? mainView === 'stage' : mainView !== 'replication';
   const isOnPage = (view: PictureView) =>
-    view === 'log' ? pageShowsLogs && mainView !== 'replication' : view === mainView;
+    view === 'log' ? pageShowsLogs && hasRoomForLogs : view === mainView;
   const shows = (view: PictureView) =>
-    pictureView === view || (pictureView === 'all' && isOnPage(view));
+    pictureView === view || (pictureView === 'all' && !isTextAlone && isOnPage(view));
   const servers = useAppState(({ moment }) => moment.world.servers.length);
   const comparison = useAppState((state) => state.comparison);
   if (useAppState(({ sheet }) => sheet === 'logs'))
@@ -73,6 +77,7 @@ export function PictureContent({
     <div
       data-picture
       className={`composition of-${pictureView} ${note === '' ? '' : 'noted'}`}
+      data-text-alone={isTextAlone || undefined}
       data-unexplained={hiddenParts}
       style={{ '--nodes': servers }}
     >
@@ -84,8 +89,10 @@ export function PictureContent({
         </section>
       )}
       {shows('stage') && <Stage />}
-      {shows('space-time') && <SpaceTimeDiagram isPicture />}
-      {shows('replication') && <ReplicationView isPicture />}
+      <Suspense fallback={<div aria-busy="true" />}>
+        {shows('space-time') && <SpaceTimeDiagram isPicture />}
+        {shows('replication') && <ReplicationView isPicture />}
+      </Suspense>
       {shows('log') && <PictureLogs />}
     </div>
   );

@@ -1,8 +1,16 @@
 /* Stores that are never on the screen. Pictures of other moments are made with them, so the user's page stays as it is. */
-import { compareRunPoints } from '../../../../core/history/run-point.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
-import { pictureToSave } from '../../../store/modes/authored-picture.js';
+
+/** Returns the fields with which another store draws a run as this page does. */
+export const chosenPictureOf = (
+  state: AppState,
+): Pick<AppState, 'chosenView' | 'chosenEntries'> => ({
+  chosenView: state.embedding === 'parts' ? mainViewOf(state) : state.chosenView,
+  chosenEntries: state.chosenEntries,
+});
 
 /** Returns a new store with a copy of the page's run, paused at the same moment. */
 export function createScratchPage(page: Raftarium): Raftarium {
@@ -11,22 +19,12 @@ export function createScratchPage(page: Raftarium): Raftarium {
   scratch.store.setState({ isScratch: true });
   scratch.openRun(run.copy(), branch, playhead, runDescription);
   const state = page.store.getState();
-  scratch.showPicture(
-    pictureToSave(state).picture ?? (state.chosenView ? { view: 'cluster' } : {}),
-  );
+  scratch.store.setState(chosenPictureOf(state));
   return scratch;
 }
 
-/** Moves to a stop and shows its text, even if the description lacks the stop or has an older version of it. */
-export function showStop(
-  scratch: Raftarium,
-  stop: StoryStop,
-  description = scratch.store.getState().runDescription,
-): void {
-  if (description?.outline !== undefined) {
-    const outline = { ...description.outline, stops: withStop(description.outline.stops, stop) };
-    scratch.setRunDescription({ ...description, outline });
-  }
+/** Moves to a stop, however far it is. */
+export function showStop(scratch: Raftarium, stop: StoryStop): void {
   // One jump simulates a limited number of events, so a far stop takes several.
   let before: number;
   do {
@@ -35,9 +33,9 @@ export function showStop(
   } while (!scratch.store.getState().isAtStop && scratch.branch().tip.world.events > before);
 }
 
-function withStop(stops: readonly StoryStop[], stop: StoryStop): readonly StoryStop[] {
-  if (stops.includes(stop)) return stops;
-  return [...stops.filter((other) => compareRunPoints(other, stop) !== 0), stop].toSorted(
-    compareRunPoints,
-  );
+/** Moves a copy of a page to one of the page's stops, which may have been edited since the copy was made. */
+export function showEditedStop(copy: Raftarium, page: Raftarium, stop: StoryStop): void {
+  const { runDescription } = page.store.getState();
+  if (runDescription !== null) copy.setRunDescription(runDescription);
+  showStop(copy, stop);
 }

@@ -7,11 +7,11 @@ import {
   type OffscreenPage,
   type PictureOptions,
 } from './offscreen-page.js';
-import { createScratchPage, showStop } from './scratch-page.js';
+import { createScratchPage, showEditedStop } from './scratch-page.js';
 
 export interface StopPictures {
   /**
-   * Draws a stop with the text of the given object, as inline SVG. Calls are queued, and wait while the user types.
+   * Draws a stop with its latest text and picture, as inline SVG. Calls are queued, and wait while the user types.
    * After `close`, the result is empty.
    */
   readonly svgOf: (stop: StoryStop) => Promise<string>;
@@ -26,7 +26,6 @@ export async function openStopPictures(
   page: Raftarium,
   options: Pick<PictureOptions, 'layers'> & Partial<PictureOptions>,
 ): Promise<StopPictures> {
-  const run = page.run();
   const { theme, language } = page.store.getState().preferences;
   const offscreen = await openOffscreenPage(createScratchPage(page), {
     subject: 'all',
@@ -49,8 +48,7 @@ export async function openStopPictures(
       await new Promise((resolve) => setTimeout(resolve, waitMs));
       return draw(stop);
     }
-    const { store } = page.run() === run ? page : offscreen.raftarium;
-    showStop(offscreen.raftarium, stop, store.getState().runDescription);
+    showEditedStop(offscreen.raftarium, page, stop);
     return captureInlineSvg(offscreen);
   }
 

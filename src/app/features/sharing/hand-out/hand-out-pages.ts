@@ -1,3 +1,4 @@
+import type { LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { activeStops } from '../../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../store/store.js';
@@ -15,6 +16,8 @@ export interface HandOutPart {
   readonly open: (scratch: Raftarium) => Promise<void>;
   /** The URL hash that the part's pages link to. By default, each page links to its own moment. */
   readonly hash?: string;
+  /** Returns the pages of typed logs, which have no stops. */
+  readonly logSlides?: () => readonly LogSheet[];
 }
 
 export interface HandOutPage {
@@ -33,7 +36,7 @@ export function stopsToPrint({ store }: Raftarium): readonly (StoryStop | null)[
 
 /** Draws a part's pages, and reports its progress from 0 to 1. If it is aborted, it throws the signal's reason. */
 export async function drawHandOutPart(
-  { title, open, hash }: HandOutPart,
+  { title, open, hash, logSlides }: HandOutPart,
   scratch: Raftarium,
   options: PictureOptions,
   signal: AbortSignal,
@@ -42,26 +45,32 @@ export async function drawHandOutPart(
   signal.addEventListener('abort', () => scratch.setLoadProgress(null));
   await open(scratch);
   signal.throwIfAborted();
-  const stops = stopsToPrint(scratch);
+  const slides = logSlides?.() ?? stopsToPrint(scratch);
   const createLink = createStopLinker(scratch, title);
   const note = scratch.store.getState().runDescription?.lesson === undefined ? '' : title;
   const offscreen = await openOffscreenPage(scratch, { ...options, note });
   try {
     const pages: HandOutPage[] = [];
-    for (const stop of stops) {
-      if (stop !== null) for (const page of [scratch, offscreen.raftarium]) showStop(page, stop);
+    for (const slide of slides) {
+      for (const page of [scratch, offscreen.raftarium]) showSlide(page, slide);
       pages.push({
         title,
         svg: await captureInlineSvg(offscreen),
         link: await publicLinkTo(createLink, hash),
       });
       signal.throwIfAborted();
-      onProgress(pages.length / stops.length);
+      onProgress(pages.length / slides.length);
     }
     return pages;
   } finally {
     offscreen.close();
   }
+}
+
+function showSlide(page: Raftarium, slide: StoryStop | LogSheet | null): void {
+  if (slide === null) return;
+  if ('question' in slide) page.showLogSheet(slide);
+  else showStop(page, slide);
 }
 
 /** Returns null if readers could not open the link, because the site is local or the run is too long. */

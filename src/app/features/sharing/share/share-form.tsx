@@ -17,7 +17,7 @@ import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { PrintRunTab } from '../hand-out/lazy.js';
 import { WarnIfLessonHasProblems } from '../../course/lesson/lazy.js';
-import { ADDS_CURRENT_RUN } from '../../presenting/class/editor-drafts.js';
+import { ADDS_CURRENT_RUN, ADDS_TYPED_LOGS } from '../../presenting/class/editor-drafts.js';
 import { ClassTab } from './class-tabs.js';
 import { noteDraftKey } from './note-draft-key.js';
 import { ShareFileTab } from './share-file-tab.js';
@@ -71,7 +71,8 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
   );
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
   const presenting = useAppState((state) => state.presenting);
-  const offersClass = acceptsNote && !isLesson && !presenting && !isEmbedded();
+  const offersClass =
+    (isAskingAboutLogs || (acceptsNote && !isLesson)) && !presenting && !isEmbedded();
   function renderTab(): Markup {
     if (tab === 'picture' || tab === 'clip')
       return <PictureExportForm kind={tab} note={note.trim()} />;
@@ -125,7 +126,8 @@ function AddToClassButton({
   const { name } = useCurrentClass(raftarium);
   function add(): void {
     onClick();
-    raftarium.drafts.write(ADDS_CURRENT_RUN, note);
+    if (raftarium.store.getState().sheet === 'logs') raftarium.drafts.write(ADDS_TYPED_LOGS, true);
+    else raftarium.drafts.write(ADDS_CURRENT_RUN, note);
     raftarium.toggleSheet('class');
   }
   return (

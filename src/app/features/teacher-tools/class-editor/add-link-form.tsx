@@ -13,9 +13,8 @@ import { useLocalizedCatalog, useApp } from '../../../ui/app-context.js';
 import { Form } from '../../../ui/form.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
-import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
-import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
 import { openPastedClassLink } from '../../presenting/class/open-class.js';
+import { logsTextOf } from './item-actions.js';
 import '../../../ui/check.css';
 
 const LINK_DRAFT = textDraftKey('playlist.link');
@@ -51,12 +50,11 @@ export function AddLinkForm({ onAdd, onOpenClass }: Props) {
         return result.problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ');
       const { document, logSheet } = contentOfItem(result.value);
       const ownTitle = localize(document?.runDescription?.title ?? '').slice(0, MAX_TITLE_LENGTH);
-      const hash =
-        logSheet && hidesAnswers && formatLogSheetHash({ ...logSheet, hidden: LOG_ANSWER_NAMES });
       onAdd({
         ...result.value,
         title: title.trim() || ownTitle || editor.kinds[kind],
-        ...(hash && { logs: hash.slice(LOGS_HASH_PREFIX.length) }),
+        ...(logSheet &&
+          hidesAnswers && { logs: logsTextOf({ ...logSheet, hidden: LOG_ANSWER_NAMES }) }),
       });
     } else if (await openPastedClassLink(raftarium, link)) onOpenClass();
     else return /[?&]lesson=|#trace=/.test(link) ? words.remote : words.notALink;

@@ -7,6 +7,7 @@ import {
   ADDS_CURRENT_RUN,
   CLASSES_TO_EDIT,
   LEFT_CLASS_AT,
+  ADDS_TYPED_LOGS,
 } from '../../presenting/class/editor-drafts.js';
 import { presentClassDocument } from '../../presenting/class/open-class.js';
 import { returnToEditorAfterPresenting } from '../../presenting/class/return-to-editor.js';
@@ -19,7 +20,7 @@ import {
 } from '../../presenting/my-classes/stored-class.js';
 import type { ClassEditor } from './class-editor.js';
 import { distinctTitle } from './distinct-title.js';
-import { addCurrentRun } from './item-actions.js';
+import { addCurrentRun, addTypedLogs } from './item-actions.js';
 import { stopsOf } from './scratch-item.js';
 
 const namesIn = ({ library }: ClassEditor): readonly string[] =>
@@ -91,6 +92,7 @@ export async function openClassEditor(editor: ClassEditor): Promise<void> {
   if (left !== undefined)
     await editor.show({ itemId: editor.class.order[left.item] ?? '', stop: left.stop });
   if (note !== undefined) await addCurrentRun(editor, note);
+  if (takeDraft(editor, ADDS_TYPED_LOGS) === true) await addTypedLogs(editor);
 }
 
 /** Starts the class at its beginning or at the selected stop. Leaving presenter mode returns to the editor. */

@@ -52,10 +52,10 @@ export function ClassEditorSheet(): Markup {
       </div>
       <ClassToolbar editor={editor} />
       {selected && <ItemHeader editor={editor} entry={selected} />}
-      {scratch === null ? (
+      {scratch === null || selected === undefined ? (
         <p className="class-editor-placeholder muted">{selected ? words.opening : words.intro}</p>
       ) : (
-        <ItemEditor key={selected?.id} editor={editor} scratch={scratch} />
+        <ItemEditor key={selected.id} item={selected.item} editor={editor} scratch={scratch} />
       )}
     </div>
   );

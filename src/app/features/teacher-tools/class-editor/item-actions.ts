@@ -1,13 +1,22 @@
 /* What the editor's controls do to the items of the class on the screen. */
-import type { ClassItem } from '../../../../formats/class-document.js';
+import {
+  logSlideOfItem,
+  type ClassItem,
+  type LogsItem,
+} from '../../../../formats/class-document.js';
+import type { LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
 import { visibleSenderNote } from '../../../store/actions/view-actions.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../../store/runs/run-document.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import type { Raftarium } from '../../../store/store.js';
+import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
+import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
 import { introductionOf } from '../../course/scenarios/document-with-stops.js';
 import { createId, withItem, withoutItem } from '../../presenting/my-classes/stored-class.js';
+import { chosenPictureOf } from '../../sharing/export/scratch-page.js';
 import type { ClassEditor, ClassEntry } from './class-editor.js';
 import { itemOfCurrentRun } from './current-run-item.js';
+import { distinctTitle } from './distinct-title.js';
 import { countRepeatedStops } from './repeated-stops.js';
 import { openForEditing, showStops, stopsOf, turnNoteIntoStop } from './scratch-item.js';
 import { findStopsProblem, runTitleOf, startAtStop } from './stop-actions.js';
@@ -18,6 +27,7 @@ import {
   lastSharedPoint,
   mergeStops,
 } from './stop-editing.js';
+import { shownStyleOf } from './stop-styles.js';
 
 /** The ID of the item that was last opened as a run, and that run's origin. */
 const CONTINUED_ITEM = textDraftKey('playlist.continued');
@@ -44,10 +54,35 @@ export function renameItem(editor: ClassEditor, typed: string): void {
   const { selected, scratch } = editor.state;
   const [title, stops] = [typed.trim(), stopsOf(scratch)];
   if (selected === undefined || scratch === null || title === '') return;
+  if ('logs' in selected.item) return saveLogsItem(editor, { ...selected.item, title });
   const hasTitlePage = 'run' in selected.item && findStopsProblem(stops) === null;
   editor.saveSelected(
     hasTitlePage ? showStops(scratch, title, stops) : { ...selected.item, title },
   );
+}
+
+/** Adds the logs that "Ask about any logs" showed last. */
+export async function addTypedLogs(editor: ClassEditor): Promise<void> {
+  const { logSheet } = editor.page.store.getState();
+  if (logSheet === null) return;
+  const { title, headline } = editor.words.logs;
+  await addItem(editor, {
+    title: distinctTitle(
+      title,
+      editor.entries.map(({ item }) => item.title ?? ''),
+    ),
+    headline: headline(logSheet.question.logs.length),
+    logs: logsTextOf(logSheet),
+  });
+}
+
+export const logsTextOf = (sheet: LogSheet): string =>
+  formatLogSheetHash(sheet).slice(LOGS_HASH_PREFIX.length);
+
+/** Saves the selected logs, and shows their first page. */
+export function saveLogsItem(editor: ClassEditor, item: LogsItem): void {
+  editor.state.scratch?.showLogSheet(logSlideOfItem(item));
+  editor.saveSelected(item);
 }
 
 /** Adds the user's run, with a note on its current moment. If it continues the last item, the repeated stops are left out. */
@@ -63,11 +98,13 @@ export async function addCurrentRun(
   if (typeof item === 'string') return editor.notify(item);
   page.drafts.write(CONTINUED_ITEM, undefined);
   const { events } = page.playhead().moment.world;
-  const added = await openForEditing(page, item);
+  const chosen = chosenPictureOf(page.store.getState());
+  const added = await openForEditing(page, item, chosen);
   if (note !== '') turnNoteIntoStop(added, { text: note, events });
   const last = entries.at(-1);
   const repeated = last ? countRepeatedStops(await openForEditing(page, last.item), added) : 0;
-  const savesStops = ('run' in item || note !== '') && findStopsProblem(stopsOf(added)) === null;
+  const isBuiltIn = 'scenario' in item && note === '' && chosen.chosenView === null;
+  const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
   await addItem(
     editor,
     savesStops ? showStops(added, runTitleOf(editor, item), stopsOf(added)) : item,
@@ -90,7 +127,11 @@ export async function continueRun({
   if (isAtStop && lastStop?.place === 'start') scratch.goToStop(end);
   const { run, view } = toRunDocument(scratch);
   page.exitAll();
-  await openRunDocumentWithProgress(page, { run, view });
+  await openRunDocumentWithProgress(page, {
+    run,
+    view,
+    picture: shownStyleOf(scratch.store.getState()),
+  });
   page.drafts.write(CONTINUED_ITEM, continuationKey(page, selected));
 }
 
@@ -103,7 +144,11 @@ export async function putRunBack(editor: ClassEditor, { id, item }: ClassEntry):
   const current = itemOfCurrentRun(editor.page);
   if (typeof current === 'string') return editor.notify(current);
   const before = await openForEditing(editor.page, item);
-  const after = await openForEditing(editor.page, current);
+  const after = await openForEditing(
+    editor.page,
+    current,
+    chosenPictureOf(editor.page.store.getState()),
+  );
   const change = lastSharedPoint(before.branch().actions, after.branch().actions);
   const intro = introductionOf(before.store.getState().runDescription);
   const edited = stopsOf(before).map((stop) =>

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { contentOfItem, type ClassItem } from '../../../../formats/class-document.js';
 import { fileProblemWords, formatFileProblem } from '../../../../i18n/catalogs/file-problems.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { Timeline } from '../../../diagrams/timeline/timeline.js';
@@ -16,6 +17,7 @@ import { goToStoryItem } from '../../../ui/use-story-items.js';
 import { useTimelineItems } from '../../controls/playback/use-timeline-items.js';
 import type { ClassEditor } from './class-editor.js';
 import { LivePicture } from './live-picture.js';
+import { LogsFields } from './logs-fields.js';
 import { editableStopsOf } from './scratch-item.js';
 import { addStopAtPlayhead } from './stop-actions.js';
 import { StopFields } from './stop-fields.js';
@@ -37,16 +39,21 @@ const stillFramesOf = (scratch: Raftarium): FrameLoop => ({
   },
 });
 
+const isLesson = (item: ClassItem): boolean =>
+  'lesson' in item || contentOfItem(item).document?.runDescription?.lesson !== undefined;
+
 /** Shows the selected item. The components inside read the scratch store instead of the page's. */
 export function ItemEditor({
   editor,
+  item,
   scratch,
 }: {
+  readonly item: ClassItem;
   readonly editor: ClassEditor;
   readonly scratch: Raftarium;
 }): Markup {
   const { root } = useApp();
-  const { withoutStops } = useLocalizedCatalog(presenterWords).editor;
+  const { withoutStops, lessonNote } = useLocalizedCatalog(presenterWords).editor;
   const problemWords = useLocalizedCatalog(fileProblemWords);
   const preferences = useAppState((state) => state.preferences);
   useLayoutEffect(() => scratch.updatePreferences(preferences), [scratch, preferences]);
@@ -60,22 +67,18 @@ export function ItemEditor({
     [scratch, root],
   );
   const hasStops = useStore(scratch.store, (state) => editableStopsOf(state).length > 0);
-  const { sheet, problems } = scratch.store.getState();
-  if (!hasStops && sheet !== 'logs')
+  const { problems } = scratch.store.getState();
+  if (!hasStops && !('logs' in item))
     return (
       <p className="class-editor-placeholder muted">
         {problems.map((problem) => formatFileProblem(problem, problemWords)).join(' ') ||
-          withoutStops}
+          (isLesson(item) ? lessonNote : withoutStops)}
       </p>
     );
   return (
     <AppProvider value={app}>
       <LivePicture />
-      {hasStops ? (
-        <StopEditor editor={editor} />
-      ) : (
-        <p className="class-editor-fields muted">{withoutStops}</p>
-      )}
+      {'logs' in item ? <LogsFields editor={editor} item={item} /> : <StopEditor editor={editor} />}
     </AppProvider>
   );
 }

@@ -4,10 +4,13 @@ import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { AppProvider, useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useElementSize } from '../../../ui/use-element-size.js';
-import { loadCapabilities } from '../../controls/capabilities/lazy.js';
-import { copyStyles, PICTURE_SIZE_PX } from '../../sharing/export/offscreen-page.js';
+import {
+  copyStyles,
+  PICTURE_SIZE_PX,
+  loadPictureStyles,
+  shrinkSheetToFit,
+} from '../../sharing/export/offscreen-page.js';
 import { PictureContent } from '../../sharing/export/picture-content.js';
-import { loadLogQuestions } from '../../explore/log-questions/lazy.js';
 
 /** The room for the picture's border, in px. */
 const BORDER_PX = 4;
@@ -24,11 +27,14 @@ export const LivePicture = memo(function LivePicture(): Markup {
     page?.documentElement.setAttribute('data-theme', theme);
     page?.documentElement.setAttribute('lang', language === 'zh' ? 'zh-CN' : 'en');
   }, [page, theme, language]);
+  useLayoutEffect(() => {
+    if (page === null) return undefined;
+    const observer = new MutationObserver(() => shrinkSheetToFit(page.documentElement));
+    observer.observe(page.body, { childList: true, characterData: true, subtree: true });
+    return () => observer.disconnect();
+  }, [page]);
   async function prepare(frame: HTMLIFrameElement): Promise<void> {
-    // These parts bring styles, which must be there before they are copied.
-    await (app.raftarium.store.getState().sheet === 'logs'
-      ? loadLogQuestions()
-      : loadCapabilities());
+    await loadPictureStyles(app.raftarium);
     if (frame.contentDocument === null) return;
     copyStyles(frame.contentDocument);
     frame.contentDocument.body.className = 'class-editor-picture-root';

@@ -1,7 +1,9 @@
 /* The editor opens an item in a store of its own, so that the lecturer's run stays as it is. */
+import type { RunPoint } from '../../../../core/history/run-point.js';
 import {
   contentOfItem,
   runItemOf,
+  logSlideOfItem,
   type ClassItem,
   type RunItem,
 } from '../../../../formats/class-document.js';
@@ -18,7 +20,9 @@ import {
   momentAtPoint,
 } from '../../course/scenarios/document-with-stops.js';
 import { openClassItem } from '../../presenting/class/open-class-item.js';
-import { stopAt, withStop } from './stop-editing.js';
+import { chosenPictureOf } from '../../sharing/export/scratch-page.js';
+import { withStop } from './stop-editing.js';
+import { shownStyleOf, withDefaultStyles, withShownStyles, withStyle } from './stop-styles.js';
 
 const NO_STOPS: readonly StoryStop[] = [];
 
@@ -30,18 +34,46 @@ export const editableStopsOf = ({ runDescription }: AppState): readonly StorySto
 export const stopsOf = (page: Raftarium | null): readonly StoryStop[] =>
   page === null ? NO_STOPS : editableStopsOf(page.store.getState());
 
-/** Opens an item's run or logs in a new store. A lesson is not opened, because that would record progress. */
-export async function openForEditing(page: Raftarium, item: ClassItem): Promise<Raftarium> {
+/**
+ * Opens an item's run or logs in a new store. A view in `chosen` applies to all its stops. A lesson is not opened,
+ * because that would record progress.
+ */
+export async function openForEditing(
+  page: Raftarium,
+  item: ClassItem,
+  chosen?: ReturnType<typeof chosenPictureOf>,
+): Promise<Raftarium> {
   const scratch = createRaftarium(DEFAULT_RUN_ORIGIN, page.store.getState().preferences);
-  const { document, logSheet } = contentOfItem(item);
-  if (logSheet !== undefined) scratch.showLogSheet(logSheet);
+  const { document } = contentOfItem(item);
+  if ('logs' in item) scratch.showLogSheet(logSlideOfItem(item));
   else if (!('lesson' in item) && document?.runDescription?.lesson === undefined)
     await openClassItem(scratch, item, 1, () => {});
+  scratch.store.setState({ ...chosen });
+  giveStopsTheirStyles(scratch);
   const { senderNote } = scratch.store.getState();
   if (senderNote !== null) turnNoteIntoStop(scratch, senderNote);
   scratch.select(null);
   return scratch;
 }
+
+function giveStopsTheirStyles(scratch: Raftarium): void {
+  const state = scratch.store.getState();
+  const { runDescription } = state;
+  if (runDescription?.outline === undefined) return;
+  const outline = {
+    ...runDescription.outline,
+    stops: withShownStyles(runDescription.outline.stops, state),
+  };
+  scratch.setRunDescription({ ...runDescription, outline });
+  scratch.store.setState({ chosenView: null, chosenEntries: null });
+}
+
+/** Returns a new stop in the style that a store shows. The page generates its text. */
+export const newStopAt = ({ store }: Raftarium, point: RunPoint): StoryStop =>
+  withStyle(
+    { ...point, kind: 'stop', place: 'between', number: 0, explains: 'event' },
+    shownStyleOf(store.getState()),
+  );
 
 /** Makes a note the explanation of the stop at its moment, because a saved item has stops but no note. */
 export function turnNoteIntoStop(
@@ -54,7 +86,7 @@ export function turnNoteIntoStop(
   const [run, { id }] = [scratch.run(), scratch.branch()];
   const stop =
     stops.find((one) => momentAtPoint(run, id, one).world.events === events) ??
-    stopAt({ at: run.at(id, events).world.time, events });
+    newStopAt(scratch, { at: run.at(id, events).world.time, events });
   const written = stop.place === 'start' ? introductionOf(runDescription).why : stop.why;
   const why = `${text}\n${localizeText(written ?? '', preferences.language)}`
     .trim()
@@ -69,8 +101,13 @@ function itemTitleIn({ store }: Raftarium): string {
 }
 
 /** Gives a scratch store's run a title and these stops, and returns it as an item. A built-in scenario becomes a copy. */
-export function showStops(scratch: Raftarium, title: string, stops: readonly StoryStop[]): RunItem {
-  const document = documentWithStops(scratch, title, stops);
+export function showStops(
+  scratch: Raftarium,
+  title: string,
+  edited: readonly StoryStop[],
+): RunItem {
+  const stops = withDefaultStyles(edited);
+  const { picture: _, ...document } = documentWithStops(scratch, title, stops);
   const outline = scratch.store.getState().runDescription?.outline;
   if (document.runDescription && outline)
     scratch.setRunDescription({ ...document.runDescription, outline: { ...outline, stops } });

@@ -2,18 +2,20 @@
 import type { ClassItem } from '../../../../formats/class-document.js';
 import { scenarioTitle, scenarioWords } from '../../../../i18n/catalogs/scenarios.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
+import type { StopView } from '../../../../teaching/scenarios/picture-needs.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import type { ClassEditor, EditorNotice } from './class-editor.js';
-import { showStops, stopsOf } from './scratch-item.js';
+import { showStops, stopsOf, newStopAt } from './scratch-item.js';
 import {
   countNumberedStops,
   indexOfStop,
-  stopAt,
   trimStops,
   withStop,
   withoutStop,
+  withStopDuplicated,
 } from './stop-editing.js';
+import { withStyle } from './stop-styles.js';
 
 /** Returns the title that a run keeps when its stops are saved. */
 export function runTitleOf({ page }: ClassEditor, item: ClassItem): string {
@@ -46,21 +48,35 @@ function setStops(
   });
 }
 
-/** Adds a stop to the selected run, in place of any at the same moment. */
+/** Saves an edited stop of the selected run, or a new one. */
 export function saveStop(editor: ClassEditor, stop: StoryStop): void {
   const stops = withStop(stopsOf(editor.state.scratch), stop);
   setStops(editor, stops, indexOfStop(stops, stop));
 }
 
-/** Adds a stop without an explanation, because the generated one may not suit the headline that the lecturer types. */
 export function addStopAtPlayhead(editor: ClassEditor): void {
   const { scratch } = editor.state;
   if (scratch === null) return;
   const { time, moment } = scratch.playhead();
   const point = { at: Math.floor(time), events: moment.world.events };
   const existing = stopsOf(scratch)[indexOfStop(stopsOf(scratch), point)];
-  if (existing === undefined) saveStop(editor, { ...stopAt(point), why: '' });
+  if (existing === undefined) saveStop(editor, newStopAt(scratch, point));
   else scratch.goToStop(existing);
+}
+
+export function duplicateStop(editor: ClassEditor, index: number): void {
+  setStops(
+    editor,
+    withStopDuplicated(stopsOf(editor.state.scratch), index),
+    index + 1,
+    'stopDuplicated',
+  );
+}
+
+/** Gives a view to all stops of the selected run. */
+export function applyViewToItem(editor: ClassEditor, view: StopView): void {
+  const stops = stopsOf(editor.state.scratch).map((stop) => withStyle(stop, { view }));
+  setStops(editor, stops, editor.place.stop, 'viewApplied');
 }
 
 export function deleteStop(editor: ClassEditor, index: number): void {

@@ -18,33 +18,34 @@ function arrange(stops: Stops): Stops {
   );
 }
 
-/** Returns a new stop, whose text the page generates. */
-export const stopAt = (point: RunPoint): StoryStop => ({
-  ...point,
-  kind: 'stop',
-  place: 'between',
-  number: 0,
-  explains: 'event',
-});
-
 /** Identifies a stop while its text and its number change. */
-export const stopKeyOf = ({ at, events }: RunPoint): string => `${at} ${events}`;
-
-export const indexOfStop = (stops: Stops, point: RunPoint): number =>
-  stops.findIndex((stop) => compareRunPoints(stop, point) === 0);
-
-/** Adds a stop, in place of any other at its moment. If it comes before the start, the start moves to 0 ms. */
-export function withStop(stops: Stops, added: StoryStop): Stops {
-  const others = stops
-    .filter(({ place }) => place !== 'start' || added.place !== 'start')
-    .map((stop) =>
-      stop.place === 'start' && compareRunPoints(added, stop) < 0
-        ? { ...stop, at: 0, events: 0 }
-        : stop,
-    )
-    .filter((stop) => compareRunPoints(stop, added) !== 0);
-  return arrange([...others, added]);
+export function stopKeyOf(stop: StoryStop, stops: Stops): string {
+  const earlierCopies = stops.filter(
+    (one) => one.number < stop.number && compareRunPoints(one, stop) === 0,
+  );
+  return `${stop.at} ${stop.events} ${earlierCopies.length}`;
 }
+
+/** Finds the stop at a moment. If there are several, the number decides. */
+export function indexOfStop(stops: Stops, point: RunPoint & { readonly number?: number }): number {
+  const atMoment = stops.filter((stop) => compareRunPoints(stop, point) === 0);
+  const found = atMoment.find(({ number }) => number === point.number) ?? atMoment[0];
+  return found === undefined ? -1 : stops.indexOf(found);
+}
+
+/** Replaces a stop, or adds it if its moment has none. If it comes before the start, the start moves to 0 ms. */
+export function withStop(stops: Stops, added: StoryStop): Stops {
+  const others = stops.map((stop) =>
+    stop.place === 'start' && compareRunPoints(added, stop) < 0
+      ? { ...stop, at: 0, events: 0 }
+      : stop,
+  );
+  const index = indexOfStop(others, added);
+  return arrange(index < 0 ? [...others, added] : others.with(index, added));
+}
+
+export const withStopDuplicated = (stops: Stops, index: number): Stops =>
+  arrange(stops.flatMap((stop, i) => (i === index ? [stop, stop] : [stop])));
 
 /** Removes the stop at an index. Returns null if nothing but the start would be left. */
 export function withoutStop(stops: Stops, index: number): Stops | null {
@@ -54,7 +55,8 @@ export function withoutStop(stops: Stops, index: number): Stops | null {
 
 /** Removes the stops before an index. The start stays, and moves to the last of their moments. */
 export function trimStops(stops: Stops, index: number): Stops {
-  const [first, previous, rest] = [stops[0], stops[index - 1], stops.slice(index)];
+  const [first, rest] = [stops[0], stops.slice(index)];
+  const previous = stops.findLast((stop) => rest.every((one) => compareRunPoints(stop, one) < 0));
   if (first?.place !== 'start' || previous === undefined) return arrange(rest);
   const { events: _, ...start } = first;
   const { at, events } = previous;
@@ -74,7 +76,7 @@ export function withRestoredText({ title: _title, why: _why, ...stop }: StorySto
 export const hasTypedText = ({ title, why, original }: StoryStop): boolean =>
   JSON.stringify([title, why]) !== JSON.stringify([original?.title, original?.why]);
 
-/** Like `hasTypedText`, but an empty explanation, with which an added stop starts, does not count. */
+/** Like `hasTypedText`, but an empty explanation does not count. */
 export const hasTypedWords = (stop: StoryStop): boolean =>
   stop.why === ''
     ? JSON.stringify(stop.title) !== JSON.stringify(stop.original?.title)

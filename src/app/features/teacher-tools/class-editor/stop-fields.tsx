@@ -1,6 +1,8 @@
+import { useId } from 'react';
 import { MAX_TITLE_LENGTH } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
+import { STOP_VIEWS, type StopView } from '../../../../teaching/scenarios/picture-needs.js';
 import { STOP_TEXT_LIMITS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
@@ -12,7 +14,13 @@ import { useLocalizedText, useRunTitle } from '../../course/scenarios/words.js';
 import type { ClassEditor } from './class-editor.js';
 import { renameItem } from './item-actions.js';
 import { editableStopsOf } from './scratch-item.js';
-import { deleteStop, saveStop, startAtStop } from './stop-actions.js';
+import {
+  deleteStop,
+  saveStop,
+  startAtStop,
+  applyViewToItem,
+  duplicateStop,
+} from './stop-actions.js';
 import {
   hasTypedText,
   indexOfStop,
@@ -21,6 +29,7 @@ import {
   withRestoredText,
 } from './stop-editing.js';
 import { stopLabelOf } from './stop-strip.js';
+import { viewOfStop, withStyle } from './stop-styles.js';
 import { useTypedText } from './use-typed-text.js';
 
 /** Returns the text of the run's start, and whether its headline is the run's title. */
@@ -71,12 +80,13 @@ export function StopFields({
       {/* The keys keep the browser's own undo from bringing in another stop's text. */}
       <label className="stack">
         {words.headline}
-        <textarea key={stopKeyOf(stop)} rows={2} {...title} />
+        <textarea key={stopKeyOf(stop, stops)} rows={2} {...title} />
       </label>
       <label className="stack">
         {words.explanation}
-        <textarea key={stopKeyOf(stop)} rows={4} {...why} />
+        <textarea key={stopKeyOf(stop, stops)} rows={3} {...why} />
       </label>
+      <PictureField editor={editor} stop={stop} />
       <div className="row">
         <button
           type="button"
@@ -84,6 +94,9 @@ export function StopFields({
           onClick={() => saveStop(editor, withRestoredText(stop))}
         >
           {words.restore}
+        </button>
+        <button type="button" disabled={isStart} onClick={() => duplicateStop(editor, index)}>
+          {words.duplicateStop}
         </button>
         <button type="button" onClick={() => deleteStop(editor, index)}>
           {words.deleteStop}
@@ -99,13 +112,50 @@ export function StopFields({
         <CopyPictureButton page={scratch} stop={stop} />
       </div>
       {(stop.watch ?? stop.name) !== undefined && (
-        <details key={stopKeyOf(stop)}>
+        <details key={stopKeyOf(stop, stops)}>
           <summary>{words.moreText}</summary>
           <ShortTextField editor={editor} stop={stop} field="watch" />
           <ShortTextField editor={editor} stop={stop} field="name" />
         </details>
       )}
     </>
+  );
+}
+
+function PictureField({
+  editor,
+  stop,
+}: {
+  readonly editor: ClassEditor;
+  readonly stop: StoryStop;
+}): Markup {
+  const words = useLocalizedCatalog(presenterWords).editor;
+  const names = { ...useWords().view.names, text: words.textAlone };
+  const view = viewOfStop(stop);
+  const isEverywhere = useAppState((state) =>
+    editableStopsOf(state).every((one) => viewOfStop(one) === view),
+  );
+  const id = useId();
+  return (
+    <div className="row">
+      <label htmlFor={id}>{words.view}</label>
+      <select
+        id={id}
+        value={view}
+        onChange={({ target }) =>
+          saveStop(editor, withStyle(stop, { view: target.value as StopView }))
+        }
+      >
+        {STOP_VIEWS.map((name) => (
+          <option key={name} value={name}>
+            {names[name]}
+          </option>
+        ))}
+      </select>
+      <button type="button" disabled={isEverywhere} onClick={() => applyViewToItem(editor, view)}>
+        {words.applyView}
+      </button>
+    </div>
   );
 }
 

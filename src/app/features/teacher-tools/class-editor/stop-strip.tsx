@@ -63,7 +63,7 @@ export function StopStrip({ editor }: { readonly editor: ClassEditor }): Markup 
     <div className="class-editor-strip" role="toolbar" aria-label={words.stops} ref={strip}>
       {stops.map((stop, i) => (
         <button
-          key={stopKeyOf(stop)}
+          key={stopKeyOf(stop, stops)}
           type="button"
           aria-label={[stopLabelOf(stop, stops, words), thumbnails[i]?.headline]
             .filter(Boolean)

@@ -3,7 +3,7 @@ import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { useDiagramLayers } from '../../../diagrams/diagram-layers.js';
 import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
-import { createScratchPage, showStop } from '../../sharing/export/scratch-page.js';
+import { createScratchPage, showEditedStop } from '../../sharing/export/scratch-page.js';
 import { openStopPictures, type StopPictures } from '../../sharing/export/stop-pictures.js';
 import { stopKeyOf } from './stop-editing.js';
 
@@ -39,28 +39,28 @@ export function useStopThumbnails(
     return () => void opening.then(({ close }) => close());
   }, [scratch, layers, theme, language]);
   useEffect(() => {
-    const textOf = ({ place, title, why }: StoryStop): string =>
-      JSON.stringify([place === 'start' && runTitle, title, why]);
+    const textOf = ({ place, title, why, picture }: StoryStop): string =>
+      JSON.stringify([place === 'start' && runTitle, title, why, picture]);
     const next = stops
       .toSorted((a, b) => Math.abs(a.number - selected) - Math.abs(b.number - selected))
       .find((stop) => {
-        const known = drawn[stopKeyOf(stop)];
+        const known = drawn[stopKeyOf(stop, stops)];
         return known?.painter !== painter || known.text !== textOf(stop);
       });
     if (painter === null || next === undefined || isDrawing) return undefined;
     const draw = async (): Promise<void> => {
       setDrawing(true);
       const svg = await painter.svgOf(next).catch(() => '');
-      showStop(copy, next);
+      showEditedStop(copy, scratch, next);
       const headline = stopHeadlineOf(copy.store.getState(), words)?.title;
       setDrawn((others) => ({
         ...others,
-        [stopKeyOf(next)]: { painter, text: textOf(next), svg, headline },
+        [stopKeyOf(next, stops)]: { painter, text: textOf(next), svg, headline },
       }));
       setDrawing(false);
     };
     const timer = setTimeout(() => void draw(), DRAW_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [stops, selected, runTitle, painter, drawn, isDrawing, copy, words]);
-  return stops.map((stop) => drawn[stopKeyOf(stop)]);
+  }, [stops, selected, runTitle, painter, drawn, isDrawing, copy, scratch, words]);
+  return stops.map((stop) => drawn[stopKeyOf(stop, stops)]);
 }

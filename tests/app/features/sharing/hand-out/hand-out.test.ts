@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import {
   createScratchPage,
   showStop,
+  showEditedStop,
 } from '../../../../../src/app/features/sharing/export/scratch-page.js';
 import { currentRunPart } from '../../../../../src/app/features/sharing/hand-out/current-run-part.js';
 import {
@@ -9,11 +10,13 @@ import {
   type HandOutPart,
 } from '../../../../../src/app/features/sharing/hand-out/hand-out-pages.js';
 import { handOutPartOfItem } from '../../../../../src/app/features/sharing/hand-out/class-part.js';
+import { showStops } from '../../../../../src/app/features/teacher-tools/class-editor/scratch-item.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { createStopLinker } from '../../../../../src/app/features/sharing/hand-out/stop-links.js';
 import { openRunDocumentWithProgress } from '../../../../../src/app/store/runs/run-document.js';
 import { decodeRunLink } from '../../../../../src/formats/run-link.js';
+import { answerOnSlide } from '../../../../../src/teaching/log-questions/log-sheet.js';
 import { openMovesAsItem, textAtStop } from '../../../../support/drafted-class.js';
 import { scenarioAt } from '../../../../support/opened-scenario.js';
 
@@ -46,8 +49,9 @@ test('shows an edited stop without playing the run on the page', () => {
   const { tip } = page.branch();
   const edited = { ...activeStops(page.store.getState())[2]!, title: 'Who wins?' };
   const scratch = createScratchPage(page);
-  showStop(scratch, edited);
-  expect(currentStop(scratch.store.getState())).toBe(edited);
+  showStops(page, 'Mine', activeStops(page.store.getState()).with(2, edited));
+  showEditedStop(scratch, page, edited);
+  expect(currentStop(scratch.store.getState())).toEqual(edited);
   expect(page.branch().tip).toBe(tip);
 });
 
@@ -66,12 +70,14 @@ test('links a drafted stop to its moment and its headline', async () => {
   }
 });
 
-test('gives typed logs one page, and keeps their hidden answers hidden', async () => {
-  const scratch = await opened(
-    handOutPartOfItem({ title: 'Logs', logs: '1,1/1/1&hide=safe' }, 'Logs'),
-  );
-  expect(stopsToPrint(scratch)).toEqual([null]);
-  expect(scratch.store.getState()).toMatchObject({ sheet: 'logs', logSheet: { hidden: ['safe'] } });
+test.each([
+  ['1,1/1/1', [null, 'occur', 'elect', 'safe']],
+  ['1,1/1/1&hide=elect', [null, 'occur', 'safe']],
+  ['1,2/2,2/1', [null, 'occur']],
+])('gives the logs %s a page, and one for each answer that is not hidden', (logs, pages) => {
+  expect(
+    handOutPartOfItem({ title: 'Logs', logs }, 'Logs').logSlides?.().map(answerOnSlide),
+  ).toEqual(pages);
 });
 
 test('gives a lesson one page, and saves no progress in it', async () => {
