@@ -15,7 +15,7 @@ export const enSideEffectHeadlines = {
   'deleted-uncommitted-various': '{servers} deleted entries that were not committed.',
   'conflicted-with-leader': '{count|It|They} conflicted with the leader’s log.',
   'older-write-committed': '{command} survived, and is committed.',
-  'older-writes-committed': '{count} older entries survived, and are committed.',
+  'older-writes-committed': 'All older entries in the leader’s log survived, and are committed.',
   'older-write-lost': '{command} is lost: a later leader committed an entry without it.',
   'older-writes-lost':
     '{count} uncommitted entries are lost: a later leader committed an entry without them.',

@@ -15,7 +15,7 @@ export const zhSideEffectHeadlines = {
   'deleted-uncommitted-various': '{servers} 删除了一些未提交的条目。',
   'conflicted-with-leader': '删除的内容与领导者的日志冲突。',
   'older-write-committed': '{command} 保住了，已经提交。',
-  'older-writes-committed': '{count} 个旧条目保住了，已经提交。',
+  'older-writes-committed': '领导者日志中的旧条目都保住了，已经提交。',
   'older-write-lost': '{command} 丢失了：后来的领导者没有它，却已提交了条目。',
   'older-writes-lost': '{count} 个未提交的条目丢失了：后来的领导者没有它们，却已提交了条目。',
   'campaigns-in-vain': '{node} 联系不上多数派，暂时无法当选。',
