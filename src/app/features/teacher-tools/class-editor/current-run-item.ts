@@ -15,7 +15,8 @@ import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js'
 import type { Raftarium } from '../../../store/store.js';
 import { distinctTitle } from './distinct-title.js';
 
-const ACTIONS_IN_TITLE = 2;
+/** A run is named after what its last few actions led to. The earlier ones usually only prepare them. */
+const DECIDING_ACTIONS = 2;
 
 /** The outcomes after which a run can be named, the most remarkable first. */
 const TOPICS: readonly RunOutcome['kind'][] = [
@@ -23,9 +24,9 @@ const TOPICS: readonly RunOutcome['kind'][] = [
   'log-repair',
   'stuck-write',
   'split-election',
+  'won-election',
   'lost-election',
   'step-down',
-  'won-election',
   'committed-write',
 ];
 
@@ -53,7 +54,7 @@ export function itemOfCurrentRun(
   return contentOfItem(item).problems === undefined ? item : 'runTooLong';
 }
 
-/** Returns the run's own title, or else names its last actions and the main outcome since them. */
+/** Returns the run's own title, or else names the main outcome of its last actions, or else the last action. */
 function defaultTitleOf({ store }: Raftarium): string {
   const {
     runDescription,
@@ -61,16 +62,18 @@ function defaultTitleOf({ store }: Raftarium): string {
     preferences: { language },
   } = store.getState();
   const { commandLabels } = loadedWords(language);
-  const { separator, untitled, topics, runTitle } = presenterWords[language].editor;
-  const latest = branch.actions.slice(-ACTIONS_IN_TITLE);
-  // A request in the title would read as the subject of the outcome, which can be an earlier write.
-  const named = latest.filter(({ timed }) => timed.command.do !== 'request');
-  const labels = new Set(named.map(({ timed }) => commandLabel(commandLabels, timed.command)));
-  const actions = [...labels].join(separator);
-  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
-  const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
+  const { untitled, topics } = presenterWords[language].editor;
   const ownTitle = localizeText(runDescription?.title ?? '', language);
   if (ownTitle !== '') return ownTitle;
-  if (topic === undefined) return actions || untitled;
-  return actions === '' ? topics[topic] : runTitle(topics[topic], actions);
+  const latest = branch.actions
+    .filter(({ timed }) => !('exchange' in timed.command))
+    .slice(-DECIDING_ACTIONS);
+  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
+  const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
+  if (topic !== undefined) return topics[topic];
+  const command = latest.at(-1)?.timed.command;
+  if (command === undefined || command.do === 'request') return untitled;
+  return command.do === 'time-out' || command.do === 'set-timer'
+    ? topics['won-election']
+    : commandLabel(commandLabels, command);
 }

@@ -32,10 +32,10 @@ import {
 
 installEditorStorage();
 
-it('names a new run after its actions, and ignores an empty title', async () => {
+it('names a run without an outcome after its last action, and ignores an empty title', async () => {
   const editor = await editRun();
   renameItem(editor, ' ');
-  expect(editor.state.selected!.item).toHaveProperty('title', expect.stringContaining('S1'));
+  expect(editor.state.selected!.item).toHaveProperty('title', 'Crash S1');
 });
 
 it('keeps only the typed text after a reload', async () => {
