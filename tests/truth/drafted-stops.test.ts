@@ -1,18 +1,34 @@
 import { range } from 'd3';
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
+import {
+  showStops,
+  stopsOf,
+} from '../../src/app/features/teacher-tools/class-editor/scratch-item.js';
+import {
+  stopAt,
+  withStop,
+} from '../../src/app/features/teacher-tools/class-editor/stop-editing.js';
+import type { AppState } from '../../src/app/store/state/app-state.js';
+import { loadedWords, loadLanguage } from '../../src/i18n/languages.js';
 import type { Raftarium } from '../../src/app/store/store.js';
 import type { Moment } from '../../src/core/history/moment.js';
-import { findServer } from '../../src/core/simulation/world.js';
+import { findServer, type Origin, type World } from '../../src/core/simulation/world.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
 import {
   openAsItem,
   openItemNamed,
   openMovesAsItem,
+  originOfLogs,
   statesAtStops,
   textAtStop,
+  TIMER_RACE,
+  VOTE_SURVIVES_RESTART,
+  type StagedMove,
 } from '../support/drafted-class.js';
-import { crash, heal, isolate, timeOut, write } from '../support/short-runs.js';
+import { crash, heal, isolate, restart, timeOut, write } from '../support/short-runs.js';
+import { findFalseStateNotes } from './stop-state-notes.js';
 
 function wasCandidate({ world, timeline }: Moment, id: string, term: number): boolean {
   const lane = timeline.lanes[world.servers.findIndex((server) => server.id === id)]!;
@@ -21,17 +37,48 @@ function wasCandidate({ world, timeline }: Moment, id: string, term: number): bo
   );
 }
 
+function worldsOf(page: Raftarium): readonly World[] {
+  page.goToStop(stopsOf(page).at(-1)!);
+  const moments = [page.run().at(0, 0)];
+  while (moments.length <= page.playhead().moment.world.events)
+    moments.push(page.run().peek(0, moments.at(-1)!));
+  return moments.map(({ world }) => world);
+}
+
+/** Checks that a stop has a true explanation, and that it does not address the reader in either language. */
+function checkText(state: AppState, worlds: readonly World[]): void {
+  const { title, why } = textAtStop(state);
+  expect
+    .soft(findFalseStateNotes(`${title} ${why}`, state.moment.world, (i) => worlds[i]!))
+    .toEqual([]);
+  for (const language of ['en', 'zh'] as const) {
+    const text = stopHeadlineOf(state, loadedWords(language))!;
+    expect.soft(text.why, title).toBeTruthy();
+    expect.soft(`${text.title} ${text.why}`).not.toMatch(/\byour?\b|你/i);
+  }
+}
+
+beforeAll(() => loadLanguage('zh'));
+
 /** Checks the notes at each stop against the servers' own state. Returns how many there were. */
 function checkStops(page: Raftarium): number {
-  let [count, previousTitle] = [0, ''];
+  let count = 0;
+  const titles: string[] = [];
+  const worlds = worldsOf(page);
   for (const state of statesAtStops(page)) {
     const { title, why } = textAtStop(state);
     const { world } = state.moment;
     const nodesIn = (text: string) => text.match(/S\d/g)!.map((id) => findServer(world, id)!.node);
-    expect.soft(title, `at ${world.time} ms`).not.toBe(previousTitle);
-    previousTitle = title;
+    expect.soft(title, `at ${world.time} ms`).not.toBe(titles.at(-1));
+    expect
+      .soft(
+        titles.slice(-2).filter((one) => why.includes(one)),
+        `${title} ${why}`,
+      )
+      .toEqual([]);
+    titles.push(title);
+    checkText(state, worlds);
     const check = (isTrue: boolean): void => expect(isTrue, `${title} ${why}`).toBe(true);
-    check(why !== '');
     for (const [, id, times, from, to] of why.matchAll(
       /(S\d) timed out (\d+) times in a row, which raised its term from (\d+) to (\d+)/g,
     )) {
@@ -120,3 +167,46 @@ it('lists the requests that share a stop in the order of the leader’s log', as
   expect(lists).toHaveLength(1);
   expect(lists[0]!.listed).toEqual(lists[0]!.stored);
 });
+
+const STAGED: readonly [string, readonly StagedMove[], Partial<Origin>, RegExp][] = [
+  ['a saved vote', VOTE_SURVIVES_RESTART, {}, /compete.*still knows that it voted/],
+  [
+    'a lost vote',
+    [timeOut('S1'), 50, crash('S2'), restart('S2')],
+    { preset: 'memory-only' },
+    /comes back in term 0/,
+  ],
+  ['a race', TIMER_RACE, { nodes: 5, settings: {} }, /52 ms for S3.*S4 voted for S2/],
+  [
+    'typed logs',
+    [crash('S2'), restart('S2'), timeOut('S1'), 150, write(1)],
+    originOfLogs('1,1,3,3/1,1,3,3/1,2,2'),
+    /is in term 3.*logs differ.*nextIndex.*All older/,
+  ],
+];
+
+it.each(STAGED)('tells the truth about %s', async (_, moves, origin, pattern) => {
+  const page = await openMovesAsItem(moves, origin);
+  checkStops(page);
+  expect(JSON.stringify(statesAtStops(page).map(textAtStop))).toMatch(pattern);
+});
+
+it.each(STAGED)(
+  'explains a stop that is added anywhere in %s',
+  { tags: 'slow' },
+  async (_, moves, origin) => {
+    const page = await openMovesAsItem(moves, origin);
+    const worlds = worldsOf(page);
+    const points = worlds.flatMap(({ time, events }) =>
+      [time, Math.max(time, (worlds[events + 1]?.time ?? time + 30) - 1)].map((at) =>
+        stopAt({ at, events }),
+      ),
+    );
+    showStops(
+      page,
+      'Mine',
+      points.reduce((stops, stop) => withStop(stops, stop), stopsOf(page)),
+    );
+    for (const state of statesAtStops(page)) checkText(state, worlds);
+  },
+);

@@ -17,11 +17,11 @@ export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
     case 'killed':
     case 'frozen':
       return leader === null
-        ? phrase(`${by}-${fact.kind}`, { nodes })
+        ? phrase(`${by}-${fact.kind}`, { nodes, count: nodes.length })
         : phrase(`${by}-${fact.kind}-leader`, { nodes });
     case 'restarted':
     case 'thawed':
-      return phrase(`${by}-${fact.kind}`, { nodes });
+      return phrase(`${by}-${fact.kind}`, { nodes, count: nodes.length });
     case 'timed-out-by-hand':
     case 'election-started':
     case 'pre-vote-started':
@@ -49,7 +49,8 @@ function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: stri
   const [nodes = [], rest = []] = groups.toSorted((a, b) => a.length - b.length);
   if (by !== 'you' || groups.length > 2 || nodes.length === rest.length)
     return phrase('after-partition');
-  if (leader === null || !nodes.includes(leader)) return phrase('user-cut-off', { nodes });
+  if (leader === null || !nodes.includes(leader))
+    return phrase('user-cut-off', { nodes, count: nodes.length });
   const others = nodes.filter((node) => node !== leader);
   return others.length === 0
     ? phrase('user-cut-off-leader', { nodes })

@@ -4,6 +4,7 @@ import { enHeadlines } from './headlines.js';
 import { enMessageLabels } from './message-labels.js';
 import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
+import { enStopNotes } from './stop-notes.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 
@@ -213,36 +214,7 @@ export const en = {
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
-    stopNotes: {
-      /** The rule behind each kind of fact or open question. */
-      rules: {
-        'election-started': 'A candidate votes for itself and asks the others for their votes.',
-        'vote-granted':
-          'A server has one vote per term, and gives it only to a candidate whose log is at least as up to date as its own.',
-        'append-accepted':
-          'A follower accepts new entries only if its log matches the leader’s before them.',
-        'commit-learned': 'The leader’s messages say how much of the log is committed.',
-        election:
-          'To become leader, a server must start an election and get the votes of a majority.',
-        write: 'A leader commits an entry only after a majority has stored it.',
-        repair: 'A leader keeps resending until each follower has all its entries.',
-      },
-      requests: (commands: string) => `The requests are ${commands}.`,
-      timeouts: (node: string, from: number, to: number) =>
-        to - from === 1
-          ? `${node} timed out and started an election in term ${to}.`
-          : `${node} timed out ${to - from} times in a row, which raised its term from ${from} to ${to}.`,
-      voters: (leader: string, servers: string, isMajority: boolean) =>
-        isMajority
-          ? `${leader} had a majority as soon as it counted the votes of ${servers}.`
-          : `${leader} counted the votes of ${servers}.`,
-      copies: (index: number, servers: string, isMajority: boolean) =>
-        isMajority
-          ? `${servers} form the majority that confirmed entry ${index}.`
-          : `The leader counted ${servers} as having entry ${index}.`,
-      uncommitted: (leader: string, index: number) =>
-        `${leader} has not committed entry ${index} yet.`,
-    },
+    stopNotes: enStopNotes,
     rivals: (able: string | null, count: number) =>
       `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>

@@ -5,6 +5,7 @@ import { zhHeadlines } from './headlines.js';
 import { zhMessageLabels } from './message-labels.js';
 import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
+import { zhStopNotes } from './stop-notes.js';
 import { zhGreeting } from './greeting.js';
 import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 
@@ -202,31 +203,7 @@ export const zh: Words = {
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
-    stopNotes: {
-      rules: {
-        'election-started': '候选人先投票给自己，再请求其他服务器投票。',
-        'vote-granted': '每台服务器每个任期只有一票，而且只投给日志至少和自己一样新的候选人。',
-        'append-accepted': '只有新条目之前的日志与领导者一致，跟随者才会接受这些条目。',
-        'commit-learned': '领导者的消息会说明日志已提交到哪里。',
-        election: '服务器必须发起选举并得到过半数的票，才能成为领导者。',
-        write: '多数派存储条目之后，领导者才能提交它。',
-        repair: '领导者会不断重发，直到每个跟随者都存有它的全部条目。',
-      },
-      requests: (commands) => `这些请求是 ${commands}。`,
-      timeouts: (node, from, to) =>
-        to - from === 1
-          ? `${node} 选举超时，在任期 ${to} 发起了选举。`
-          : `${node} 连续 ${to - from} 次选举超时，任期从 ${from} 升到了 ${to}。`,
-      voters: (leader, servers, isMajority) =>
-        isMajority
-          ? `${leader} 计入 ${servers} 的票后，票数就过半了。`
-          : `${leader} 计入了 ${servers} 的票。`,
-      copies: (index, servers, isMajority) =>
-        isMajority
-          ? `${servers} 已确认存有条目 ${index}，构成多数派。`
-          : `领导者认为 ${servers} 存有条目 ${index}。`,
-      uncommitted: (leader, index) => `${leader} 尚未提交条目 ${index}。`,
-    },
+    stopNotes: zhStopNotes,
     rivals: (able, count) =>
       `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,

@@ -8,6 +8,9 @@ import { findServer } from '../../core/simulation/world.js';
 import { reportEpisode } from '../episodes/episode.js';
 import { findLatestAction } from '../episodes/latest-action.js';
 import { findTimeouts, listRepeatedTimeouts, type TimeoutsNote } from './election-notes.js';
+import { restartNoteOf, rivalsNoteOf, trailNoteOf, type ServerNote } from './server-notes.js';
+import { isRefusedVote } from '../../core/history/news.js';
+import { recentFacts } from '../explain/recent-facts.js';
 import type { StopExplanation } from '../scenarios/scenario-stops.js';
 
 export type StopNote =
@@ -16,6 +19,8 @@ export type StopNote =
   | { readonly kind: 'uncommitted'; readonly leader: NodeId; readonly index: number }
   | { readonly kind: 'action'; readonly fact: Fact }
   | { readonly kind: 'requests'; readonly commands: readonly string[] }
+  | { readonly kind: 'refusal'; readonly fact: Fact }
+  | ServerNote
   | TimeoutsNote
   | StepDown;
 
@@ -39,12 +44,18 @@ export const canShareStop = ({ kind }: Fact): boolean => kind in REPEATS_IN_TITL
 export function listStopNotes(moment: Moment, explains: StopExplanation): readonly StopNote[] {
   const { outcomes, world } = moment;
   const noteOf = explains === 'result' ? copiesNoteOf : uncommittedNoteOf;
+  const action = findLatestAction(moment);
+  const facts = action?.event === world.events ? action.repeats.map(({ fact }) => fact) : [];
   return [
     ...(explains === 'result' ? actionNotesOf(moment) : []),
     ...[...outcomesSince(outcomes, world.events - 1)].flatMap((outcome) =>
       outcomeNotesOf(outcome, moment, explains),
     ),
-    ...world.event.facts.flatMap((fact) => noteOf(fact, moment) ?? []),
+    ...facts.flatMap((fact) => restartNoteOf(fact, moment) ?? []),
+    ...world.event.facts.flatMap(
+      (fact) =>
+        trailNoteOf(fact, moment) ?? rivalsNoteOf(fact, moment) ?? noteOf(fact, moment) ?? [],
+    ),
   ];
 }
 
@@ -55,15 +66,30 @@ function outcomeNotesOf(
 ): readonly StopNote[] {
   if (outcome.kind === 'step-down')
     return explains === 'result' && !isStepDownInHeadline(moment) ? [outcome] : [];
+  if (outcome.kind === 'split-election' && explains === 'result')
+    return moment.world.event.facts
+      .filter(isRefusedVote)
+      .map((fact) => ({ kind: 'refusal', fact }));
   if (outcome.kind !== 'won-election' && outcome.kind !== 'lost-election') return [];
   const timeouts = findTimeouts(moment, outcome.candidate, outcome.term);
   const isInTitle =
     explains === 'event' &&
     moment.world.event.facts.some(({ kind }) => kind === 'election-started');
-  const notes: StopNote[] = timeouts === null || isInTitle ? [] : [timeouts];
+  const notes: StopNote[] =
+    timeouts === null || isInTitle || hasOwnStop(timeouts, moment) ? [] : [timeouts];
   if (outcome.kind === 'won-election' && outcome.voters.length > 1)
     notes.push({ kind: 'voters', leader: outcome.candidate, servers: outcome.voters.toSorted() });
   return notes;
+}
+
+/** True for a single timeout that a draft shows: one that was forced, had a rival, or began the run's first election. */
+function hasOwnStop({ from, to }: TimeoutsNote, moment: Moment): boolean {
+  const facts = [...recentFacts(moment)];
+  const starts = facts.filter(({ fact }) => fact.kind === 'election-started' && fact.term === to);
+  const isForced = facts.some(
+    ({ fact, event }) => fact.kind === 'timed-out-by-hand' && event === starts[0]?.event,
+  );
+  return to - from === 1 && (isForced || starts.length > 1 || moment.outcomes.list.length === 1);
 }
 
 /** Lists the actions that the title only counts, or else the timeouts that have raised a term before the action. */

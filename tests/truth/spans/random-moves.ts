@@ -1,6 +1,6 @@
 import { deliverMessages } from '../../../src/app/features/controls/faults/deliver-messages.js';
 import { startManualMode } from '../../../src/app/features/controls/faults/fault-tools.js';
-import { listOrderedChoices } from '../../../src/app/features/controls/faults/ordered-choices.js';
+import { listOrderedChoices } from '../../../src/teaching/explain/ordered-choices.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import type { World } from '../../../src/core/simulation/world.js';

@@ -6,6 +6,8 @@
  * Wording never hides anything.
  */
 import type { NodeId } from '../../../core/raft/node.js';
+import { listFinalSettings } from '../../../teaching/story/staged-settings.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { authoredSubjectOf } from './authored-subject.js';
@@ -19,12 +21,17 @@ export interface Subject extends LogSubject, Pick<TextSubject, 'keepsClients'> {
   readonly hasCountdowns: boolean;
 }
 
+/** True at a generated stop whose text gives the values to which timers were set. */
+const isAtTimerStop = (state: AppState): boolean =>
+  currentStop(state)?.explains !== undefined &&
+  listFinalSettings(state.moment).some(({ kind }) => kind === 'timer-set');
+
 export function subjectOf(state: AppState): Subject {
   const highlight = visibleHighlight(state);
   const ofText = authoredSubjectOf(state) ?? headlineSubjectOf(state);
   return {
     servers: highlight?.highlightedServers ?? [],
-    hasCountdowns: ofText.marks.includes('countdowns'),
+    hasCountdowns: ofText.marks.includes('countdowns') || isAtTimerStop(state),
     keepsClients: ofText.keepsClients,
     ...logSubjectOf(ofText, highlight, state),
   };

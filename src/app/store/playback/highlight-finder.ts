@@ -7,7 +7,6 @@ import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
 import { formatVerdict } from '../../../i18n/format-verdict.js';
 import {
-  eventsLike,
   highlightAt,
   highlightDurationMs,
   highlightOf,
@@ -41,6 +40,7 @@ import type { HighlightTarget } from '../../../teaching/scenarios/highlight-targ
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { canSteppingStopAt } from './step-targets.js';
+import { eventsOfStop } from '../../../teaching/story/similar-events.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
@@ -210,7 +210,7 @@ export class HighlightFinder {
     const recent = this.#recentEvents(moment);
     const last = recent.at(-1);
     if (isAtEventStop && last?.after.events === world.events && Math.floor(time) === world.time)
-      return eventsLike(last, recent);
+      return eventsOfStop(last, recent);
     // A step or an action within one ms keeps the playhead's fraction of that ms.
     const isKnownMove = playhead.spanLength !== undefined || isByUser(world.event);
     const isAtEvent =

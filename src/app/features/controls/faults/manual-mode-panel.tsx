@@ -15,7 +15,7 @@ import { remainingTimerMs } from '../../../diagrams/stage/timer-display.js';
 import { useHighlightOnHoverProps } from '../../../ui/use-pointed-name.js';
 import { deliverMessages } from './deliver-messages.js';
 import { describeCarriedEntries } from './describe-carried-entries.js';
-import { listOrderedChoices } from './ordered-choices.js';
+import { listOrderedChoices } from '../../../../teaching/explain/ordered-choices.js';
 import { useFaultWords } from './words.js';
 import { shownExchangeOf } from '../../../../core/history/placeholder-command.js';
 import { useInitialDisks } from '../../../ui/use-shown-values.js';

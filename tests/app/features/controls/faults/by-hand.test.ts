@@ -5,7 +5,7 @@ import {
   startManualMode,
   startPartitionTool,
 } from '../../../../../src/app/features/controls/faults/fault-tools.js';
-import { listOrderedChoices } from '../../../../../src/app/features/controls/faults/ordered-choices.js';
+import { listOrderedChoices } from '../../../../../src/teaching/explain/ordered-choices.js';
 import { startAddServerDraft } from '../../../../../src/app/features/controls/members/draft-actions.js';
 import { toggleNodeView } from '../../../../../src/app/features/panels/server-knowledge/toggle-node-view.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';

@@ -16,7 +16,13 @@ import {
 } from '../../../../../src/teaching/scenarios/scenario-names.js';
 import type { StoryStop } from '../../../../../src/teaching/scenarios/story-items.js';
 import {
+  byHand,
+  deliverAll,
   openAsItem,
+  originOfLogs,
+  TIMER_RACE,
+  VOTE_SURVIVES_RESTART,
+  type StagedMove,
   openItemNamed,
   openMovesAsItem,
   statesAtStops,
@@ -36,13 +42,13 @@ import {
 const ELECT: readonly Move[] = [timeOut('S1'), 50];
 const stopsOf = (page: Raftarium): readonly StoryStop[] => activeStops(page.store.getState());
 const textsOf = (page: Raftarium) => statesAtStops(page).map(textAtStop);
-const titlesOf = async (moves: readonly Move[]): Promise<string> =>
+const titlesOf = async (moves: readonly StagedMove[]): Promise<string> =>
   textsOf(await openMovesAsItem(moves))
     .map(({ title }) => title)
     .join('\n');
 
 describe('The drafted stops of a run', () => {
-  it.each<[string, readonly Move[], RegExp]>([
+  it.each<[string, readonly StagedMove[], RegExp]>([
     ['the causes of the first election', [400], /^S\d starts an election.*\n.*vote for.*\n.*leads/],
     [
       'the causes of only the first write',
@@ -54,22 +60,22 @@ describe('The drafted stops of a run', () => {
     [
       'quick actions together',
       [...ELECT, crash('S2'), 20, crash('S3')],
-      /leads term 1.\nYou crashed S2 and S3/,
+      /leads term 1.\nS2 and S3 crash\./,
     ],
     [
       'each of two quick isolations',
       [...ELECT, { do: 'isolate', node: 'S1' }, 5, { do: 'isolate', node: 'S2' }],
-      /\nYou cut .*S1.*\nYou cut .*S2/,
+      /\nAll of S1.*\nAll of S2/,
     ],
     [
       'slower actions one by one',
       [...ELECT, crash('S2'), 21, crash('S3')],
-      /crashed S2.*\n.*crashed S3/,
+      /S2 crashes.*\nS3 crashes/,
     ],
     [
       'an action once if repeating it changes nothing',
       [...ELECT, heal, 50, heal],
-      /leads term 1.\nYou healed.*$/,
+      /leads term 1.\nThe network is healed.*$/,
     ],
     [
       'a second timeout under another title',
@@ -97,13 +103,34 @@ describe('The drafted stops of a run', () => {
     [
       'the answer to a read',
       [...ELECT, write(1), 50, { do: 'request', to: 'S1', command: 'GET x' }, 200, crash('S2')],
-      /GET x.*\n.+\nYou crashed/,
+      /GET x.*\n.+\nS2 crashes/,
+    ],
+    [
+      'refusals and a change of role by hand',
+      VOTE_SURVIVES_RESTART,
+      /restarts.*\nS3 refuses.*\nS1 leads.*\nS2 refuses.*\nS2 gives up.*$/,
+    ],
+    [
+      'similar deliveries together',
+      [...ELECT, write(1), 50, write(2), byHand('S1 → S3'), byHand('S1 → S2')],
+      /sent x = 2.*\nS2 and S3 store entry 2.*\n.*committed x = 2.$/,
+    ],
+    [
+      'only the result of Deliver all',
+      [...ELECT, write(1), 50, write(2), deliverAll, deliverAll],
+      /sent x = 2.*\n.*committed x = 2.$/,
+    ],
+    ['no heartbeat at the end', [...ELECT, crash('S1')], /took over.*$/],
+    [
+      'the reset of timers that were set',
+      [...ELECT, setTimer('S2', 100), setTimer('S3', 120), 200],
+      /are set.\n.*reset the timers of S2 and S3.$/,
     ],
   ])('show %s', async (_, moves, pattern) => {
     expect(await titlesOf(moves)).toMatch(pattern);
   });
 
-  it.each<[string, readonly Move[], RegExp]>([
+  it.each<[string, readonly StagedMove[], RegExp]>([
     ['merged requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
     [
       'merged cuts',
@@ -113,7 +140,7 @@ describe('The drafted stops of a run', () => {
     [
       'a returning candidate’s term',
       [...ELECT, isolate('S3'), 800, heal],
-      /from 1 to 4. To become leader/,
+      /from 1 to 4. Messages can cross/,
     ],
     ['a commit that followers learn', [...ELECT, write(1)], /how much of the log is committed.$/],
     ['grouped votes', ELECT, /one vote per term/],
@@ -122,12 +149,36 @@ describe('The drafted stops of a run', () => {
       [...ELECT, isolate('S3'), write(1), 800, heal, 900],
       /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. S2 had a majority .* of S1 and S2. S3/s,
     ],
+    [
+      'only the last value of each setting',
+      [setTimer('S1', 90), { do: 'set-latency', from: 'S1', to: 'S2', ms: 30 }, setTimer('S1', 50)],
+      /^Messages between S1 and S2 now take 30 ms. S1’s election timer is set to 50 ms.\n/,
+    ],
   ])('explain %s', async (_, moves, pattern) => {
     expect(
       textsOf(await openMovesAsItem(moves))
         .map(({ why }) => why)
         .join('\n'),
     ).toMatch(pattern);
+  });
+
+  it('give several timers one stop with all countdowns, and then show their race', async () => {
+    const states = statesAtStops(await openMovesAsItem(TIMER_RACE, { nodes: 5 })).slice(4);
+    expect(subjectOf(states[0]!).hasCountdowns).toBe(true);
+    expect(states.map((state) => textAtStop(state).title).join('\n')).toMatch(
+      /^.*timers of S2, S3, S4 and S5.*\nS2 and S3 each start/,
+    );
+  });
+
+  it('stop at the end of each trail in Replication', async () => {
+    const page = await openMovesAsItem(ELECT, originOfLogs('1,1,3,3/1,1,3/1'), {
+      picture: { view: 'replication' },
+    });
+    expect(
+      textsOf(page)
+        .map(({ why }) => why)
+        .join(),
+    ).toMatch(/for S2 from 5 to 4.*for S3 from 5 to 2/);
   });
 
   it('begin at the start of a run that was linked at its end', async () => {
