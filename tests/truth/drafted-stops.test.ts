@@ -207,6 +207,7 @@ it.each(STAGED)(
       'Mine',
       points.reduce((stops, stop) => withStop(stops, stop), stopsOf(page)),
     );
+    expect(stopsOf(page).length).toBeGreaterThanOrEqual(worlds.length);
     for (const state of statesAtStops(page)) checkText(state, worlds);
   },
 );
