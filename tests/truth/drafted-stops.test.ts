@@ -5,10 +5,7 @@ import {
   showStops,
   stopsOf,
 } from '../../src/app/features/teacher-tools/class-editor/scratch-item.js';
-import {
-  stopAt,
-  withStop,
-} from '../../src/app/features/teacher-tools/class-editor/stop-editing.js';
+import { withStop } from '../../src/app/features/teacher-tools/class-editor/stop-editing.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { loadedWords, loadLanguage } from '../../src/i18n/languages.js';
 import type { Raftarium } from '../../src/app/store/store.js';

@@ -17,7 +17,6 @@ export const enPresenter = {
       'won-election': 'Election',
       'committed-write': 'Committed write',
     },
-    runTitle: (topic: string, actions: string) => `${topic} (${actions})`,
     stopCount: (count: number) => `${count} ${count === 1 ? 'stop' : 'stops'}`,
     stepCount: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'}`,
     kinds: {

@@ -18,7 +18,6 @@ export const zhPresenter: PresenterWords = {
       'won-election': '选举',
       'committed-write': '写入提交',
     },
-    runTitle: (topic, actions) => `${topic}（${actions}）`,
     stopCount: (count) => `${count} 站`,
     stepCount: (count) => `${count} 步`,
     kinds: {

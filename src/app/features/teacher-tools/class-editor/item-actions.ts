@@ -19,6 +19,7 @@ import { itemOfCurrentRun } from './current-run-item.js';
 import { distinctTitle } from './distinct-title.js';
 import { countRepeatedStops } from './repeated-stops.js';
 import { openForEditing, showStops, stopsOf, turnNoteIntoStop } from './scratch-item.js';
+import { stopsWithShortOpening } from './short-opening.js';
 import { findStopsProblem, runTitleOf, startAtStop } from './stop-actions.js';
 import {
   canonicalJson,
@@ -101,14 +102,17 @@ export async function addCurrentRun(
   const chosen = chosenPictureOf(page.store.getState());
   const added = await openForEditing(page, item, chosen);
   if (note !== '') turnNoteIntoStop(added, { text: note, events });
-  const last = entries.at(-1);
-  const repeated = last ? countRepeatedStops(await openForEditing(page, last.item), added) : 0;
+  const earlier = await Promise.all(entries.map((entry) => openForEditing(page, entry.item)));
   const isBuiltIn = 'scenario' in item && note === '' && chosen.chosenView === null;
   const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
   await addItem(
     editor,
-    savesStops ? showStops(added, runTitleOf(editor, item), stopsOf(added)) : item,
+    savesStops
+      ? showStops(added, runTitleOf(editor, item), stopsWithShortOpening(earlier, added))
+      : item,
   );
+  const last = earlier.at(-1);
+  const repeated = last ? countRepeatedStops(last, added) : 0;
   const isStillSelected = editor.state.selected?.id === editor.class.order.at(-1);
   if (repeated > 1 && isStillSelected) startAtStop(editor, repeated, 'runContinues');
 }
