@@ -6,6 +6,10 @@ const WRAPPED_REM = 1.3;
  * it.
  */
 const LINE_SHARE = 0.98;
+/** Only a text with line breaks, or with more characters than this, is shrunk to leave room for the picture. */
+const LONG_TEXT_LENGTH = 400;
+const MAX_LINES_IN_ONE_COLUMN = 8;
+const MIN_FONT_PX = 13;
 
 /**
  * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
@@ -13,7 +17,10 @@ const LINE_SHARE = 0.98;
  */
 export function fitHeadline(container: HTMLElement): void {
   const headline = container.querySelector('h1');
-  if (headline === null) return;
+  const explanation = container.querySelector('p');
+  if (headline === null || explanation === null) return;
+  for (const { style } of [headline, explanation])
+    Object.assign(style, { fontSize: '', columns: '' });
   container.removeAttribute('data-dense');
   headline.style.removeProperty('--title-size');
   headline.style.whiteSpace = 'nowrap';
@@ -31,4 +38,19 @@ export function fitHeadline(container: HTMLElement): void {
   const isTooHigh = (): boolean => container.offsetHeight > Number.parseFloat(minHeight) - 1;
   if (isTooHigh()) container.setAttribute('data-dense', 'explanation');
   if (isTooHigh()) container.setAttribute('data-dense', 'all');
+  if (container.matches('.with-line-breaks') || container.textContent.length > LONG_TEXT_LENGTH)
+    fitLongText(container, [headline, explanation]);
+}
+
+/** Keeps a text within its share of the window, as far as it stays legible. A long list is first set in columns. */
+function fitLongText(container: HTMLElement, blocks: readonly HTMLElement[]): void {
+  const share = Number.parseFloat(getComputedStyle(container).getPropertyValue('--headline-share'));
+  const maxHeight = share * container.ownerDocument.documentElement.clientHeight;
+  const isTooHigh = (): boolean => container.offsetHeight > maxHeight;
+  for (const block of blocks)
+    if (block.childElementCount > MAX_LINES_IN_ONE_COLUMN && isTooHigh())
+      block.style.columns = '20em';
+  const sizes = blocks.map((block) => Number.parseFloat(getComputedStyle(block).fontSize));
+  for (let scale = 0.95; isTooHigh() && scale * Math.min(...sizes) >= MIN_FONT_PX; scale *= 0.95)
+    for (const [i, { style }] of blocks.entries()) style.fontSize = `${scale * sizes[i]!}px`;
 }

@@ -2,11 +2,14 @@ import { useLayoutEffect, type ReactNode } from 'react';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { textDirectionOf, type TextDirection } from '../../ui/text-direction.js';
 import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 
 /** The last word of a text, together with its number or value. In Chinese, it is the last two characters. */
-const LAST_WORD = /(?:\p{sc=Han}{1,2}|[^\s\p{sc=Han}]{1,16})(?: = \S{1,8}| \d{1,8})?\p{P}{0,3}$/u;
+const LAST_WORD =
+  /(?:\p{sc=Han}{1,2}|(?!\p{M})[^\s\p{sc=Han}]{1,16})(?: = \S{1,8}| \d{1,8})?\p{P}{0,3}$/u;
 
 /** Renders a headline and its reason without truncating them. A long text wraps, and takes room from the cluster. */
 export function HeadlineText({
@@ -47,23 +50,77 @@ export function HeadlineText({
       mutationObserver.disconnect();
     };
   }, [container]);
-  const [lastWord = ''] = LAST_WORD.exec(why) ?? [];
+  const direction = textDirectionOf(title, textDirectionOf(why));
+  const [titleLines, whyLines] = [splitLines(title, direction), splitLines(why, direction)];
+  const hasLineBreaks = titleLines.length > 1 || whyLines.length > 1;
   return (
-    <div className="headline" ref={container}>
+    <div
+      className={hasLineBreaks ? 'headline with-line-breaks' : 'headline'}
+      dir={direction}
+      ref={container}
+    >
       {/* Screen readers get only the label, because they would read each styled name as a separate piece. */}
       <h1 aria-label={title}>
-        <span className="headline-pieces" aria-hidden="true">
-          <TextWithStyledNames text={title} />
-        </span>
+        {titleLines.map(({ text, dir, linesBelow }) => (
+          <span key={linesBelow} className="headline-line" dir={dir} aria-hidden="true">
+            <TextWithStyledNames text={text} />
+          </span>
+        ))}
       </h1>
       <p className={why === '' ? 'without-reason' : undefined}>
-        {withNonBreakingPhrases(why.slice(0, why.length - lastWord.length))}
-        <span className="headline-ending">
-          {lastWord} {cite !== undefined && <span className="cite">{cite}</span>} {children}
-        </span>
+        {whyLines.map(({ text, dir, linesBelow }) => (
+          <span key={linesBelow} className="headline-line" dir={dir}>
+            {linesBelow > 0 ? (
+              withNonBreakingPhrases(text)
+            ) : (
+              <LastLine text={text}>
+                {cite !== undefined && <span className="cite">{cite}</span>} {children}
+              </LastLine>
+            )}
+          </span>
+        ))}
       </p>
     </div>
   );
+}
+
+function LastLine({
+  text,
+  children,
+}: {
+  readonly text: string;
+  readonly children: ReactNode;
+}): Markup {
+  const [lastWord = ''] = LAST_WORD.exec(text) ?? [];
+  return (
+    <>
+      {withNonBreakingPhrases(text.slice(0, text.length - lastWord.length))}
+      <span className="headline-ending">
+        {lastWord} {children}
+      </span>
+    </>
+  );
+}
+
+interface Line {
+  readonly text: string;
+  readonly dir: TextDirection;
+  readonly linesBelow: number;
+}
+
+/** Splits a text after each line break. A line without words, such as "A) S1", takes the direction of the text around it. */
+function splitLines(text: string, fallback: TextDirection): readonly Line[] {
+  const direction = textDirectionOf(text, fallback);
+  // Normalizing joins a letter and its accent into one character, so that both come from the same font.
+  const lines = text
+    .normalize()
+    .trimEnd()
+    .split(/(?<=\n)/);
+  return lines.map((line, i) => ({
+    text: line,
+    dir: textDirectionOf(line, direction),
+    linesBelow: lines.length - 1 - i,
+  }));
 }
 
 const ABBREVIATION = /\b(?:i\.e|e\.g|vs|cf|approx|et al|fig|prof|dr)\.\s+$/i;
