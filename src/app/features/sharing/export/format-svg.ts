@@ -97,13 +97,14 @@ const COMMON_LATIN_FONTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Adds common Latin fonts after the page's own font, which other programs do not have. They would otherwise use the
+ * Adds common Latin fonts after the page's own fonts, which other programs do not have. They would otherwise use the
  * Chinese fallback for English too, and its apostrophes are as wide as a Chinese character.
  */
 function withCommonLatinFonts(family: string): string {
   const [own, ...fallbacks] = family.split(/,\s*/);
   const common = COMMON_LATIN_FONTS[fallbacks.at(-1) ?? ''] ?? [];
-  return [...new Set([own, ...common, ...fallbacks])].join(', ');
+  const accented = fallbacks.filter((name) => name.includes('Accented'));
+  return [...new Set([own, ...accented, ...common, ...fallbacks])].join(', ');
 }
 
 type Attributes = Readonly<Record<string, string | number | null>>;
