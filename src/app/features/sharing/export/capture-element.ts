@@ -20,7 +20,7 @@ function captureElement(element: Element, context: CaptureContext): Drawable[] {
     return captureSvgElement(element, style, ownContext);
   const box = element.getBoundingClientRect();
   const childContext = { ...ownContext, clip: intersectClipRectWithBox(context.clip, style, box) };
-  // Of inline elements, only the text is drawn.
+  // Inline elements are drawn with their parent's text.
   const blockChildren = Array.from(element.children).filter(
     (child) => !isHtmlNode(child) || !isInlineElement(child),
   );

@@ -13,10 +13,13 @@ export interface CaptureContext {
  * colour.
  */
 export function parseCssPaintColor(value: string, opacity: number): PaintColor | null {
-  const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+/g) ?? []).map(Number);
+  const [r = 0, g = 0, b = 0, alpha = 1] = (value.match(/[\d.]+(?:e-\d+)?/g) ?? []).map(Number);
   const totalOpacity = Math.round(alpha * opacity * 100) / 100;
-  if (!value.startsWith('rgb') || totalOpacity === 0) return null;
-  const color = `#${[r, g, b].map((part) => part.toString(16).padStart(2, '0')).join('')}`;
+  if (!/^(?:rgb|color\(srgb )/.test(value) || totalOpacity === 0) return null;
+  // The result of `color-mix()` has the form `color(srgb …)`, with channels from 0 to 1.
+  const scale = value.startsWith('rgb') ? 1 : 255;
+  const channels = [r, g, b].map((part) => Math.round(part * scale));
+  const color = `#${channels.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
   return { color, opacity: totalOpacity };
 }
 

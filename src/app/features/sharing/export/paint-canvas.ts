@@ -38,22 +38,26 @@ export function paintOnCanvas(
   }
 }
 
+/** Characters that are not drawn one by one, such as joined letters and accents. Letter spacing would separate them. */
+const SHAPED_CHARACTER = /[^\p{sc=Latin}\p{sc=Han}\p{sc=Common}]|\p{Cf}/u;
+
 /** Paints a line of text. Each run is fitted to its width on the page, because a canvas has no tabular figures. */
 function paintTextLine(context: CanvasContext, { y, runs }: DrawableTextLine): void {
   for (const run of runs) {
     context.font = toCssFont(run);
     context.fillStyle = toHexColor(run.paint);
     // A canvas has no letter spacing before Safari 18.4.
-    const paint = 'letterSpacing' in context ? paintSpacedRun : paintStretchedRun;
+    const canSpace = 'letterSpacing' in context && !SHAPED_CHARACTER.test(run.text);
+    const paint = canSpace ? paintSpacedRun : paintStretchedRun;
     paint(context, run, y);
   }
 }
 
 function paintSpacedRun(context: CanvasContext, run: StyledTextRun, y: number): void {
-  context.letterSpacing = '0px';
   const extraWidth = run.end - run.x - context.measureText(run.text).width;
   context.letterSpacing = `${extraWidth / run.text.length}px`;
   context.fillText(run.text, run.x, y);
+  context.letterSpacing = '0px';
 }
 
 function paintStretchedRun(context: CanvasContext, run: StyledTextRun, y: number): void {

@@ -9,6 +9,7 @@ import type {
   DrawablePath,
   DrawableTextLine,
 } from '../../../../../src/app/features/sharing/export/drawable.js';
+import { parseCssPaintColor } from '../../../../../src/app/features/sharing/export/capture-styles.js';
 import { formatSvg } from '../../../../../src/app/features/sharing/export/format-svg.js';
 import { paintOnCanvas } from '../../../../../src/app/features/sharing/export/paint-canvas.js';
 
@@ -60,6 +61,13 @@ describe('SVG export', () => {
     expect(formatSvg([{ ...textLine, runs }], page)).toMatch(
       /"Inter, Arial, .*'PingFang SC', sans-serif"/,
     );
+  });
+
+  test('reads the mixed colour that fills a chip', () => {
+    expect(parseCssPaintColor('color(srgb 1 0.5 0 / 0.5)', 1)).toEqual({
+      color: '#ff8000',
+      opacity: 0.5,
+    });
   });
 
   test('prefixes its IDs and the references to them', () => {
