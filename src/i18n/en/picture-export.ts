@@ -24,6 +24,14 @@ export const enPictureExport = {
     cancel: 'Cancel',
     failed: (title: string) =>
       `“${title}” could not be printed. Check that it opens, and try again.`,
+    printClass: 'Print the class',
+    close: 'Close',
+    landscape: 'Choose landscape in the print dialog.',
+    forbidden:
+      'This site does not allow printing from its frame. Open this link to the whole page in a new tab, and print there.',
+    linkCopied: 'Copied. Paste the link into a new tab, and print there.',
+    instruction:
+      'To print the slides of this class, close the print dialog. Then click “Print or save as PDF”, or press Ctrl+P (⌘P on a Mac).',
     ownRun: 'A Raft run',
     link: 'Open in Raftarium',
   },

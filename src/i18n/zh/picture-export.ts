@@ -23,6 +23,14 @@ export const zhPictureExport: PictureExportWords = {
     progress: '正在生成页面',
     cancel: '取消',
     failed: (title) => `无法打印“${title}”。请确认它能打开，然后重试。`,
+    printClass: '打印整堂课',
+    close: '关闭',
+    landscape: '请在打印对话框中选择横向。',
+    forbidden:
+      '这个网站不允许在嵌入的页面中打印。请在新标签页中打开下面的完整页面链接，再在那里打印。',
+    linkCopied: '已复制。请把链接粘贴到新标签页中，再在那里打印。',
+    instruction:
+      '要打印这堂课的幻灯片，请先关闭打印对话框，再点击“打印或保存为 PDF”，或按 Ctrl+P（Mac 上按 ⌘P）。',
     ownRun: '一次 Raft 运行',
     link: '在 Raftarium 中打开',
   },

@@ -3,11 +3,9 @@ import { useState, type MouseEvent } from 'react';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { useApp, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { CopyableTextField } from '../../../ui/copy-field.js';
-import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../../urls/page-urls.js';
-import { createShareLink } from '../../../urls/use-share-link.js';
-import { visibleExerciseCode } from '../../../store/actions/log-sheet-actions.js';
+import { createWholePageLink, embeddedContentUrl } from '../hand-out/whole-page-link.js';
 
-/** A link that opens the embedded run, lesson or exercise in a new tab. A run opens at the current moment. */
+/** A link that opens the frame's content in a new tab. */
 export function OpenFullPageLink() {
   const { wholePage } = useWords().top;
   const words = useLocalizedCatalog(shareWords);
@@ -16,11 +14,7 @@ export function OpenFullPageLink() {
   const [blockedLink, setBlockedLink] = useState<string | null>(null);
   async function open(event: MouseEvent): Promise<void> {
     event.preventDefault();
-    const exercise = visibleExerciseCode(raftarium.store.getState());
-    const link =
-      exercise === null
-        ? ((await createShareLink(raftarium)) ?? embeddedContentUrl())
-        : `${pageBaseUrl()}${EXERCISE_HASH_PREFIX}${exercise}`;
+    const link = await createWholePageLink(raftarium);
     const tab = window.open(link, '_blank');
     if (tab === null) setBlockedLink(link);
     else if (window.origin !== 'null') tab.opener = null;
@@ -59,13 +53,6 @@ export function OpenFullPageLink() {
       )}
     </>
   );
-}
-
-/** Returns the frame's address without the options that hide parts of the page. */
-function embeddedContentUrl(): string {
-  const url = new URL(window.location.href);
-  for (const option of ['parts', 'present']) url.searchParams.delete(option);
-  return url.href;
 }
 
 function showAsPopover(element: HTMLElement | null): void {

@@ -13,7 +13,7 @@ export function PrintRunTab(): Markup {
     <>
       <p className="note">{words.note}</p>
       <div className="row">
-        <PrintButton parts={[currentRunPart(title)]} />
+        <PrintButton title={title} parts={[currentRunPart(title)]} />
       </div>
     </>
   );
