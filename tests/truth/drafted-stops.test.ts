@@ -4,6 +4,7 @@ import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js
 import {
   showStops,
   stopsOf,
+  newStopAt,
 } from '../../src/app/features/teacher-tools/class-editor/scratch-item.js';
 import { withStop } from '../../src/app/features/teacher-tools/class-editor/stop-editing.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
@@ -196,7 +197,7 @@ it.each(STAGED)(
     const worlds = worldsOf(page);
     const points = worlds.flatMap(({ time, events }) =>
       [time, Math.max(time, (worlds[events + 1]?.time ?? time + 30) - 1)].map((at) =>
-        stopAt({ at, events }),
+        newStopAt(page, { at, events }),
       ),
     );
     showStops(

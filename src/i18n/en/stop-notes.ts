@@ -3,6 +3,8 @@ export const enStopNotes = {
   /** The rule behind each kind of fact or open question. */
   rules: {
     'election-started': 'A candidate votes for itself and asks the others for their votes.',
+    'forced-election':
+      'For this example, the timer was made to run out now. A candidate votes for itself and asks the others for their votes.',
     'vote-granted':
       'A server has one vote per term, and gives it only to a candidate whose log is at least as up to date as its own.',
     'append-accepted':
@@ -22,7 +24,7 @@ export const enStopNotes = {
       'Messages can cross every link again, and each one carries its sender’s term.',
     'entries-deleted':
       'A follower deletes an entry that conflicts with the leader’s, and all entries after it.',
-    write: 'A leader commits an entry only after a majority has stored it.',
+    write: 'A leader commits an entry only when the replies show that a majority has stored it.',
     repair: 'A leader keeps resending until each follower has all its entries.',
   },
   requests: (commands: string) => `The requests are ${commands}.`,
@@ -39,7 +41,7 @@ export const enStopNotes = {
       ? `${servers} form the majority that confirmed entry ${index}.`
       : `The leader counted ${servers} as having entry ${index}.`,
   uncommitted: (leader: string, index: number) => `${leader} has not committed entry ${index} yet.`,
-  timersSet: (servers: string) => `The election timers of ${servers} are set.`,
+  timersSet: (servers: string) => `For this example, the timers of ${servers} are set.`,
   timers: (timers: string) => `The time left is ${timers}.`,
   timer: (node: string, ms: string) => `${ms} ms for ${node}`,
   settingsChange: 'Several settings change.',

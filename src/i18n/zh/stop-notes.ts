@@ -3,6 +3,8 @@ import type { enStopNotes } from '../en/stop-notes.js';
 export const zhStopNotes: typeof enStopNotes = {
   rules: {
     'election-started': '候选人先投票给自己，再请求其他服务器投票。',
+    'forced-election':
+      '在这个示例中，计时器被设为此刻到期。候选人先投票给自己，再请求其他服务器投票。',
     'vote-granted': '每台服务器每个任期只有一票，而且只投给日志至少和自己一样新的候选人。',
     'append-accepted': '只有新条目之前的日志与领导者一致，跟随者才会接受这些条目。',
     'commit-learned': '领导者的消息会说明日志已提交到哪里。',
@@ -14,7 +16,7 @@ export const zhStopNotes: typeof enStopNotes = {
     'message-dropped': '被丢弃的消息不会到达，发送方也不会得到通知。',
     'network-healed': '所有链路又能传递消息了，每条消息都带有发送方的任期。',
     'entries-deleted': '跟随者会删除与领导者冲突的条目，以及它之后的全部条目。',
-    write: '多数派存储条目之后，领导者才能提交它。',
+    write: '领导者从回复中得知多数派已存储条目，才能提交它。',
     repair: '领导者会不断重发，直到每个跟随者都存有它的全部条目。',
   },
   requests: (commands) => `这些请求是 ${commands}。`,
@@ -31,7 +33,7 @@ export const zhStopNotes: typeof enStopNotes = {
       ? `${servers} 已确认存有条目 ${index}，构成多数派。`
       : `领导者认为 ${servers} 存有条目 ${index}。`,
   uncommitted: (leader, index) => `${leader} 尚未提交条目 ${index}。`,
-  timersSet: (servers) => `${servers} 的选举计时器已设定`,
+  timersSet: (servers) => `本例指定了 ${servers} 的选举计时器`,
   timers: (timers) => `剩余时间分别是 ${timers}。`,
   timer: (node, ms) => `${ms} 毫秒（${node}）`,
   settingsChange: '多项设置已更改',

@@ -108,7 +108,9 @@ export function collectSpaceTimeData(
   if (cached?.key === key) return cached.traffic;
   const axis = axisOf(branch);
   const { at: time, events } = axis.pointAt(from);
-  const first = events === undefined ? run.atTime(branch.id, time) : run.at(branch.id, events);
+  const atFrom = events === undefined ? run.atTime(branch.id, time) : run.at(branch.id, events);
+  // A branch can be cut short among the events of that millisecond.
+  const first = atFrom.world.events > branch.tip.world.events ? branch.tip : atFrom;
   const lanes = new LaneRecorder(axis, first.world, from);
   const messages = new FlightRecorder(axis);
   // A time does not say where in a standstill a message starts or ends, so those around the window are replayed too.

@@ -91,8 +91,10 @@ function findRule(state: AppState, words: Words): string | undefined {
   const { episode, action, news } = currentEpisode(state);
   const isAtAction = action?.event === world.events;
   const rules: Readonly<Partial<Record<string, string>>> = words.headline.stopNotes.rules;
+  const kinds = new Set(world.event.facts.map(({ kind }) => kind));
   const topics = [
     isAtAction && action.leader !== null ? 'leader-lost' : undefined,
+    kinds.has('timed-out-by-hand') && kinds.has('election-started') ? 'forced-election' : undefined,
     state.span?.mainEvents.at(-1)?.fact.kind,
     state.span === null ? news?.kind : undefined,
     world.event.facts.find(startsElection)?.kind,

@@ -15,7 +15,7 @@ export const hidesFuture = (state: AppState): boolean =>
 
 /**
  * Returns whether Space-time draws the run only up to the playhead. It does while a lesson, a scenario's start or a
- * class's headline asks about events that are already recorded.
+ * class's headline asks about events that are already recorded, and at a stop whose author chose this view.
  */
 export function hidesRecordedFuture(state: AppState): boolean {
   const { branch, moment } = state;
@@ -23,7 +23,9 @@ export function hidesRecordedFuture(state: AppState): boolean {
   const stop = currentStop(state);
   if (stop === null) return hasOpenLessonQuestion(state);
   return (
-    stop.place === 'start' || (stop.explains !== undefined && findOpenQuestion(moment) !== null)
+    stop.place === 'start' ||
+    stop.picture?.view === 'space-time' ||
+    (stop.explains !== undefined && findOpenQuestion(moment) !== null)
   );
 }
 

@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { DirectedText } from '../../../ui/directed-text.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { EditClassButton } from './edit-class-button.js';
 import { useClassTitleLookup } from './use-item-titles.js';
@@ -31,7 +32,9 @@ export function ClassItemList({ onOpen }: { readonly onOpen?: () => void }) {
               activeClass.openItem(i);
             }}
           >
-            {i + 1}. {title}
+            <span>
+              {i + 1}. <DirectedText text={title} />
+            </span>
           </button>
         </li>
       ))}
@@ -60,14 +63,20 @@ export function ClassMenu() {
             <small className="detail">
               {position + 1}/{titles.length}
             </small>{' '}
-            <b className="truncated">{titles[position]}</b>{' '}
+            <b className="truncated">
+              <DirectedText text={titles[position] ?? ''} />
+            </b>{' '}
             <ChevronDown size="1em" aria-hidden="true" />
           </>
         }
       >
         {(close) => (
           <div className="stack">
-            {name !== '' && <b>{name}</b>}
+            {name !== '' && (
+              <b>
+                <DirectedText text={name} />
+              </b>
+            )}
             <ClassItemList onOpen={close} />
             <EditClassButton />
           </div>
@@ -87,5 +96,5 @@ export function NextClassItemTitle() {
   const { end } = useLocalizedCatalog(presenterWords);
   const position = useAppState((state) => state.activeClass?.at ?? 0);
   const isOnDetour = useAppState(isOnClassDetour);
-  return <>{useClassTitles()[isOnDetour ? position : position + 1] ?? end}</>;
+  return <DirectedText text={useClassTitles()[isOnDetour ? position : position + 1] ?? end} />;
 }

@@ -1,14 +1,14 @@
 import {
-  type CaptureContext,
   clipRectNeededForBox,
   toCssFont,
   createTextLine,
   readFontStyle,
   parseCssPaintColor,
+  type CaptureContext,
 } from './capture-styles.js';
 import { captureCssBox } from './capture-css-boxes.js';
 import { captureTextFragments } from './capture-text-fragments.js';
-import type { StyledTextRun, Drawable } from './drawable.js';
+import { DEFAULT_PATH_STYLE, type StyledTextRun, type Drawable } from './drawable.js';
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
@@ -30,6 +30,7 @@ export function captureHtmlText(
   if (style.visibility === 'hidden') return [];
   const { opacity, clip, measurer } = context;
   const lines: { y: number; runs: StyledTextRun[]; box: DOMRect; standsAlone: boolean }[] = [];
+  const strikes: Drawable[] = [];
   const chips = new Set<Element>();
   for (const node of inlineTextNodes(element)) {
     const parent = node.parentElement as Element;
@@ -51,6 +52,10 @@ export function captureHtmlText(
         end: box.right,
         paint,
       };
+      if (nodeStyle.textDecorationLine.includes('line-through')) {
+        const path = `M${box.left},${box.top + box.height / 2}H${box.right}`;
+        strikes.push({ ...DEFAULT_PATH_STYLE, path, stroke: paint, width: font.size / 12, clip });
+      }
       const line = lines.at(-1);
       const last = line?.runs.at(-1);
       const gap = last === undefined ? Infinity : box.left - last.end;
@@ -75,7 +80,7 @@ export function captureHtmlText(
     const visibleClip = clipRectNeededForBox(clip, box);
     return visibleClip === undefined ? [] : [createTextLine(runs, y, anchor, visibleClip)];
   });
-  return [...fills, ...texts];
+  return [...fills, ...texts, ...strikes];
 }
 
 export const isInlineElement = (element: Element) => getComputedStyle(element).display === 'inline';

@@ -11,6 +11,7 @@ import type { HeadlineContent } from '../../../diagrams/headline/episode-headlin
 import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
 import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
+import { textDirectionOf } from '../../../ui/text-direction.js';
 import { CapabilityComparison } from '../../course/comparison/lazy.js';
 import { LessonHeadline } from '../../course/lesson/lesson-headline.js';
 import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
@@ -81,7 +82,11 @@ export function PictureContent({
       data-unexplained={hiddenParts}
       style={{ '--nodes': servers }}
     >
-      {note !== '' && <p className="note-on-picture">{note}</p>}
+      {note !== '' && (
+        <p className="note-on-picture" dir={textDirectionOf(note)}>
+          {note}
+        </p>
+      )}
       {pictureView === 'all' && (
         <section className="headline-bar">
           <PictureHeadline />

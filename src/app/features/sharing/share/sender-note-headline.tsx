@@ -1,5 +1,6 @@
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { visibleSenderNote } from '../../../store/actions/view-actions.js';
+import { textDirectionOf } from '../../../ui/text-direction.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import './share-form.css';
@@ -16,7 +17,7 @@ export function SenderNoteHeadline() {
   return (
     <div className="banner sender-note">
       <p ref={textRef}>
-        {words.sendersNote} <q>{text}</q>
+        {words.sendersNote} <q dir={textDirectionOf(text ?? '')}>{text}</q>
       </p>
       <button type="button" onClick={() => raftarium.setSenderNote(null)}>
         {words.read}

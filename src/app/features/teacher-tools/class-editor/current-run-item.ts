@@ -68,7 +68,10 @@ function defaultTitleOf({ store }: Raftarium): string {
   const latest = branch.actions
     .filter(({ timed }) => !('exchange' in timed.command))
     .slice(-DECIDING_ACTIONS);
-  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
+  const all = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
+  // The election that opens a run only prepares whatever follows it.
+  const later = all.filter((outcome) => outcome.kind !== 'won-election' || outcome.term > 1);
+  const outcomes = later.some(({ kind }) => kind === 'committed-write') ? later : all;
   const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
   if (topic !== undefined) return topics[topic];
   const command = latest.at(-1)?.timed.command;

@@ -18,6 +18,7 @@ import {
 } from '../../../../teaching/scenarios/scenario-names.js';
 import { choiceDraftKey } from '../../../store/state/drafts.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { DirectedText } from '../../../ui/directed-text.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -61,7 +62,7 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
               onClick={() => void editor.show({ itemId: entry.id, stop: 0 })}
             >
               <b>
-                {i + 1}. {titleOf(entry.item)}
+                {i + 1}. <DirectedText text={titleOf(entry.item)} />
               </b>{' '}
               <span className="caption">{captionOf(entry)}</span>
             </button>

@@ -1,4 +1,5 @@
 import { useState, useEffect, useRef, type ChangeEvent } from 'react';
+import { textDirectionOf, type TextDirection } from '../../../ui/text-direction.js';
 import type { ClassEditor } from './class-editor.js';
 
 /** After a pause of this many ms, further typing is a new change for Undo. */
@@ -8,6 +9,7 @@ interface FieldProps {
   /** Tells `listenForUndo` that this field's text belongs to the class. */
   readonly 'data-class-text': true;
   readonly value: string;
+  readonly dir: TextDirection;
   readonly maxLength: number;
   readonly onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => void;
   readonly onBlur: () => void;
@@ -36,6 +38,7 @@ export function useTypedText(
   return {
     'data-class-text': true,
     value: typed !== null && ['', saved.trim()].includes(typed.trim()) ? typed : saved,
+    dir: textDirectionOf(saved),
     maxLength,
     onChange({ target, timeStamp }) {
       // A generated text can exceed the limit, which browsers do not enforce while it is being shortened.

@@ -195,13 +195,11 @@ async function expectMatchWithModel(
 
 const series = fc.array(turn, { minLength: 40, maxLength: 40 });
 
-for (const [numRuns, tags] of [
-  [2, []],
-  [60, ['slow']],
-] as const)
-  it(`matches the model in ${numRuns} series of edits`, { tags: [...tags] }, () =>
-    fc.assert(
-      fc.asyncProperty(series, (turns) => expectMatchWithModel(turns)),
-      { numRuns, seed: numRuns },
-    ),
-  );
+const matchesModel = fc.asyncProperty(series, expectMatchWithModel);
+
+it('matches the model in a few series of edits', () =>
+  expect(fc.assert(matchesModel, { numRuns: 2, seed: 2 })).resolves.toBeUndefined());
+
+it('matches the model in many series of edits', { tags: 'slow' }, () =>
+  expect(fc.assert(matchesModel, { numRuns: 60, seed: 60 })).resolves.toBeUndefined(),
+);

@@ -20,7 +20,14 @@ import { mainViewOf, showsTextAlone } from '../../../../../src/app/store/modes/a
 import { currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { encodeClassLink } from '../../../../../src/formats/class-link.js';
-import { openItemNamed, statesAtStops, textAtStop } from '../../../../support/drafted-class.js';
+import { enStopNotes } from '../../../../../src/i18n/en/stop-notes.js';
+import { collectSpaceTimeData } from '../../../../../src/teaching/explain/space-time-data.js';
+import {
+  openItemNamed,
+  statesAtStops,
+  textAtStop,
+  openMovesAsItem,
+} from '../../../../support/drafted-class.js';
 import { editRun, installEditorStorage, openTab, shownStops, typeAt } from './editor-tabs.js';
 
 installEditorStorage();
@@ -118,4 +125,19 @@ it('gives an added stop an explanation', async () => {
   editor.state.scratch?.seekBy(5);
   addStopAtPlayhead(editor);
   expect(textAtStop(editor.state.scratch!.store.getState()).why).not.toBe('');
+});
+
+it('draws no message on a title page that comes before an action in the same millisecond', async () => {
+  const page = await openMovesAsItem([{ do: 'time-out', node: 'S1' }, 100]);
+  const untilStart = { ...page.branch(), tip: page.run().at(0, 0) };
+  expect(collectSpaceTimeData(page.run(), untilStart, 0, 100).flights).toEqual([]);
+});
+
+it('says that a timeout was staged only if it was', async () => {
+  for (const staged of [[], [{ do: 'time-out', node: 'S1' }]] as const) {
+    const [first] = statesAtStops(await openMovesAsItem([...staged, 400]));
+    expect(textAtStop(first!).why.includes(enStopNotes.rules['forced-election'])).toBe(
+      staged.length > 0,
+    );
+  }
 });
