@@ -124,7 +124,7 @@ export const enPresenter = {
   },
   logs: {
     title: 'Logs',
-    headline: (servers: number) => `What do the logs of these ${servers} servers tell us?`,
+    headline: 'What do these logs tell us?',
     answersNote:
       'Hidden answers are not printed. In class, each answer appears only when you go to its page.',
   },

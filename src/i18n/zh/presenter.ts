@@ -118,7 +118,7 @@ export const zhPresenter: PresenterWords = {
   },
   logs: {
     title: '日志',
-    headline: (servers) => `从这 ${servers} 台服务器的日志能看出什么？`,
+    headline: '从这些日志能看出什么？',
     answersNote: '隐藏的答案不会打印。上课时，翻到哪一页才显示哪个答案。',
   },
   ownItem: {

@@ -118,7 +118,7 @@ const LayeredLogs = memo(function LayeredLogs({
             />
           ) : (
             <>
-              <p className="strip-empty">{!isPicture && words.noMessage}</p>
+              <p className="strip-empty">{words.noMessage}</p>
               <div className="strip-result">{caption ?? namedEntries}</div>
             </>
           )}

@@ -68,10 +68,11 @@ function defaultTitleOf({ store }: Raftarium): string {
   const latest = branch.actions
     .filter(({ timed }) => !('exchange' in timed.command))
     .slice(-DECIDING_ACTIONS);
-  const all = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)];
-  // The election that opens a run only prepares whatever follows it.
-  const later = all.filter((outcome) => outcome.kind !== 'won-election' || outcome.term > 1);
-  const outcomes = later.some(({ kind }) => kind === 'committed-write') ? later : all;
+  // Before a request, the election that opens a run is only preparation.
+  const hasRequest = latest.some(({ timed }) => timed.command.do === 'request');
+  const outcomes = [...outcomesSince(branch.tip.outcomes, latest[0]?.after ?? 0)].filter(
+    (outcome) => !(hasRequest && outcome.kind === 'won-election' && outcome.term === 1),
+  );
   const topic = TOPICS.find((kind) => outcomes.some((outcome) => outcome.kind === kind));
   if (topic !== undefined) return topics[topic];
   const command = latest.at(-1)?.timed.command;

@@ -72,7 +72,7 @@ export async function addTypedLogs(editor: ClassEditor): Promise<void> {
       title,
       editor.entries.map(({ item }) => item.title ?? ''),
     ),
-    headline: headline(logSheet.question.logs.length),
+    headline,
     logs: logsTextOf(logSheet),
   });
 }
