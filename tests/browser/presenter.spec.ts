@@ -188,13 +188,17 @@ test('A class shows pasted logs, and returns from detours, also after a reload',
   await expect(className).toContainText('1/2 Who leads?');
   await expect(slideTitle).toHaveText('Who leads?');
   await page.keyboard.press('PageDown');
-  for (const detour of ['Show how', 'Continue from here', 'Change the logs']) {
+  for (const detour of ['Show how', 'Continue from here']) {
     await page.getByRole('button', { name: detour }).first().click();
     await expect(slideTitle).toHaveCount(0);
     await page.keyboard.press('PageDown');
     await click(words.page.top.exit);
     await expect(slideTitle).toHaveText('Can these logs occur?');
   }
+  await click('Change the logs');
+  await expect(page.locator('.log-editor')).toBeVisible();
+  await click(words.page.top.exit);
+  await expect(slideTitle).toHaveText('Who leads?');
   await expect(async () => {
     await page.keyboard.press('PageDown');
     await expect(className).toContainText('2/2', { timeout: 200 });
