@@ -3,13 +3,13 @@ import type { Run } from '../../../../core/history/run.js';
 import { formatKvCommand, parseKvCommand } from '../../../../core/kv/command.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
 
-/**
- * Returns a write that is not in the run yet, such as `SET x = 6` after `SET x = 5`. Headlines name an entry by its
- * command, so they could not distinguish two equal commands.
- */
+/** Only the end of each list of commands is read, so that a suggestion costs the same in a long run. */
+const RECENT_COUNT = 100;
+
+/** Returns a write that has not been used recently, such as `SET x = 6` after `SET x = 5`, so that entries are easy to tell apart. */
 export function suggestCommand(run: Run, moment: Moment, lastSent: string = ''): string {
   const { world } = moment;
-  const used = commandsInRun(run, moment);
+  const used = recentCommands(run, moment);
   const first = rulesOf(world).hasSessions() ? 'ADD x 1' : 'SET x = 5';
   const countUpFrom = (command: string): string | null => {
     const [, head, digits] = /^(SET \S+ = |ADD \S+ )(-?\d{1,6})$/.exec(command) ?? [];
@@ -23,18 +23,25 @@ export function suggestCommand(run: Run, moment: Moment, lastSent: string = ''):
   return countUpFrom(lastSent) ?? countUpFrom(first) ?? first;
 }
 
-/** Collects the commands of the script, the initial disks, all branches, the clients and the logs. */
-function commandsInRun({ origin, branches }: Run, { world, calls }: Moment): ReadonlySet<string> {
-  const actions = branches.flatMap((branch) => branch.actions.map(({ timed }) => timed));
+/** Collects the last commands of the script, the initial disks, all branches, the clients and the logs. */
+function recentCommands({ origin, branches }: Run, { world, calls }: Moment): ReadonlySet<string> {
+  const actions = branches.flatMap((branch) =>
+    branch.actions.slice(-RECENT_COUNT).map(({ timed }) => timed),
+  );
   const written = [
-    ...[...(origin.agenda ?? []), ...actions].flatMap(({ command }) =>
+    ...[...(origin.agenda ?? []).slice(-RECENT_COUNT), ...actions].flatMap(({ command }) =>
       command.do === 'request' ? command : [],
     ),
-    ...(origin.disks ?? []).flatMap(({ log }) => log),
+    ...(origin.disks ?? []).flatMap(({ log }) => log.slice(-RECENT_COUNT)),
   ];
   const used = new Set(written.map(({ command }) => canonicalFormOf(command)));
-  for (const { request } of [...calls.ended, ...calls.open]) used.add(request.command);
-  for (const { node } of world.servers) for (const { command } of node.log) used.add(command);
+  for (const { request } of [
+    ...calls.ended.slice(calls.ended.length - RECENT_COUNT),
+    ...calls.open,
+  ])
+    used.add(request.command);
+  for (const { node } of world.servers)
+    for (const { command } of node.log.slice(node.log.length - RECENT_COUNT)) used.add(command);
   return used;
 }
 

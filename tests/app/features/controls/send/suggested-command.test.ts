@@ -32,3 +32,12 @@ it('suggests another key while automatic requests write to x', () => {
   const moment = playWithLeader([{ do: 'stream', to: 'leader', every: 50 }]);
   expect(suggestCommand(new Run({ seed: 1 }), moment)).toBe('SET y = 5');
 });
+
+it('reads only the end of a long log', () => {
+  const log = Array.from({ length: 200 }, (_, i) => ({ term: 1, command: `SET x = ${i}` }));
+  const run = new Run({ seed: 1, disks: [{ currentTerm: 1, votedFor: null, log }] });
+  expect(['', 'SET x = 190'].map((last) => suggestCommand(run, run.at(0, 0), last))).toEqual([
+    'SET x = 5',
+    'SET x = 200',
+  ]);
+});
