@@ -43,7 +43,10 @@ export function SheetFrame({ sheet }: { readonly sheet: SheetName }) {
   const { raftarium } = useApp();
   const section = useRef<HTMLElement>(null);
   useEffect(() => moveFocusIntoSheet(section.current, raftarium), [raftarium]);
-  const hasProblems = useAppState(({ problems }) => problems.length > 0);
+  // The class editor has its own warning about storage, which offers the file.
+  const hasProblems = useAppState(({ problems }) =>
+    problems.some(({ kind }) => kind !== 'no-room' || sheet !== 'class'),
+  );
   // Only the class editor stays open when it opens a file.
   const hasWarnings = useAppState(({ loadNotes }) => sheet === 'class' && loadNotes !== null);
   const Content = CONTENT_BY_SHEET[sheet];

@@ -137,7 +137,11 @@ export class ClassEditor {
     // The scratch store may still have an older version than the class, and the edit is based on that one.
     const before = withItem(shown.stored, selected.id, selected.item);
     this.store.setState({ selected: { id: selected.id, item } });
-    void this.#commit(shown.id, { before, after: withItem(before, selected.id, item) }, options);
+    void this.#commit(
+      shown.id,
+      { before, after: withItem(before, selected.id, item) },
+      { stop: this.place.stop, ...options },
+    );
   }
 
   /** Saves a keystroke, which Undo reverses together with those just before it. */

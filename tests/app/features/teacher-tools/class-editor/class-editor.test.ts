@@ -29,6 +29,7 @@ import {
   typeAt,
   typedHeadlines,
 } from './editor-tabs.js';
+import { currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 
 installEditorStorage();
 
@@ -36,6 +37,13 @@ it('names a run without an outcome after its last action, and ignores an empty t
   const editor = await editRun();
   renameItem(editor, ' ');
   expect(editor.state.selected!.item).toHaveProperty('title', 'Crash S1');
+});
+
+it('stays at the selected stop while the item is renamed', async () => {
+  const editor = await editRun();
+  await editor.show({ stop: 2 });
+  renameItem(editor, 'Mine');
+  expect(currentStop(editor.state.scratch!.store.getState())?.number).toBe(2);
 });
 
 it('keeps only the typed text after a reload', async () => {
