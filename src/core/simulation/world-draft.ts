@@ -25,7 +25,14 @@ import {
 import type { CommandRefusalReason, Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { stepClockAndTimeoutsFor } from './step-time.js';
-import { hasManualTimer, linkName, rulesOf, type WorldEvent, type World } from './world.js';
+import {
+  hasManualTimer,
+  latencyOf,
+  linkName,
+  rulesOf,
+  type WorldEvent,
+  type World,
+} from './world.js';
 
 /** The parts of a world that only commands change. */
 type CommandWorldChanges = Partial<
@@ -281,8 +288,7 @@ export class WorldDraft {
   }
 
   #latency(from: NodeId, to: NodeId): number {
-    const { settings, oddities } = this.#base;
-    const latency = oddities.links[linkName(from, to)]?.latency ?? settings.latency;
+    const latency = latencyOf(this.#base, from, to);
     return scaleToIntegerRange(latency, this.#randomOnLink(RandomPurpose.latency, from, to));
   }
 

@@ -314,3 +314,8 @@ export function startsNewCluster({ event }: World): boolean {
 export function linkName(from: NodeId, to: NodeId): string {
   return `${from}>${to}`;
 }
+
+/** Returns the range of ms that a message takes in one direction of a link. */
+export function latencyOf({ oddities, settings }: World, from: NodeId, to: NodeId): NumberRange {
+  return oddities.links[linkName(from, to)]?.latency ?? settings.latency;
+}

@@ -4,7 +4,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
-import { findLeader, findServer, linkName, type World } from '../../core/simulation/world.js';
+import { findLeader, findServer, latencyOf, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
@@ -86,10 +86,8 @@ function findDecidingVote(world: World, node: NodeId): DecidingVote | null {
   return votes.find((_, i) => hasQuorum(voterSetsOf(candidate), voters.slice(0, i + 1))) ?? null;
 }
 
-function roundTripMs({ oddities, settings }: World, a: NodeId, b: NodeId): number {
-  const oneWayMs = (from: NodeId, to: NodeId): number =>
-    (oddities.links[linkName(from, to)]?.latency ?? settings.latency)[1];
-  return a === b ? 0 : oneWayMs(a, b) + oneWayMs(b, a);
+function roundTripMs(world: World, a: NodeId, b: NodeId): number {
+  return a === b ? 0 : latencyOf(world, a, b)[1] + latencyOf(world, b, a)[1];
 }
 
 /** Returns the longest time that a request and its reply can take between two connected servers. */

@@ -5,8 +5,7 @@ import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { NumberRange } from '../../core/simulation/settings.js';
-import { findServer, linkName, type World } from '../../core/simulation/world.js';
+import { findServer, latencyOf, linkName, type World } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
@@ -106,12 +105,10 @@ function explainWin(
   const voters = win.voters.filter((id) => id !== candidate);
   if (winner === undefined || voters.length === 0) return null;
   if (rival === undefined) return { kind: 'unopposed', event, winner, wonAt };
-  const latencyOf = (from: NodeId, to: NodeId): NumberRange =>
-    world.oddities.links[linkName(from, to)]?.latency ?? world.settings.latency;
   const hasRivalSlowerLinks = voters.every(
     (voter) =>
       !world.cuts.includes(linkName(rival.node, voter)) &&
-      latencyOf(rival.node, voter)[0] > latencyOf(candidate, voter)[1],
+      latencyOf(world, rival.node, voter)[0] > latencyOf(world, candidate, voter)[1],
   );
   return { kind: 'contested', event, winner, wonAt, rival, voters, hasRivalSlowerLinks };
 }

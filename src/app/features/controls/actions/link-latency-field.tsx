@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
-import { linkName, type World } from '../../../../core/simulation/world.js';
+import { latencyOf, type World } from '../../../../core/simulation/world.js';
 import { formatMsRange } from '../../../../i18n/format-ms.js';
 import { useApp, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
@@ -47,9 +47,7 @@ export function LinkLatencyField({ from, to, onDone }: Props): Markup {
 }
 
 /** Formats the range that covers the latencies of both directions. */
-function formatLatency({ oddities, settings }: World, from: NodeId, to: NodeId): string {
-  const bounds = [linkName(from, to), linkName(to, from)].flatMap(
-    (name) => oddities.links[name]?.latency ?? settings.latency,
-  );
+function formatLatency(world: World, from: NodeId, to: NodeId): string {
+  const bounds = [...latencyOf(world, from, to), ...latencyOf(world, to, from)];
   return formatMsRange([Math.min(...bounds), Math.max(...bounds)]);
 }
