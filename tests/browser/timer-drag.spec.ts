@@ -70,6 +70,23 @@ test('A mouse drags the end of an election ring', async ({ app, page }) => {
   });
 });
 
+test('A mouse drags an election ring away from its end', async ({ app, page }) => {
+  await app.openEmptyRun();
+  await app.node('S1').hover();
+  const radius = Number(await page.locator('.timer-ring-target circle').getAttribute('r'));
+  const { x, y } = await centreOf(app.node('S1'));
+  await page.mouse.move(x + radius, y);
+  await page.mouse.down();
+  await page.mouse.move(x, y + radius, { steps: 4 });
+  await page.mouse.up();
+  expect(Math.abs((await page.evaluate<number>(`${COMMAND}.ms`)) - 150)).toBeLessThan(5);
+  await expect(page.locator('.selection-menu')).toHaveCount(0);
+
+  await page.mouse.click(x + radius, y);
+  await expect(page.locator('.selection-menu')).toBeVisible();
+  expect(await page.evaluate(EVENTS)).toBe(1);
+});
+
 test.describe('On a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 

@@ -3,6 +3,7 @@ import type { Point } from '../../../diagrams/stage/geometry.js';
 
 /** A press that stays within this many px is a click. */
 const CLICK_DISTANCE = 4;
+const PRECISE_CLICK_DISTANCE = 1.5;
 
 /** Up to this many px outside the ring, its end keeps up with the pointer. Further out, it turns more slowly. */
 const FOLLOW_DISTANCE = 32;
@@ -24,6 +25,8 @@ export interface RingDrag {
   /** The position of the ring's end, in turns clockwise from 12 o'clock. It can lie beyond 0 and 1. */
   readonly turns: number;
   readonly hasMoved: boolean;
+  /** True for a mouse on the handle, which can correct a timer by a few ms. */
+  readonly isPrecise?: boolean;
 }
 
 const distanceBetween = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
@@ -31,21 +34,24 @@ const distanceBetween = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.
 const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(value, max));
 
+/** Returns a point's direction from the centre, in turns clockwise from 12 o'clock. */
+export const turnsAt = (centre: Point, { x, y }: Point): number =>
+  (Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI) + 1) % 1;
+
 /** Turns the ring's end by the angle that the pointer has travelled, so that it does not wrap at 12 o'clock. */
 export function moveRingDrag(drag: RingDrag, pointer: Point): RingDrag {
   const { centre, radius, hasMoved } = drag;
-  if (!hasMoved && distanceBetween(pointer, drag.pointer) <= CLICK_DISTANCE) return drag;
+  const clickDistance = drag.isPrecise ? PRECISE_CLICK_DISTANCE : CLICK_DISTANCE;
+  if (!hasMoved && distanceBetween(pointer, drag.pointer) <= clickDistance) return drag;
   const distance = distanceBetween(pointer, centre);
   if (distance < DEAD_ZONE * radius) return drag;
-  const turnsAt = ({ x, y }: Point): number =>
-    Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI);
-  const change = turnsAt(pointer) - turnsAt(drag.pointer);
+  const change = turnsAt(centre, pointer) - turnsAt(centre, drag.pointer);
   const shortestChange = change - Math.round(change);
   const gain = Math.min(1, (radius + FOLLOW_DISTANCE) / distance);
   // A pointer that goes down across the disc has taken neither way around it, so the ring's end goes to the pointer.
   const hasCrossedDisc = Math.abs(shortestChange) > 0.25 && pointer.y > centre.y;
   const turns = hasCrossedDisc
-    ? (turnsAt(pointer) + 1) % 1
+    ? turnsAt(centre, pointer)
     : clamp(drag.turns + gain * shortestChange, -MAX_OVERSHOOT, 1 + MAX_OVERSHOOT);
   return { ...drag, pointer, turns, hasMoved: true };
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type PointerEvent } from 'react';
+import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
 import type { TimerHandlesProps } from '../../../diagrams/diagram-layers.js';
 import { pointOnCircle } from '../../../diagrams/stage/messages/message-lanes.js';
@@ -7,7 +7,7 @@ import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { rightClickProps } from '../../../ui/right-click-props.js';
 import { followRingDrag } from './follow-ring-drag.js';
-import { draggedTimeLeft, type RingDrag } from './ring-drag.js';
+import { draggedTimeLeft, turnsAt, type RingDrag } from './ring-drag.js';
 import { TimerPreview, TouchReadout, type PlacedTimer } from './timer-preview.js';
 
 interface HandleProps extends TimerHandlesProps {
@@ -23,7 +23,7 @@ interface Press {
   readonly body: HTMLElement;
 }
 
-/** The end of one ring, shown while its server is selected or pointed at. A drag sets the timer on release. */
+/** The end of one ring, shown while its server is selected or pointed at. A mouse can also drag the ring itself. */
 export function RingHandle(props: HandleProps): Markup {
   const { timer, geometry, longestTimeout, selected, pointed, onPoint, onPress } = props;
   const { id } = timer;
@@ -53,16 +53,19 @@ export function RingHandle(props: HandleProps): Markup {
   const dragged = { ...timer, ms };
   const timers = props.timers.map((other) => (other.id === id ? dragged : other));
 
-  function startDrag(event: PointerEvent<HTMLElement>): void {
+  function startDrag(event: PointerEvent<HTMLElement>, part: 'end' | 'ring'): void {
     const { currentTarget: handle, pointerId } = event;
     const stage = handle.parentElement?.getBoundingClientRect();
     if (event.button !== 0 || !event.isPrimary || press !== null || stage === undefined) return;
+    const centre = { x: stage.x + timer.x, y: stage.y + timer.y };
+    const pointer = { x: event.clientX, y: event.clientY };
     const start: RingDrag = {
-      centre: { x: stage.x + timer.x, y: stage.y + timer.y },
+      centre,
       radius: geometry.ring,
       longestTimeout,
-      pointer: { x: event.clientX, y: event.clientY },
-      turns,
+      pointer,
+      turns: part === 'end' ? turns : turnsAt(centre, pointer),
+      isPrecise: part === 'end' && event.pointerType === 'mouse',
       hasMoved: false,
     };
     const onMove = (drag: RingDrag): void =>
@@ -88,12 +91,36 @@ export function RingHandle(props: HandleProps): Markup {
     onPoint(isOver ? id : null);
   }
 
+  const pointerProps = {
+    onPointerEnter: () => setHovered(true),
+    onPointerLeave: () => setHovered(false),
+    onClickCapture(event: MouseEvent): void {
+      // The stage would give the click to a message nearby.
+      event.stopPropagation();
+      if (!ignoresClick.current) onPress(id);
+    },
+    ...rightClickProps(() => {
+      if (!press?.isTouch) raftarium.select({ kind: 'node', id });
+    }),
+  };
+
   return (
     <>
       {press?.drag.hasMoved && <TimerPreview {...{ geometry, timers, dragged, turns }} />}
       {press?.drag.hasMoved &&
         press.isTouch &&
         createPortal(<TouchReadout {...{ timers, dragged }} drag={press.drag} />, press.body)}
+      <div
+        className="timer-ring-target"
+        aria-hidden="true"
+        style={{ left: timer.x, top: timer.y }}
+        {...pointerProps}
+        onPointerDown={(event) => startDrag(event, 'ring')}
+      >
+        <svg width={1} height={1}>
+          <circle r={geometry.ring} strokeWidth={2 * (geometry.ring - geometry.disc)} />
+        </svg>
+      </div>
       {/* An HTML element, because browsers differ in whether `touch-action` applies to an SVG shape. */}
       <div
         className="timer-handle"
@@ -103,17 +130,8 @@ export function RingHandle(props: HandleProps): Markup {
           top: timer.y + end.y,
           '--ring-radius': `${geometry.ring}px`,
         }}
-        onPointerEnter={() => setHovered(true)}
-        onPointerLeave={() => setHovered(false)}
-        onPointerDown={startDrag}
-        onClickCapture={(event) => {
-          // The stage would give the click to a message nearby.
-          event.stopPropagation();
-          if (!ignoresClick.current) onPress(id);
-        }}
-        {...rightClickProps(() => {
-          if (!press?.isTouch) raftarium.select({ kind: 'node', id });
-        })}
+        {...pointerProps}
+        onPointerDown={(event) => startDrag(event, 'end')}
       />
     </>
   );
