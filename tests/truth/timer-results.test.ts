@@ -6,7 +6,7 @@ import { findServer, type World } from '../../src/core/simulation/world.js';
 import { timerResultPhrases } from '../../src/i18n/describe/timer-results.js';
 import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
 import type { TimerResultPhrase } from '../../src/i18n/format-headlines.js';
-import { findTimerResult } from '../../src/teaching/episodes/timer-result.js';
+import { findComingReset, findTimerResult } from '../../src/teaching/episodes/timer-result.js';
 import {
   crash,
   cutOneWay,
@@ -29,6 +29,7 @@ function randomSetup(seed: number): Moment {
       [timeOut('S1'), 50],
       [timeOut('S1'), 50, write(1)],
       [timeOut('S1'), 50, crash('S1')],
+      [timeOut('S1'), 50, write(1), crash('S1')],
     ]),
     ...pick([[], [], [crash(pick(ids))], [cutOneWay(pick(ids), pick(ids))]]),
     ...ids.map((id) => setTimer(id, pick([20, 20, 25, 40, 90, 400]))),
@@ -73,6 +74,10 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
     start.oddities.links[`${from}>${to}`]?.latency ?? start.settings.latency;
 
   switch (text) {
+    case 'heartbeat-comes-first':
+    case 'message-comes-first':
+    case 'heartbeat-came-first':
+    case 'message-came-first':
     case 'reset-by-heartbeat':
     case 'reset-by-message':
       return values.nodes.every((id) => {
@@ -85,7 +90,7 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
           set === was &&
           was !== is &&
           message?.from === values.leader &&
-          (isEmpty || text === 'reset-by-message')
+          (isEmpty || text.includes('message'))
         );
       });
     case 'resets-prevent-elections':
@@ -131,13 +136,15 @@ it('says only true things about set timers, and uses every sentence', { tags: 's
   const used = new Set<string>();
   for (const seed of range(1, 1000)) {
     const worlds: World[] = [];
+    const check = (said: TimerResultPhrase): void => {
+      used.add(said.text);
+      expect(isTrue(said, worlds), `seed ${seed}: ${JSON.stringify(said)}`).toBe(true);
+    };
     for (let moment = randomSetup(seed); moment.world.time < 400; moment = nextMoment(moment)) {
       worlds.push(moment.world);
-      for (const said of timerResultPhrases(findTimerResult(moment))) {
-        used.add(said.text);
-        expect(isTrue(said, worlds), `seed ${seed}: ${JSON.stringify(said)}`).toBe(true);
-      }
+      for (const said of timerResultPhrases(findTimerResult(moment))) check(said);
     }
+    for (const said of timerResultPhrases(findComingReset(worlds[0]!))) check(said);
   }
   expect(used).toEqual(new Set(Object.keys(enTimerResultHeadlines)));
 });

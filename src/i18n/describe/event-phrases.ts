@@ -100,8 +100,9 @@ function causePhrases({
   }
 }
 
-/** Says which timer was forced in an event. The list is empty if none was. */
-const forcedTimerPhrases = ({ facts }: EventSummary) => [
+/** Says which timer was forced in an event, or ran out as it was set. The list is empty if none did. */
+const forcedTimerPhrases = ({ facts, setTimerMs: ms }: EventSummary) => [
+  ...(ms === null ? [] : [phrase('set-time-ran-out', { ms })]),
   ...facts.flatMap((fact) =>
     fact.kind === 'timed-out-by-hand' ? nodeProcessPhrases[fact.kind](fact) : [],
   ),
@@ -120,12 +121,12 @@ const EXPIRY_REASONS: ReadonlySet<string> = new Set([
   'retry-due',
 ]);
 
-/** If the event's timer was forced, gives that as the first reason, instead of saying that the timer ran out. */
+/** If the event's timer was forced or set, gives that as the first reason, instead of how long the timer ran. */
 export function withForcedTimer(
   event: EventSummary,
   phrases: readonly Phrase[],
 ): readonly Phrase[] {
-  const forced = forcedTimerPhrases(event);
+  const forced = eventPhrases.forcedTimer(event);
   // If the timer had no effect, the title already says that it was forced.
   if (forced.length === 0 || forced[0]?.text === phrases[0]?.text) return phrases;
   const reasons = phrases.slice(1).filter(({ text }) => !EXPIRY_REASONS.has(text));
@@ -140,6 +141,7 @@ export const eventPhrases = {
     if (mainFact.kind === 'heartbeat-sent') return heartbeatNewsPhrases(mainFact.node, event);
     return mainFact.kind === 'append-acknowledged' ? acknowledgementPhrases(mainFact, event) : null;
   },
+  forcedTimer: forcedTimerPhrases,
   firstReasons: (event: EventSummary) => [
     ...laterTermPhrases(event),
     ...skippedTimePhrases(event),

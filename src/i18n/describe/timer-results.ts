@@ -13,6 +13,14 @@ const orderPhrase = (one: Timeout, other: Timeout) =>
 export function timerResultPhrases(result: TimerResult | null) {
   if (result === null) return [];
   switch (result.kind) {
+    case 'coming-reset': {
+      const key = result.isHeartbeat ? 'heartbeat-comes-first' : 'message-comes-first';
+      return [phrase(key, { ...result, count: result.nodes.length })];
+    }
+    case 'earlier-reset': {
+      const key = result.isHeartbeat ? 'heartbeat-came-first' : 'message-came-first';
+      return [phrase(key, { ...result, count: result.nodes.length })];
+    }
     case 'reset': {
       const key = result.isHeartbeat ? 'reset-by-heartbeat' : 'reset-by-message';
       return [

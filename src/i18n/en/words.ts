@@ -237,6 +237,7 @@ export const en = {
     start: 'the start',
     atTime: (ms: string) => `${ms} ms`,
     watchFromStart: 'Watch from the start',
+    cutOff: (node: string) => `Cut off ${node}`,
     dropFrom: (node: string) => `Drop ${node}’s messages`,
   },
 

@@ -219,6 +219,7 @@ export const zh: Words = {
     start: '开头',
     atTime: (ms) => `第 ${ms} 毫秒`,
     watchFromStart: '从头观看',
+    cutOff: (node) => `隔离 ${node}`,
     dropFrom: (node) => `丢弃 ${node} 的消息`,
   },
 

@@ -1,11 +1,18 @@
 /* Finds what became of the election timers that the user has set. All times are in ms. */
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
-import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
+import type { SplitElection, WonElection } from '../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { findServer, latencyOf, linkName, type World } from '../../core/simulation/world.js';
+import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
+import {
+  findServer,
+  hasManualTimer,
+  latencyOf,
+  linkName,
+  type World,
+} from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
@@ -14,14 +21,20 @@ export interface Timeout {
   readonly at: number;
 }
 
+/** A leader's messages reset timers that were set: in the future, just now, or before the election that followed. */
+export interface TimerReset {
+  readonly kind: 'coming-reset' | 'reset' | 'earlier-reset';
+  readonly event: number;
+  readonly leader: NodeId;
+  readonly nodes: readonly NodeId[];
+  readonly isHeartbeat: boolean;
+  readonly isLeaderDown: boolean;
+}
+
+type EventFact = Pick<TimedFact, 'fact' | 'event'>;
+
 export type TimerResult = { readonly event: number } & (
-  | {
-      readonly kind: 'reset';
-      readonly leader: NodeId;
-      readonly nodes: readonly NodeId[];
-      readonly isHeartbeat: boolean;
-      readonly isLeaderDown: boolean;
-    }
+  | TimerReset
   | { readonly kind: 'unopposed'; readonly winner: Timeout; readonly wonAt: number }
   /** `rival` is the first of the other candidates, and `voters` excludes the winner. */
   | {
@@ -47,14 +60,66 @@ export function findTimerResult(moment: Moment): TimerResult | null {
     (fact, { event }) =>
       event <= action.event && (fact.kind === 'timer-set' || startsElection(fact)),
   );
-  return setup?.fact.kind === 'timer-set' && followsCorrectRules(moment)
-    ? findRace(moment, action.event, since)
-    : null;
+  if (setup?.fact.kind !== 'timer-set') return null;
+  return (
+    findEarlierReset(moment, action.event) ??
+    (followsCorrectRules(moment) ? findRace(moment, action.event, since) : null)
+  );
 }
 
-function findReset(facts: readonly TimedFact[], world: World): TimerResult | null {
+/** This covers several rounds of heartbeats in the largest cluster. */
+const MAX_EVENTS_AHEAD = 200;
+
+/** Plays ahead to find the set timers that a leader will reset before they run out, and before another leader is elected. */
+export function findComingReset(start: World): TimerReset | null {
+  const facts: EventFact[] = [];
+  let world = start;
+  for (let i = 0; i < MAX_EVENTS_AHEAD && hasSetTimers(world); i++) {
+    world = advanceWorldOneEvent(world);
+    for (const fact of world.event.facts) facts.push({ fact, event: world.events });
+  }
+  const reset = findReset(beforeWin(facts), start);
+  return reset && { ...reset, kind: 'coming-reset' };
+}
+
+const hasSetTimers = (world: World): boolean =>
+  world.servers.some(({ status, node }) => status === 'up' && hasManualTimer(world, node));
+
+function beforeWin(facts: readonly EventFact[]): readonly EventFact[] {
+  const win = facts.findIndex(({ fact }) => fact.kind === 'became-leader');
+  return win < 0 ? facts : facts.slice(0, win);
+}
+
+/** Finds the set timers that took no part in the first election after an action, because a leader had reset them. */
+function findEarlierReset(moment: Moment, action: number): TimerReset | null {
+  // The action can be the user's reply to a reset, such as crashing the leader.
+  const previous = findLastFact(
+    moment,
+    (fact, timed) => timed.event < action && (isAction(timed) || fact.kind === 'became-leader'),
+  );
+  const facts = [...recentFacts(moment, previous?.event)].toReversed();
+  const terms = new Set(facts.flatMap(({ fact }) => (startsElection(fact) ? fact.term : [])));
+  const reset = terms.size === 1 ? findReset(beforeWin(facts), moment.world) : null;
+  const event = findElectionOutcome(moment, action)?.event;
+  return reset && { ...reset, kind: 'earlier-reset', event: event ?? reset.event };
+}
+
+function findElectionOutcome(
+  moment: Moment,
+  after: number,
+): WonElection | SplitElection | undefined {
+  return [...outcomesSince(moment.outcomes, after)].find(
+    (one) => one.kind === 'won-election' || one.kind === 'split-election',
+  );
+}
+
+function findReset(facts: readonly EventFact[], world: World): TimerReset | null {
+  const isSetAgain = (node: NodeId, after: number): boolean =>
+    facts.some(
+      ({ fact, event }) => event > after && fact.kind === 'timer-set' && fact.node === node,
+    );
   const all = facts.flatMap(({ fact, event }) =>
-    fact.kind === 'timer-reset' ? { ...fact, event } : [],
+    fact.kind === 'timer-reset' && !isSetAgain(fact.node, event) ? { ...fact, event } : [],
   );
   const last = all.at(-1);
   if (last === undefined) return null;
@@ -71,9 +136,7 @@ function findReset(facts: readonly TimedFact[], world: World): TimerResult | nul
 
 /** Explains the one round of voting in `facts`. Returns null if anything but timeouts and delays played a part. */
 function findRace(moment: Moment, after: number, facts: readonly TimedFact[]): TimerResult | null {
-  const outcome = [...outcomesSince(moment.outcomes, after)].find(
-    (one) => one.kind === 'won-election' || one.kind === 'split-election',
-  );
+  const outcome = findElectionOutcome(moment, after);
   if (outcome === undefined || outcome.event > moment.world.events) return null;
   const { event, term } = outcome;
   const timeouts = facts.flatMap(({ fact, ...time }) =>

@@ -1,4 +1,5 @@
 import type { Moment } from '../../core/history/moment.js';
+import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
@@ -6,6 +7,7 @@ import { findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
+import { findLastFact } from './recent-facts.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
 export interface EventSummary extends EventDetails {
@@ -19,6 +21,8 @@ export interface EventSummary extends EventDetails {
   readonly withoutLeader: NodeId | null;
   /** True if the event is a forced timer that moves its server's own clock forward. */
   readonly skipsClock: boolean;
+  /** The ms that `set-timer` had given the election timer that ran out in the event. */
+  readonly setTimerMs: number | null;
 }
 
 /** Summarizes an event. If the moment is later than the event, the details that need the event's world are left out. */
@@ -38,12 +42,22 @@ export function summarizeEvent(
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     leftovers: isLatest && mainFact.kind === 'append-accepted' ? findLeftoverEntries(moment) : null,
     withoutLeader: knowsNoLeader ? refusal.node : null,
+    setTimerMs: isLatest ? findSetTimerMs(mainFact, moment) : null,
     skipsClock:
       isLatest &&
       event.kind === 'command' &&
       isForcedTimer(event.command) &&
       !event.command.keepsClock,
   };
+}
+
+function findSetTimerMs(start: Fact, moment: Moment): number | null {
+  const { event, oddities, time } = moment.world;
+  if (event.kind !== 'timer' || !startsElection(start)) return null;
+  const timer = oddities.timers?.[start.node];
+  if (timer?.deadline !== time || timer.duration !== start.waited) return null;
+  const set = findLastFact(moment, (fact) => fact.kind === 'timer-set' && fact.node === start.node);
+  return set?.fact.kind === 'timer-set' ? set.fact.ms : null;
 }
 
 export function isWithheldCommitted(fact: Fact, moment: Moment): boolean {

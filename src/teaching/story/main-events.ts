@@ -66,7 +66,9 @@ export function mainEventsOf(
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
     // The timeouts of automatic requests are too frequent to list.
     const isGivenUp = isClientTimeout(fact) && call?.isAutomatic === false;
-    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp) continue;
+    // An outline leaves out the reset of a set timer, which would move the stops of saved scenarios.
+    const isReset = fact.kind === 'timer-reset' && limits !== OUTLINE_LIMITS;
+    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp && !isReset) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items), limits);

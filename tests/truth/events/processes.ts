@@ -164,6 +164,19 @@ export const processClaims: readonly Claim[] = [
         time + event.command.ms === was(node).electionTimer?.deadline,
     ),
   ),
+  claim(
+    'set-time-ran-out',
+    ({ history, titleNode, was, now }, { ms }) =>
+      was(titleNode).electionTimer?.deadline === now &&
+      history.changes.commands.some(
+        ({ after: { event, time } }) =>
+          event.kind === 'command' &&
+          event.command.do === 'set-timer' &&
+          event.command.node === titleNode &&
+          event.command.ms === ms &&
+          time + ms === now,
+      ),
+  ),
   claim('clock-is-usual', ({ after }, { node }) => after.oddities.clocks[node] === undefined),
   claim('clock-runs-at', ({ after }, { node, rate }) => after.oddities.clocks[node] === rate),
   claim('new-timers-follow', (scene) => scene.command('clock') !== null),

@@ -57,6 +57,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'knows-no-commit',
     'led-until-committed',
   ],
+  'is played on by timer-results.test.ts': ['heartbeat-comes-first', 'message-comes-first'],
   'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
   'has the text of a sentence that is checked': ['lost-no-majority'],
   'describes a bug or its harm': [

@@ -1,5 +1,7 @@
+import { timerResultPhrases } from '../../../i18n/describe/timer-results.js';
+import { formatPhrase } from '../../../i18n/phrases.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
-import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
+import { senderOfDroppableMessages, timerResetToWarnOf } from '../../store/playback/drop-offer.js';
 import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
@@ -19,11 +21,16 @@ export function CurrentEventHeadline() {
       ? null
       : justCrashedSender(state.moment.world),
   );
-  const reason = sender === null ? why : words.headline.stillInFlight(sender);
+  const [warning] = timerResultPhrases(
+    useAppState((state) => timerResetToWarnOf(state, isRecorded)),
+  );
+  const usualReason = sender === null ? why : words.headline.stillInFlight(sender);
+  const reason = warning === undefined ? usualReason : formatPhrase(words.facts, warning);
   return (
     <HeadlineText
       title={title}
       why={pausedWhileHidden ? words.playback.hidden : reason}
+      isAnnounced={warning !== undefined}
       cite={section && words.sections(section)}
     >
       {verdict !== '' && <span className="without-logs">{`${verdict} `}</span>}

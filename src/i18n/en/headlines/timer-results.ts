@@ -1,5 +1,13 @@
 /** Texts about what became of the election timers that the user has set. */
 export const enTimerResultHeadlines = {
+  'heartbeat-comes-first':
+    'A heartbeat from {leader} will reset the {count|timer|timers} of {nodes} first.',
+  'heartbeat-came-first':
+    'The {count|time|times} set for {nodes} did not count: {leader}’s heartbeat reset {count|that timer|those timers} first.',
+  'message-comes-first':
+    'A message from {leader} will reset the {count|timer|timers} of {nodes} first.',
+  'message-came-first':
+    'The {count|time|times} set for {nodes} did not count: {leader}’s message reset {count|that timer|those timers} first.',
   'reset-by-heartbeat': '{leader}’s heartbeat has reset the {count|timer|timers} of {nodes}.',
   'reset-by-message':
     '{leader}’s message has reset the {count|timer|timers} of {nodes}, as a heartbeat would.',

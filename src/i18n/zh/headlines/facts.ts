@@ -149,6 +149,7 @@ export const zhFactHeadlines = {
   'new-timers-follow': '从现在起设置的计时器都按这个速度计时。',
   'you-set-timer': '你把 {node} 的选举计时器设为 {ms} 毫秒',
   'timer-is-set': '{node} 的选举计时器被设为 {ms} 毫秒',
+  'set-time-ran-out': '它的选举计时器之前设为 {ms} 毫秒，现在到期了。',
   'only-this-timeout': '这只改变当前这次倒计时。',
   'heartbeat-resets-timer': '{leader} 的心跳重置了 {node} 的选举计时器',
   'message-resets-timer': '{leader} 的消息重置了 {node} 的选举计时器',

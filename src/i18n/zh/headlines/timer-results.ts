@@ -1,5 +1,9 @@
 /** Texts about what became of the election timers that the user has set. */
 export const zhTimerResultHeadlines = {
+  'heartbeat-comes-first': '{leader} 的心跳会先到达，并重置 {nodes} 的计时器。',
+  'heartbeat-came-first': '为 {nodes} 设定的时间没有起作用，因为 {leader} 的心跳先重置了计时器。',
+  'message-comes-first': '{leader} 的消息会先到达，并重置 {nodes} 的计时器。',
+  'message-came-first': '为 {nodes} 设定的时间没有起作用，因为 {leader} 的消息先重置了计时器。',
   'reset-by-heartbeat': '{leader} 的心跳已重置 {nodes} 的计时器。',
   'reset-by-message': '{leader} 的消息和心跳一样，重置了 {nodes} 的计时器。',
   'resets-prevent-elections': '领导者正是这样阻止选举的。想让计时器走完，先让 {leader} 宕机。',
