@@ -21,7 +21,6 @@ export function formatWinReasons(
           node,
           reason.others,
         );
-        if (reason.manual.length > 0) return [first, words.timersSet(reason.manual)];
         if (reason.timeouts === null) return first;
         const { ms, rival, rivalMs } = reason.timeouts;
         return [

@@ -50,6 +50,8 @@ test('Three typed timers and three typed latencies elect S2 at 205 ms', async ({
   await expect(app.feed.getByRole('listitem')).toHaveCount(6);
   expect((await app.stepUntilLeader()).leader).toBe('S2');
   expect(await page.evaluate('raftarium.world().time')).toBe(205);
+  await page.locator('.headline .ask').click();
+  await expect(page.locator('.cause-summary')).toContainText(/25\sms/);
 });
 
 test('A timer field pauses the run, and ignores an unchanged, cancelled or invalid time', async ({

@@ -141,7 +141,7 @@ describe('The reasons why a server won', () => {
     [
       'a timer that was set',
       { agenda: [at(10, { do: 'set-timer', node: 'S1', ms: 20 })] },
-      ['timedOutFirst', 'timersSet'],
+      ['timedOutFirst'],
     ],
     ['timers that were arranged', { agenda: [at(10, { do: 'spread' })] }, ['timedOutFirst']],
     [

@@ -194,20 +194,6 @@ export const winChecks = (
       hasTimeouts(election, ms, rival, rivalMs) &&
       ms >= rivalMs &&
       timerBeforeStart(election, winner).setIn.time < timerBeforeStart(election, rival).setIn.time,
-    timersSet: (ids) =>
-      ids.length > 0 &&
-      ids.every((id) => {
-        const { setAt, deadline } = timerBeforeStart(election, id);
-        return worlds
-          .slice(setAt, start)
-          .some(
-            ({ event, time }) =>
-              event.kind === 'command' &&
-              event.command.do === 'set-timer' &&
-              event.command.node === id &&
-              time + event.command.ms === deadline,
-          );
-      }),
     termSplit: (earlier) =>
       isUnwon(election, earlier) &&
       new Set(nodesInTerm(election, earlier).flatMap(({ votedFor }) => votedFor ?? [])).size > 1,

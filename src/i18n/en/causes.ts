@@ -88,8 +88,6 @@ export const enCauses = {
       `Its random election timeout was ${others === 1 ? 'shorter' : 'the shortest'}: ${formatMs(ms)} ms, compared with ${formatMs(rivalMs)} ms for ${rival}.`,
     earlierTimer: (ms: number, rival: string, rivalMs: number) =>
       `Its timeout (${formatMs(ms)} ms) was not shorter than ${rival}’s (${formatMs(rivalMs)} ms), but its timer had started earlier.`,
-    timersSet: (ids: Ids) =>
-      `The time left for ${formatList(ids)} had been set, so it was not random.`,
     termSplit: (term: number) => `The vote in term ${term} was split.`,
     termNotWon: (term: number) => `Nobody won term ${term}.`,
     earlierRivalsBehind: (rivals: Ids) =>

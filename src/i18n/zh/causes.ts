@@ -62,7 +62,6 @@ export const zhCauses: CausesWords = {
       `它随机选取的选举超时${others === 1 ? '更短' : '最短'}，是 ${formatMs(ms)} 毫秒，而 ${rival} 的是 ${formatMs(rivalMs)} 毫秒。`,
     earlierTimer: (ms, rival, rivalMs) =>
       `它的选举超时（${formatMs(ms)} 毫秒）不比 ${rival} 的（${formatMs(rivalMs)} 毫秒）短，但它更早开始计时。`,
-    timersSet: (ids) => `${ids.join('、')} 的剩余时间是设定的，不是随机选取的。`,
     termSplit: (term) => `任期 ${term} 的选票分裂了。`,
     termNotWon: (term) => `任期 ${term} 没有服务器当选。`,
     earlierRivalsBehind: (rivals) =>

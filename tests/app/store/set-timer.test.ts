@@ -47,7 +47,7 @@ describe('A set timer', () => {
     page.seekBy(100);
     const win = [...page.playhead().moment.feed].find(({ fact }) => fact.kind === 'became-leader');
     const chain = buildEventCausalChain(page.run(), 0, win!.event, 'became-leader');
-    expect(chain?.winReasons).toMatchObject([{ manual: ['S1'], timeouts: null }]);
+    expect(chain?.winReasons).toMatchObject([{ timeouts: null }]);
     expect(JSON.stringify(chain)).toContain('"timer-set"');
   });
 

@@ -3,12 +3,10 @@ import { findServer, hasManualTimer, type World } from '../../../core/simulation
 import type { BranchWorldCache } from '../branch-world-cache.js';
 import { nodesConnectedTo } from '../../../core/simulation/reachable-nodes.js';
 
-/** Says that a server timed out before `others`, and why, if the timeouts explain it. Timeouts are in ms. */
+/** Says that a server timed out before `others`, and why, if random timeouts explain it. Timeouts are in ms. */
 export interface TimerRace {
   readonly kind: 'timed-out-first';
   readonly others: readonly NodeId[];
-  /** The servers in the race whose timers `set-timer` had set. */
-  readonly manual: readonly NodeId[];
   /** `rival` has the shortest timeout of the others. If it is not longer than `ms`, its timer started later. */
   readonly timeouts: {
     readonly ms: number;
@@ -45,18 +43,13 @@ export function findTimerRace(
   const hasTimedOut = ({ id, timer }: ServerTimer): boolean =>
     timer.deadline <= time || (findServer(before, id)?.node.candidacy?.term ?? 0) >= term;
   if (others.some(hasTimedOut)) return null;
-  const manual = timers
-    .map(({ id }) => id)
-    .filter((id) => hasManualTimer(before, findServer(before, id)!.node))
-    .toSorted();
   const isComparable =
-    manual.length === 0 &&
+    !timers.some(({ id }) => hasManualTimer(before, findServer(before, id)!.node)) &&
     own.timer.deadline === time &&
     timers.every((one) => hasRandomTimeout(history, event - 1, one));
   return {
     kind: 'timed-out-first',
     others: others.map(({ id }) => id),
-    manual,
     timeouts: isComparable
       ? { ms: own.timer.duration, rival: rival.id, rivalMs: rival.timer.duration }
       : null,

@@ -1,16 +1,18 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import type {
   CausalLink,
   CausalStep,
   CausalChain,
 } from '../../../../teaching/explain/causes/causal-chain.js';
+import { findTimerResult } from '../../../../teaching/episodes/timer-result.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { causesWords } from '../../../../i18n/catalogs/causes.js';
+import { timerResultPhrases } from '../../../../i18n/describe/timer-results.js';
 import type { CausesWords } from '../../../../i18n/en/causes.js';
 import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { formatWinReasons } from '../../../../i18n/format-win-reasons.js';
-import { joinSentences } from '../../../../i18n/phrases.js';
+import { formatPhrase, joinSentences } from '../../../../i18n/phrases.js';
 import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
@@ -57,6 +59,19 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   const { steps } = chain;
   const text = useAnnouncedRef<HTMLParagraphElement>();
   const currentIndex = steps.findIndex(({ event }) => event === currentEvent);
+  // A race between timers that the user has set is explained as in the headline.
+  const race = useMemo(
+    () =>
+      chain.winReasons ? findTimerResult(raftarium.run().at(chain.branch, chain.effect)) : null,
+    [raftarium, chain],
+  );
+  const isExplained = race?.kind === 'unopposed' || race?.kind === 'contested';
+  const summary = [
+    ...timerResultPhrases(isExplained || race?.kind === 'earlier-reset' ? race : null).map((one) =>
+      formatPhrase(facts, one),
+    ),
+    ...(isExplained ? [] : summarizeCauses(chain, words)),
+  ];
 
   return (
     <div className="causes-panel">
@@ -80,7 +95,7 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
         </div>
       </header>
       <p className="cause-summary" ref={text}>
-        {withNonBreakingPhrases(joinSentences(facts, summarizeCauses(chain, words)))}
+        {withNonBreakingPhrases(joinSentences(facts, summary))}
       </p>
       <ol aria-label={words.list}>
         {steps.toReversed().map((step) => (
