@@ -28,6 +28,10 @@ function claimsAbout(since: readonly Scene[]) {
     since.every((scene) => !leads(scene, candidate));
   const wasTrueOfEach = (voters: readonly string[], holds: (scene: Scene, id: string) => boolean) =>
     voters.every((id) => since.some((scene) => holds(scene, id)));
+  function logEndOf(candidate: string) {
+    const { log } = since[0]!.is(candidate);
+    return { lastLogIndex: log.length, lastLogTerm: termIn(log, log.length) ?? 0 };
+  }
   return [
     claim('not-elected', hasNotWon),
     claim('pre-vote-failed', (_, { candidate }) =>
@@ -47,11 +51,9 @@ function claimsAbout(since: readonly Scene[]) {
       'another-leads',
       (scene, values) => hasNotWon(scene, values) && leads(scene, values.leader),
     ),
-    claim('lost-log-behind', (_, { candidate, voters }) => {
-      const { log } = since[0]!.is(candidate);
-      const last = { lastLogIndex: log.length, lastLogTerm: termIn(log, log.length) ?? 0 };
-      return wasTrueOfEach(voters, ({ is }, id) => isLogBehind(last, is(id).log));
-    }),
+    claim('lost-log-behind', (_, { candidate, voters }) =>
+      wasTrueOfEach(voters, ({ is }, id) => isLogBehind(logEndOf(candidate), is(id).log)),
+    ),
     claim('lost-has-leader', ({ history, after }, { voters }) =>
       wasTrueOfEach(
         voters,
@@ -71,8 +73,11 @@ function claimsAbout(since: readonly Scene[]) {
     ),
     claim('lost-no-majority', (scene, { candidate }) => !sendsToMajority(scene, candidate)),
     claim('lost-no-replies', (scene, { candidate }) => losesReplies(scene, candidate)),
-    claim('lost-without', (scene, { candidate, absent }) =>
-      absent.every((id) => !isConnected(scene, candidate, id)),
+    claim(
+      'lost-without',
+      (scene, { candidate, absent }) =>
+        absent.every((id) => !isConnected(scene, candidate, id)) &&
+        absent.some((id) => since.some(({ is }) => !isLogBehind(logEndOf(candidate), is(id).log))),
     ),
     claim('lost-too-few-votes', hasNotWon),
   ];
@@ -128,7 +133,7 @@ const LOSSES = [
     'lost-no-replies',
     () => timeOutAfter([cutOneWay('S1', 'S2'), cutOneWay('S3', 'S2')], ['pre-vote']),
   ],
-  ['lost-without', () => timeOutAfter([crash, write, 100, restart, { do: 'kill', node: 'S1' }])],
+  ['lost-without', () => timeOutAfter([crash, { do: 'kill', node: 'S3' }, write, 100, restart])],
   ['lost-too-few-votes', () => timeOutAfter([slowLink('S1'), slowLink('S3')])],
 ] as const;
 

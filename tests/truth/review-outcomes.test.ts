@@ -55,12 +55,12 @@ describe('Story and Space-time', { tags: 'slow' }, () => {
       (id) => nodeOf(worlds[1], 'S2').log.length < nodeOf(worlds[1], id).log.length,
     );
     expect(story[0]).toContain(
-      `S2 cannot win term 2 for now: ${ahead.join(' and ')} refused, because S2’s log was less up to date`,
+      `S2 has not won term 2: ${ahead.join(' and ')} refused, because S2’s log was less up to date`,
     );
     expect(lanes.filter((text) => text.includes('S2’s log')).toSorted()).toEqual(
       ahead.map((id) => `${id} refuses: S2’s log is behind`),
     );
-    expect(lanes).toContain('S2 lacks votes for now');
+    expect(lanes).toContain('S2 gets too few votes');
   });
 
   it('name the candidates of a split vote', () => {

@@ -1,7 +1,7 @@
-import type { NodeId } from '../../raft/node.js';
+import { lastLogTerm, type NodeId, type RaftNode } from '../../raft/node.js';
 import { isOutvoted } from '../../raft/quorum.js';
 import type { Fact, FactOfKind } from '../../simulation/facts.js';
-import { findServer, type World } from '../../simulation/world.js';
+import { findServer, rulesOf, type World } from '../../simulation/world.js';
 import type { PersistentList } from '../../util/persistent-list.js';
 import { isAtNews } from '../activity.js';
 import type { EventTime } from '../event-age.js';
@@ -183,8 +183,28 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
   }
   const reason = REFUSAL_REASONS.find((one) => refusals.some((refusal) => refusal.reason === one));
   if (reason === undefined) return { ...loss, reason: 'too-few-votes', absent: [] };
-  return { ...loss, reason, refusals: refusals.filter((refusal) => refusal.reason === reason) };
+  const ahead = silent.filter((one) => canStillWin && wouldRefuseLog(world, one.node, node));
+  const isFinal =
+    canStillWin && isOutvoted(node, [...votersOf(refusals), ...ahead.map(({ id }) => id)]);
+  return {
+    ...loss,
+    reason,
+    refusals: refusals.filter((refusal) => refusal.reason === reason),
+    absent: isFinal ? [] : absent,
+  };
 }
+
+/** True if a voter would refuse a candidate because of its log. Recordings use a negative term for an unknown log. */
+function wouldRefuseLog(world: World, voter: RaftNode, candidate: RaftNode): boolean {
+  const [own, theirs] = [logEndOf(voter), logEndOf(candidate)];
+  const hasGranted = voter.votedFor === candidate.id && voter.currentTerm === candidate.currentTerm;
+  return !hasGranted && theirs.term >= 0 && !rulesOf(world).isUpToDate(theirs, own);
+}
+
+const logEndOf = ({ log }: RaftNode): { index: number; term: number } => ({
+  index: log.length,
+  term: lastLogTerm(log),
+});
 
 function winOf(
   { node: candidate, term }: FactOfKind<'became-leader'>,

@@ -38,7 +38,8 @@ describe('An election', () => {
       candidate: 'S3',
       reason: 'log-behind',
       refusals: [{ voter: 'S2' }],
-      absent: ['S1'],
+      // The crashed S1 would have refused too.
+      absent: [],
     };
     expect([forced, natural]).toMatchObject([loss, loss]);
   });
@@ -239,9 +240,21 @@ describe('A lost election', () => {
   });
 
   it('leaves out the refusal of a server that it lists as absent', () => {
-    const moves = [...missWrite('S3'), crash('S1'), timeOut('S3'), 30, restart('S1'), 200];
+    // S2 gets the write only after the loss, from a slow message.
+    const moves = [
+      slow('S1', 'S2'),
+      crash('S3'),
+      write(1),
+      15,
+      restart('S3'),
+      cutOneWay('S3', 'S2'),
+      timeOut('S3'),
+      30,
+      heal,
+      200,
+    ];
     expect(lossesOf(playWithLeader(moves))).toMatchObject([
-      { refusals: [{ voter: 'S2' }], absent: ['S1'] },
+      { refusals: [{ voter: 'S1' }], absent: ['S2'] },
     ]);
   });
 
