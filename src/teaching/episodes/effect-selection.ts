@@ -22,7 +22,7 @@ export function findNewestOutcome(
 }
 
 export function findLateWin(moment: Moment, effects: readonly SideEffect[]): WonElection | null {
-  // A win stays in the headline if the user acted during its animation.
+  // A win stays in the headline after a random fault.
   const isWinInHeadline = effects.some(({ kind }) => kind === 'won');
   const win = findLastFact(
     moment,

@@ -1,4 +1,3 @@
-import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import { startsElection } from '../../core/history/news.js';
 import { crashedNodeOf, isFaultOrRepair } from '../../core/history/fault-facts.js';
@@ -19,7 +18,7 @@ import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/r
 import { isClientTimeout } from './client-disagreement.js';
 import type { IndexedEntry } from './cluster-result.js';
 import { hasWholeLog, isClientEntry } from '../explain/leader-log.js';
-import { isAction, recentFacts } from '../explain/recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (
@@ -58,15 +57,12 @@ export interface Deletion {
 /** The number of recent facts searched. Older side effects are not worth reporting. */
 const MAX_FACTS = 200;
 
-/**
- * Yields the side effects of `action`, newest first. If `action` is null, yields all recent side effects. If the user
- * acted while an event was being animated, that event's side effects are included, unless the action is a request.
- */
+/** Yields the side effects of `action`, newest first. If `action` is null, yields all recent side effects. */
 export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
   let count = 0;
   const crashedSince = new Set<NodeId | null>();
   for (const timed of recentFacts(moment)) {
-    if ((action !== null && isBefore(moment, timed, action)) || ++count > MAX_FACTS) return;
+    if ((action !== null && timed.event < action.event) || ++count > MAX_FACTS) return;
     const server = 'rule' in timed.fact ? findServer(moment.world, timed.fact.node) : undefined;
     crashedSince.add(crashedNodeOf(timed.fact));
     if (server?.status === 'up' && !crashedSince.has(server.id))
@@ -98,12 +94,6 @@ function candidatesWithoutMajority(moment: Moment, event: number): readonly Side
     return stillHolds ? { kind: 'no-majority', node, reason } : [];
   });
 }
-
-const isBefore = (moment: Moment, timed: TimedFact, action: TimedFact): boolean =>
-  timed.event < action.event &&
-  (action.fact.kind === 'client-asked' ||
-    isAction(timed) ||
-    ageOf(timed, moment) > ageOf(action, moment));
 
 function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readonly SideEffect[] {
   const { fact } = timed;

@@ -98,11 +98,11 @@ describe('When a user acts without waiting, the headline', () => {
       /deleted.* \/ .*older term.*$/,
     ],
     [
-      'tells a win that a crash follows',
+      'does not explain a crash with the win before it',
       88122,
       'five servers',
       '1000 partition S1,S5, 1175 time-out S4, 1221 kill S2',
-      /You crashed S2.*S4 won the election/,
+      /You crashed S2(?!.*won the election)/,
     ],
     [
       'tells why a catch-up became an election',

@@ -29,14 +29,15 @@ describe('The side effects of an action', () => {
     expect(effectsOf(write(1), 30, crash('S3'))).toEqual([]);
   });
 
-  it('include the event during which the user acted, unless the action is a request', () => {
-    expect(summaryOf(write(1), 20, crash('S3'))).toEqual(['S1 committed']);
+  it('do not include the event at which the user acted', () => {
+    expect(summaryOf(write(1), 20, crash('S3'))).toEqual([]);
     expect(summaryOf(write(1), 20, write(2))).toEqual([]);
+    expect(summaryOf(timeOut('S2'), 10, crash('S2'), crash('S3'))).toEqual([]);
   });
 
   it('include a commit whose leader has crashed, but not such a leader’s win', () => {
-    expect(summaryOf(write(1), 20, crash('S1'))).toEqual(['S1 committed']);
-    expect(summaryOf(crash('S1'), timeOut('S2'), 20, crash('S2'))).toEqual([]);
+    const moment = playWithLeader([write(1), 20, crash('S1')]);
+    expect([...findSideEffects(moment, null)]).toMatchObject([{ kind: 'committed' }]);
   });
 
   it('name the last write of a commit', () => {

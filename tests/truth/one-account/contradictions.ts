@@ -182,14 +182,12 @@ const explainsWin: Check = (one, account, all) => {
     ({ view, event }) =>
       view === one.view && event >= win.end && event < (nextAction?.events ?? Infinity),
   );
-  // After an action in the same millisecond, the explanation comes together with that action.
-  const atOnce = all.filter(
-    ({ view, event }) =>
-      view === one.view && account.worlds[event]?.time === account.worlds[win.end]?.time,
-  );
-  return later.length === 0
+  // An action in the same millisecond replaces a playing headline before it has told the win.
+  const isInterrupted =
+    one.view === 'playing' && nextAction?.time === account.worlds[win.end]?.time;
+  return later.length === 0 || isInterrupted
     ? null
-    : [...later, ...atOnce].some(({ text }) => text.includes(`${win.candidate} regained contact`));
+    : later.some(({ text }) => text.includes(`${win.candidate} regained contact`));
 };
 
 /** A late refusal may add a server to a reason, which does not make it another reason. */
