@@ -18,7 +18,11 @@ import { eventPhrases, withForcedTimer } from './describe/event-phrases.js';
 import { networkPhrases } from './describe/network.js';
 import { nodeProcessPhrases } from './describe/node-processes.js';
 import type { actionPhrase } from './describe/actions.js';
-import type { commandAtIndexPhrase, entryByIndexPhrase } from './describe/phrase-parts.js';
+import type {
+  commandAtIndexPhrase,
+  entryByIndexPhrase,
+  qualifiedCommandPhrase,
+} from './describe/phrase-parts.js';
 import type { sideEffectPhrases } from './describe/side-effects.js';
 import type { shortStatePhrases, unacceptedRequestPhrase } from './describe/state-after-action.js';
 import type * as episodeNotes from './describe/episode-notes.js';
@@ -106,7 +110,7 @@ export type HeadlinePhrase =
   | ActionPhrase
   | SideEffectPhrase
   | ReturnType<typeof entryByIndexPhrase>
-  | ReturnType<typeof commandAtIndexPhrase>
+  | ReturnType<typeof commandAtIndexPhrase | typeof qualifiedCommandPhrase>
   | EpisodeNotePhrase
   | OutcomePhrase
   | ViolationPhrase;

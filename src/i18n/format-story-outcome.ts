@@ -9,9 +9,10 @@ import {
   lossReasonPhrases,
   splitCountPhrase,
 } from './describe/election-outcomes.js';
+import { qualifiedCommandPhrase } from './describe/phrase-parts.js';
 import type { StoryWords } from './en/story.js';
 import { withoutFullStop, type StoryLine } from './format-story-event.js';
-import { formatPhrases, type PhraseTemplates } from './phrases.js';
+import { formatPhrase, formatPhrases, type PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';
 
 /** More writes than this are counted instead of named. */
@@ -67,11 +68,17 @@ export function formatStoryOutcome(
 const nameWrites = (
   { writes }: Pick<WriteOutcome, 'writes'>,
   words: StoryWords['outcomes'],
-  { grammar }: PhraseTemplates,
+  facts: PhraseTemplates,
 ): string =>
   writes.length > MAX_NAMED_WRITES
     ? words.writes(writes.length)
-    : grammar.list(writes.map(({ command }) => commandInSentence(command)));
+    : facts.grammar.list(
+        writes.map((write) =>
+          write.qualifier === undefined
+            ? commandInSentence(write.command)
+            : formatPhrase(facts, qualifiedCommandPhrase(write, write.qualifier)),
+        ),
+      );
 
 /** Names every server that deleted entries, and the entries too if they all deleted the same range. */
 function describeDeletions(

@@ -19,7 +19,7 @@ const ONE_WITH_PLURAL = new RegExp(
 const NEVER_SINGULAR = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
   /\bfacts\.(?:nodes|more-votes|needs|replicating|copies|reached)$/,
-  /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+|entries-left-behind)$/,
+  /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+)$/,
   /\btop\.bugCount$/,
   /\bvotes\.repeated$/,
   /\blogSheet\.(?:task|votes)$/,

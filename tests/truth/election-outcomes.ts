@@ -1,5 +1,7 @@
 import { lateWinPhrasesAt } from '../../src/app/diagrams/headline/episode-phrases.js';
 import type { NodeId } from '../../src/core/raft/node.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
+import type { World } from '../../src/core/simulation/world.js';
 import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
@@ -56,6 +58,17 @@ const SPELLED_COUNTS: Readonly<Record<string, number>> = { 'single-vote': 1, 'tw
 const hasShare = (scene: Scene, { candidate, term, votes }: VoteShare): boolean =>
   votersFor(scene, candidate, term).length === (SPELLED_COUNTS[votes.text] ?? votes.values.count);
 
+/** Plays on without any further action, and returns true if a server wins within twenty timeouts. */
+function electsLeaderUnaided({ after }: Scene): boolean {
+  const [min, max] = after.settings.electionTimeout;
+  let world: World = { ...after, agenda: [], weather: null, stream: null };
+  while (min < max && world.time < after.time + 20 * max) {
+    world = advanceWorldOneEvent(world);
+    if (world.event.facts.some(({ kind }) => kind === 'became-leader')) return true;
+  }
+  return false;
+}
+
 /** Claims about a split vote, and about a win that had seemed impossible. */
 export const electionOutcomeClaims: readonly Claim[] = [
   claim('split', (scene, { term }) => isSplit(scene, term, [])),
@@ -72,6 +85,7 @@ export const electionOutcomeClaims: readonly Claim[] = [
     shares.every(({ values }) => hasShare(scene, values)),
   ),
   claim('next-timer', hasTimer),
+  claim('timeouts-break-tie', electsLeaderUnaided),
   claim(
     'regained-contact',
     (scene, { candidate, term, regained }) =>

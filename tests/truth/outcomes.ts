@@ -85,6 +85,18 @@ const isPending = (scene: Scene, write: Write) =>
 const isUnnoticed = (scene: Scene, write: Write) =>
   unmarkedEntries(scene, write).some((entry) => isCommitted(scene, entry));
 
+/** True for several entries from earlier terms that nobody has marked as committed, if no such entry precedes them. */
+function isWaitingRange(
+  scene: Scene,
+  { leader, first, index: last }: Write & Record<'first' | 'index', number>,
+): boolean {
+  const { log, currentTerm } = scene.is(leader);
+  const waiting = entriesOf(log).filter(
+    ({ index, term }) => index <= last && term < currentTerm && !scene.isMarked(index, term),
+  );
+  return first < last && waiting[0]?.index === first && waiting.at(-1)?.index === last;
+}
+
 export const hasEntry = ({ is }: Scene, id: NodeId, entry: IndexedEntry) =>
   is(id).log.has(entry.index) && holds(is(id).log, entry);
 
@@ -159,6 +171,14 @@ export const outcomeClaims: readonly Claim[] = [
   claim(
     'write-unsure',
     (scene, values) => hasTakenOver(scene, values) && unmarkedEntries(scene, values).length > 0,
+  ),
+  claim(
+    'writes-unsure',
+    (scene, values) => hasTakenOver(scene, values) && isWaitingRange(scene, values),
+  ),
+  claim(
+    'each-waits-for-write',
+    (scene, values) => canCommit(scene, values.leader) && isWaitingRange(scene, values),
   ),
   claim(
     'next-commits-it',

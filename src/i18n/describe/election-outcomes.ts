@@ -4,6 +4,7 @@ import type {
   SplitElection,
   WonElection,
 } from '../../core/history/outcomes/outcome-types.js';
+import type { CurrentSplit } from '../../teaching/explain/current-split.js';
 import { phrase } from '../phrases.js';
 
 /** Says why an election was lost. */
@@ -36,9 +37,10 @@ export function splitCountPhrase({ candidates, counts, term }: SplitElection) {
   return phrase('vote-shares', { shares });
 }
 
-export const splitPhrases = (split: SplitElection) => [
+export const splitPhrases = (split: CurrentSplit) => [
   phrase(split.absent.length > 0 ? 'split-without' : 'split', split),
   splitCountPhrase(split),
+  ...(split.canTimeoutsEndIt ? [phrase('timeouts-break-tie')] : []),
 ];
 
 /** Says what has changed, if an earlier outcome said that the winner could not win. */

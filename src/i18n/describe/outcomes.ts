@@ -1,6 +1,6 @@
-import type { SplitElection } from '../../core/history/outcomes/outcome-types.js';
+import type { CurrentSplit } from '../../teaching/explain/current-split.js';
 import type { CurrentLoss } from '../../teaching/episodes/lost-election.js';
-import type { ClusterResult } from '../../teaching/episodes/cluster-result.js';
+import type { ClusterResult, IndexedEntry } from '../../teaching/episodes/cluster-result.js';
 import { phrase } from '../phrases.js';
 import { lossReasonPhrases, splitPhrases } from './election-outcomes.js';
 import { withShortCommand } from './phrase-parts.js';
@@ -14,12 +14,24 @@ const withCounts = <O extends ClusterResult>(outcome: O) => ({
   nodes: outcome.present.length + outcome.absent.length,
 });
 
+const MAX_NAMED_WRITES = 3;
+
+/** Names a few writes. Of a longer list, it names the first and counts the others. */
+function writeNamePhrases(writes: readonly IndexedEntry[]) {
+  const names = writes.map((write) => phrase('listed-write', firstEntryPlaceholderValues([write])));
+  return names.length > MAX_NAMED_WRITES
+    ? [...names.slice(0, 1), phrase('other-entries', { count: names.length - 1 })]
+    : names;
+}
+
 function droppedPhrases({ leader, dropped }: ClusterResult) {
   if (dropped === null) return [];
   const { writes, contender } = dropped;
   const values = { leader, ...firstEntryPlaceholderValues(writes) };
   return [
-    phrase(writes.length === 1 ? 'entry-left-behind' : 'entries-left-behind', values),
+    writes.length === 1
+      ? phrase('entry-left-behind', values)
+      : phrase('entries-left-behind', { leader, entries: writes, names: writeNamePhrases(writes) }),
     ...(contender === null ? [] : [phrase('can-still-commit', { ...values, contender })]),
   ];
 }
@@ -31,6 +43,8 @@ function pendingPhrases({ kind, leader, pending, isCorrect }: ClusterResult) {
   if (pending === null || !isCorrect) return [];
   const values = { leader, ...withShortCommand(pending) };
   const isJustNamed = kind === 'took-over';
+  if (isJustNamed && pending.first !== undefined)
+    return [phrase('each-waits-for-write', { ...values, first: pending.first })];
   const ifKnown = pending.isCommitted ? 'next-marks-this' : 'next-commits-it';
   const short = pending.isCommitted === null ? 'waits-for-new-write' : ifKnown;
   return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
@@ -58,6 +72,8 @@ function takeoverTitle(outcome: ResultOf<'took-over'>) {
   const who = phrase(previousLeader === null ? 'elected-first' : succession, { leader, term });
   if (pending !== null) {
     const values = { who, leader, ...withShortCommand(pending) };
+    if (pending.first !== undefined)
+      return phrase('writes-unsure', { ...values, first: pending.first });
     if (pending.isCommitted === null) return phrase('write-unsure', values);
     return phrase(pending.isCommitted ? 'write-unnoticed' : 'write-pending', values);
   }
@@ -94,7 +110,10 @@ export const outcomePhrases = {
       ...lossReasonPhrases(loss),
     ];
   },
-  'split-election': (split: SplitElection) => [...splitPhrases(split), phrase('next-timer')],
+  'split-election': (split: CurrentSplit) => [
+    ...splitPhrases(split),
+    ...(split.canTimeoutsEndIt ? [] : [phrase('next-timer')]),
+  ],
   repairing: (outcome: ResultOf<'repairing'>) => [
     phrase('leads-differing-logs', outcome),
     phrase('brings-up-to-date', outcome),

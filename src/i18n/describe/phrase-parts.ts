@@ -1,3 +1,4 @@
+import type { EntryQualifier } from '../../core/history/equal-commands.js';
 import type { OldVotersTallyField } from '../../core/raft/quorum.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import type { World } from '../../core/simulation/world.js';
@@ -91,3 +92,15 @@ export const entryByIndexPhrase = (index: number, term?: number) =>
 /** Names a command with its index, such as `x = 2 (entry 4)`. */
 export const commandAtIndexPhrase = (command: string, index: number) =>
   phrase('command-at-index', { command, index });
+
+const QUALIFIED_COMMANDS = {
+  term: 'command-from-term',
+  index: 'command-at-index',
+  both: 'command-at-index-from-term',
+} as const;
+
+/** Names one of several entries with the same command, such as `x = 2 from term 1`. */
+export const qualifiedCommandPhrase = (
+  entry: { readonly command: string; readonly index: number; readonly term: number },
+  qualifier: EntryQualifier,
+) => phrase(QUALIFIED_COMMANDS[qualifier], withShortCommand(entry));

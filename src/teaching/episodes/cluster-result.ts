@@ -47,6 +47,8 @@ export interface UncommittedEarlierTermWrite {
   readonly index: number;
   /** Whether the entry is in fact committed, or null if that is unknown. */
   readonly isCommitted: boolean | null;
+  /** The first index that nobody has marked. It is set if this write may be uncommitted, and earlier ones wait too. */
+  readonly first?: number;
 }
 
 /** A server whose failed elections raised the term, and the leader that stepped down because of it. */
@@ -246,11 +248,20 @@ function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | nu
 function findPendingWrite(moment: Moment, leader: RaftNode): UncommittedEarlierTermWrite | null {
   const { log } = leader;
   const inherited = countInheritedEntries(moment, leader);
-  const skipped = Math.max(countMarkedEntries(moment), log.start, inherited - MAX_ENTRIES_SEARCHED);
+  const marked = Math.max(countMarkedEntries(moment), log.start);
+  const skipped = Math.max(marked, inherited - MAX_ENTRIES_SEARCHED);
   for (let index = inherited; index > skipped; index--) {
     const entry = log.at(index);
-    if (isClientEntry(entry))
-      return { command: entry.command, index, isCommitted: isEntryCommitted(moment, index, entry) };
+    if (!isClientEntry(entry)) continue;
+    const isCommitted = isEntryCommitted(moment, index, entry);
+    const isOneOfSeveral =
+      isCommitted !== true && log.slice(skipped + 1, index).filter(isClientEntry).length > 1;
+    return {
+      command: entry.command,
+      index,
+      isCommitted,
+      ...(isOneOfSeveral && { first: marked + 1 }),
+    };
   }
   return null;
 }

@@ -1,4 +1,4 @@
-import type { SplitElection } from '../../core/history/outcomes/outcome-types.js';
+import type { CurrentSplit } from '../explain/current-split.js';
 import type { ClusterSituation } from '../explain/situations/situation-types.js';
 import type { ClusterResult } from './cluster-result.js';
 import type { CurrentLoss } from './lost-election.js';
@@ -8,7 +8,7 @@ import type { RequestResult } from './request-result.js';
 /** The state of the latest episode, such as a write or an election. */
 export type Episode = { readonly phase: 'open'; readonly opening: OpenQuestion } | ClosedEpisode;
 
-export type EpisodeResult = ClusterResult | RequestResult | CurrentLoss | SplitElection;
+export type EpisodeResult = ClusterResult | RequestResult | CurrentLoss | CurrentSplit;
 
 export type ClosedEpisode =
   | { readonly phase: 'decided'; readonly outcome: EpisodeResult }

@@ -44,6 +44,7 @@ import { findTimerResult, type TimerResult } from './timer-result.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
+import type { StoredEntries } from '../../core/history/equal-commands.js';
 import type { InitialDisks } from '../../core/history/placeholder-command.js';
 
 /** The data for the headline during playback. */
@@ -68,6 +69,7 @@ export interface EpisodeReport {
   readonly timerResult: TimerResult | null;
   readonly disagreement: ClientDisagreement | null;
   readonly initialDisks: InitialDisks;
+  readonly storedEntries: StoredEntries;
 }
 
 /**
@@ -106,6 +108,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
     noOpCommitter,
     initialDisks: moment.initialDisks,
+    storedEntries: moment.safety.stored,
     settingsCause: findSettingCausingElections(before),
     electionCause:
       opening?.kind === 'election' && action

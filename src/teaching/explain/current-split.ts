@@ -3,12 +3,22 @@ import type { Moment } from '../../core/history/moment.js';
 import type { SplitElection } from '../../core/history/outcomes/outcome-types.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { followsCorrectRules } from './entry-status.js';
+import { findLastFact } from './recent-facts.js';
+
+export interface CurrentSplit extends SplitElection {
+  /** True if the next timeouts are random, and are likely to produce a winner. */
+  readonly canTimeoutsEndIt: boolean;
+}
+
+/** From this fraction of lost messages on, the next election may well fail too. */
+const HEAVY_LOSS = 0.2;
 
 /**
  * Returns the split vote that the cluster is waiting out. It lasts until a server that can reach a majority starts
  * another election, or until a voter whose absence mattered is back.
  */
-export function findCurrentSplit(moment: Moment): SplitElection | null {
+export function findCurrentSplit(moment: Moment): CurrentSplit | null {
   const { world } = moment;
   if (world.servers.every(({ node }) => node.candidacy === null)) return null;
   const connected = world.servers.filter(({ id }) => isConnectedToMajority(world, id));
@@ -26,5 +36,27 @@ export function findCurrentSplit(moment: Moment): SplitElection | null {
     ({ id, node }) =>
       split.candidates.includes(id) && node.currentTerm <= term && node.votedFor !== id,
   );
-  return isBack || hasForgotten ? null : split;
+  return isBack || hasForgotten
+    ? null
+    : { ...split, canTimeoutsEndIt: canTimeoutsEndSplit(moment) };
+}
+
+function canTimeoutsEndSplit(moment: Moment): boolean {
+  const { settings, oddities } = moment.world;
+  const [min, max] = settings.electionTimeout;
+  const links = [settings, ...Object.values(oddities.links)];
+  const delay = Math.max(...links.map(({ latency }) => latency?.[1] ?? 0));
+  const clockRate = Math.max(1, ...Object.values(oddities.clocks));
+  const lastTimerChange = findLastFact(
+    moment,
+    ({ kind }) => kind === 'election-started' || kind === 'timer-set' || kind === 'timers-spread',
+  );
+  return (
+    !moment.isObserved &&
+    followsCorrectRules(moment) &&
+    lastTimerChange?.fact.kind === 'election-started' &&
+    max - min > delay * clockRate &&
+    min >= 2 * delay * clockRate &&
+    links.every(({ loss }) => (loss ?? 0) < HEAVY_LOSS)
+  );
 }

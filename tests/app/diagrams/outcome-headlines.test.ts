@@ -2,12 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { en } from '../../../src/i18n/en/words.js';
+import { enStory } from '../../../src/i18n/en/story.js';
+import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
+import {
+  openMovesAsItem,
+  originOfLogs,
+  statesAtStops,
+  textAtStop,
+} from '../../support/drafted-class.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import {
   crash,
   cutOneWay,
   heal,
   isolate,
+  restart,
+  setTimer,
   timeOut,
   write,
   type Move,
@@ -145,4 +155,63 @@ it.each<[string, Move[]]>([
   ['a takeover with a committed write', [write(1), 200, crash('S1'), timeOut('S2'), 150]],
 ])('The headline explains heartbeats after %s', (_, moves) => {
   expect(playing(moves, 5).why).toMatch(situationPattern('heartbeats'));
+});
+
+async function slidesOf(...run: Parameters<typeof openMovesAsItem>): Promise<string> {
+  const texts = statesAtStops(await openMovesAsItem(...run)).map(textAtStop);
+  return texts.map(({ title, why }) => `${title} ${why}`).join('\n');
+}
+
+describe('The headline about a new leader', () => {
+  it.each([
+    [[6], 'x = 5 survived', 'x = 6 is not committed, and S2 does not have it'],
+    [[6, 7], 'x = 5 survived', 'S2 lacks x = 6 and x = 7,'],
+    [[6, 7, 8, 9], 'x = 5 survived', 'S2 lacks x = 6 and 3 other entries,'],
+    [[5, 6], 'x = 5 (entry 1) survived', 'S2 lacks x = 5 (entry 2) and x = 6,'],
+  ])('names the write that survived, and the missing writes %j', (values, survivor, missing) => {
+    const writes = [5, ...values].map((value) => write(value));
+    const { title, why } = playing([...writes, crash('S1'), 15, timeOut('S2'), 50]);
+    expect(title).toContain(survivor);
+    expect(why).toContain(missing);
+  });
+
+  it('names all the entries that wait for a commit', async () => {
+    expect(await slidesOf([timeOut('S1'), 25], originOfLogs('1,1,2,2/1,1/1'))).toMatch(
+      outcomePattern('writes-unsure', { first: 1, index: 4 }),
+    );
+  });
+});
+
+describe('A split vote', () => {
+  const race = [crash('S1'), setTimer('S2', 20), setTimer('S3', 25)];
+  const ending = outcomePattern('timeouts-break-tie');
+
+  it('says how it will end when playing, when stepping and on a slide', async () => {
+    expect(playing([...race, 60]).why).toMatch(ending);
+    expect(stepping(race, 5)).toMatch(ending);
+    expect(await slidesOf([...race, 60])).toMatch(ending);
+  });
+
+  it('does not rely on timeouts that are not random', async () => {
+    expect(playing([...race, 60, setTimer('S2', 50)]).text).not.toMatch(ending);
+    const settings = { latency: [10, 10], electionTimeout: [200, 200] } as const;
+    expect(await slidesOf([...race, 60], { settings })).not.toMatch(ending);
+  });
+});
+
+it('The headline blames a crashed server for a lost election only if it could have voted yes', () => {
+  const election = [restart('S3'), timeOut('S3'), 30];
+  const blame = outcomePattern('lost-without');
+  expect(playing([crash('S3'), crash('S2'), write(1), 30, ...election]).why).toMatch(blame);
+  expect(playing([crash('S3'), write(1), 30, crash('S2'), ...election]).why).not.toMatch(blame);
+});
+
+it('The headline and Story say which of two equal commands is lost', () => {
+  const moves = [isolate('S1'), write(2), timeOut('S2'), 50, write(2, 'S2'), 30];
+  expect(playing(moves).why).toContain('x = 2 from term 1 is lost');
+  expect(playing([...moves, heal, 200]).text).toContain('S1 deleted x = 2 from term 1');
+  const rows = [...pageAfter(moves, 3).playhead().moment.outcomes.list].flatMap((outcome) =>
+    outcome.kind === 'lost-write' ? formatStoryOutcome(outcome, enStory, en.facts).text : [],
+  );
+  expect(rows).toEqual(['x = 2 from term 1 is lost']);
 });

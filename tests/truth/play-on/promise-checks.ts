@@ -100,6 +100,19 @@ const ofSeveral =
     return sentence.entries.filter((entry) => check(sentence, entry)).length >= Number(count);
   };
 
+/** For the writes that a leader lacks: each named one must pass the check, and so must as many others as are counted. */
+const ofListed =
+  (check: EntryCheck): Check =>
+  (sentence) => {
+    const list = / lacks ([^.]+), which are/.exec(sentence.context)![1]!;
+    const named = [...(list.match(/\w = \d+/g) ?? [])];
+    const passing = sentence.entries.filter((entry) => check(sentence, entry));
+    return (
+      named.every((name) => passing.some(({ command }) => command === `SET ${name}`)) &&
+      passing.length >= named.length + Number(/(\d+) other/.exec(list)?.[1] ?? 0)
+    );
+  };
+
 const contenderCommits: EntryCheck = (sentence, entry) =>
   canBeLost(sentence, entry) === true &&
   possibleWinners(sentence.world).some(
@@ -272,9 +285,9 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'deleted-uncommitted-various': (sentence) =>
     sentence.entries.filter((entry) => canBeLost(sentence, entry)).length >= 2,
   'entry-left-behind': ofEntry(canBeLost),
-  'entries-left-behind': ofSeveral(canBeLost),
+  'entries-left-behind': ofListed(canBeLost),
   'can-still-commit': (sentence) =>
-    (sentence.context.includes('They can') ? ofSeveral : ofEntry)(contenderCommits)(sentence),
+    (sentence.context.includes('They can') ? ofListed : ofEntry)(contenderCommits)(sentence),
   'leftovers-stay': (sentence) =>
     staysUntilWrite(sentence, sentence.values['holders']!.match(/S\d/g)!),
   'write-removes-surplus': (sentence) =>
@@ -283,6 +296,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'next-commits-it': ofEntry(nextWriteApplies),
   'next-marks-it': ofEntry(nextWriteApplies),
   'write-pending': staysUnmarked,
+  'writes-unsure': staysUnmarked,
   'write-unsure': staysUnmarked,
   withheld: staysUnmarked,
   'not-committed-yet': staysUnmarked,

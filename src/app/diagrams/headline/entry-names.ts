@@ -1,10 +1,25 @@
+import { findEntryQualifier, type StoredEntries } from '../../../core/history/equal-commands.js';
 import {
   isUnnamedEntry,
   shownEntryOf,
   type InitialDisks,
 } from '../../../core/history/placeholder-command.js';
-import { commandAtIndexPhrase, entryByIndexPhrase } from '../../../i18n/describe/phrase-parts.js';
+import {
+  commandAtIndexPhrase,
+  entryByIndexPhrase,
+  qualifiedCommandPhrase,
+} from '../../../i18n/describe/phrase-parts.js';
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
+import { commandInSentence } from '../../../i18n/short-command-formats.js';
+import { isClientEntry } from '../../../teaching/explain/leader-log.js';
+
+/** The values with which a phrase names one entry, or lists several in `names`. */
+interface EntryValues {
+  readonly command?: unknown;
+  readonly index?: number;
+  readonly fromTerm?: number;
+  readonly names?: readonly Phrase[];
+}
 
 /** A sentence omits the verb of a write. It need not know the term, but a placeholder ends with it. */
 const entryWrittenAs = (text: string) => ({
@@ -24,7 +39,7 @@ export function withEntryNamedAsInLogCell(
   showsCommands: boolean,
   keepsCommand = false,
 ): Phrase {
-  const values = item.values as { command?: unknown; index?: number; fromTerm?: number };
+  const values = item.values as EntryValues;
   const { command, index, fromTerm } = values;
   const template = table.texts[item.text] ?? '';
   if (typeof command !== 'string' || index === undefined || template.includes('{index}'))
@@ -39,4 +54,55 @@ export function withEntryNamedAsInLogCell(
     ...item,
     values: { ...values, command: template.startsWith('{command}') ? capitalized : name },
   };
+}
+
+/** The phrases without a `fromTerm` that would seem to contradict the fate of another entry with the same command. */
+const ABOUT_FATE: ReadonlySet<string> = new Set([
+  'write-blocked',
+  'write-pending',
+  'write-unsure',
+  'write-unnoticed',
+  'entry-inherited',
+  'next-marks-it',
+]);
+
+/** Makes a phrase about the fate of a write say which entry it means, if another entry has the same command. */
+export function withEqualCommandsToldApart(
+  item: Phrase,
+  stored: StoredEntries,
+  disks: InitialDisks,
+): Phrase {
+  const values = item.values as EntryValues;
+  const { command, index = 0, fromTerm, names } = values;
+  if (names !== undefined)
+    return {
+      ...item,
+      values: {
+        ...values,
+        names: names.map((one) => withEqualCommandsToldApart(one, stored, disks)),
+      },
+    };
+  const isAboutFate = fromTerm !== undefined || ABOUT_FATE.has(item.text);
+  if (!isAboutFate || index < 1 || index > stored.length) return item;
+  const [entry, rival] = stored
+    .at(index)
+    .map((one) => one.entry)
+    .filter(
+      (one) => commandInSentence(one.command) === command && one.term === (fromTerm ?? one.term),
+    );
+  // If the index is not enough to find the entry, the leader that the sentence names identifies it.
+  if (
+    entry === undefined ||
+    rival !== undefined ||
+    !isClientEntry(entry) ||
+    isUnnamedEntry(shownEntryOf(entry, index, disks), index)
+  )
+    return item;
+  const qualifier = findEntryQualifier(stored, index, entry);
+  return qualifier === null
+    ? item
+    : {
+        ...item,
+        values: { ...values, command: qualifiedCommandPhrase({ ...entry, index }, qualifier) },
+      };
 }

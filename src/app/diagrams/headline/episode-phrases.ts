@@ -86,18 +86,22 @@ function withNews(
 const isAboutWin = ({ text }: Phrase): boolean =>
   text === 'majority-voted' || text === 'heartbeats';
 
-/** True for the reason why nobody replaces a stuck leader, which always accompanies that news. */
-const explainsStall = (key: string): boolean => key === 'heartbeats-prevent-election';
+/** True for the reason why nobody replaces a stuck leader, or for how a split vote ends. It accompanies that news. */
+const isOutlook = (key: string): boolean =>
+  key === 'heartbeats-prevent-election' || key === 'timeouts-break-tie';
+
+const namesMissingWrites = ({ text }: Phrase): boolean =>
+  text === 'entry-left-behind' || text === 'entries-left-behind';
 
 /**
- * Returns the first reason. A win is also told with its votes, and with the new leader's heartbeats if nothing is more
- * urgent.
+ * Returns the first reason, and how a split vote will end. A win is also told with the writes that the winner lacks,
+ * and then with its votes and its heartbeats if there is room.
  */
 function mainReasonsOf(why: readonly Phrase[], episode: Episode): readonly Phrase[] {
-  const main = why.filter(
-    ({ text }, i) => i === 0 || text === 'majority-voted' || explainsStall(text),
-  );
   const conclusion = episode.phase === 'open' ? null : conclusionOf(episode);
+  if (conclusion?.kind === 'took-over' && why.slice(1).some(namesMissingWrites))
+    return why.filter((one, i) => i === 0 || namesMissingWrites(one));
+  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted' || isOutlook(text));
   return main[0]?.text === 'majority-voted' ? [...main, phrase('heartbeats', conclusion)] : main;
 }
 
@@ -133,6 +137,7 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
 const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
   'forced-election',
   'waits-for-new-write',
+  'each-waits-for-write',
   'next-commits-it',
   'next-marks-this',
   'entry-from-earlier-term',
@@ -164,7 +169,12 @@ function secondLinePhrases(
     inTitle === null &&
     reads.length === 0 &&
     [undefined, 'client-gave-up', 'no-majority'].includes(kind);
-  return [...(keepsReason ? reason : reason.filter(isLastingReason)), ...news];
+  // A follower that catches up says nothing about the writes that its new leader lacks.
+  const isCatchUp = ['caught-up', 'searching'].includes(inTitle?.kind ?? kind ?? '');
+  const lasting = reason.filter(
+    (one) => isLastingReason(one) || (isCatchUp && namesMissingWrites(one)),
+  );
+  return [...(keepsReason ? reason : lasting), ...news];
 }
 
 const isLoss = (episode: Episode): boolean =>
@@ -227,7 +237,7 @@ function phrasesAfterAction(
     };
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
-  const summary = [...state.title, ...state.why.filter(({ text }) => explainsStall(text))];
+  const summary = [...state.title, ...state.why.filter(({ text }) => isOutlook(text))];
   return status === undefined
     ? { title: named, why: isLoss(episode) ? state.why : summary }
     : { title: [...named, status], why: [...reasons, ...state.why] };

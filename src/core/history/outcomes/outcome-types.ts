@@ -1,5 +1,6 @@
 import type { NodeId } from '../../raft/node.js';
 import type { FactOfKind } from '../../simulation/facts.js';
+import type { EntryQualifier } from '../equal-commands.js';
 import type { EventTime } from '../event-age.js';
 import type { MissingMajority } from '../majority-outlook.js';
 
@@ -66,6 +67,8 @@ export interface StoredWrite {
   readonly command: string;
   readonly index: number;
   readonly term: number;
+  /** Set in the outcome of a lost or stuck write, if another entry has the same command. */
+  readonly qualifier?: EntryQualifier;
 }
 
 /**

@@ -3,6 +3,7 @@ import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import type { Fact } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
 import type { ClientCalls } from '../client-calls.js';
+import { findEntryQualifier } from '../equal-commands.js';
 import type { EventTime } from '../event-age.js';
 import { factTrait } from '../fact-traits.js';
 import { isFaultOrRepair } from '../fault-facts.js';
@@ -40,7 +41,11 @@ export function updateWrites(
     const withResult = (result: WriteResult) =>
       open.filter((one) => resultOf(one, safety) === result);
     end('committed-write', commit.node, withResult('committed'));
-    end('lost-write', commit.node, withResult('lost'));
+    end(
+      'lost-write',
+      commit.node,
+      withResult('lost').map((write) => withQualifier(write, safety)),
+    );
     open = withResult('open');
   }
   const mayChange =
@@ -48,7 +53,7 @@ export function updateWrites(
     world.event.kind === 'command' ||
     facts.some((fact) => isFaultOrRepair(fact) || factTrait(fact, 'story') === 'step-down');
   if (!mayChange) return { open, ended };
-  const stuck = updateStuckWrites(open, world, now);
+  const stuck = updateStuckWrites(open, world, safety, now);
   return { open: stuck.open, ended: [...ended, ...stuck.ended] };
 }
 
@@ -56,6 +61,7 @@ export function updateWrites(
 function updateStuckWrites(
   known: readonly OpenWrite[],
   world: World,
+  safety: SafetyCheckerState,
   now: EventTime,
 ): StoryUpdate<OpenWrite> {
   const byLeader = new Map<NodeId, StuckWrites>();
@@ -63,7 +69,7 @@ function updateStuckWrites(
     const { leader } = write;
     const reason = findStuckReason(write, world);
     if (reason === write.stuckBy) return write;
-    const writes = [...(byLeader.get(leader)?.writes ?? []), write];
+    const writes = [...(byLeader.get(leader)?.writes ?? []), withQualifier(write, safety)];
     if (reason !== null)
       byLeader.set(leader, { kind: 'stuck-write', ...now, leader, writes, reason });
     return { ...write, stuckBy: reason };
@@ -72,6 +78,11 @@ function updateStuckWrites(
     open: open.every((one, i) => one === known[i]) ? known : open,
     ended: [...byLeader.values()],
   };
+}
+
+function withQualifier(write: OpenWrite, { stored }: SafetyCheckerState): OpenWrite {
+  const qualifier = findEntryQualifier(stored, write.index, write);
+  return qualifier === null ? write : { ...write, qualifier };
 }
 
 function storedWriteOf(fact: Fact, { open, ended }: ClientCalls): OpenWrite | null {

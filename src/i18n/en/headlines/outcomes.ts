@@ -8,10 +8,10 @@ export const enOutcomeHeadlines = {
   'write-pending': '{who}. It has {command}, which is not committed yet.',
   'write-unnoticed': '{who}, and {command} survived.',
   'write-unsure': '{who}. It cannot mark {command} as committed yet.',
+  'writes-unsure': '{who}. It cannot mark entries {first} to {index} as committed yet.',
   'winner-has-committed': 'Only a server with every committed entry can win.',
   'majority-voted': 'A majority voted for {leader}.',
-  'entries-left-behind':
-    '{count} other entries are not committed, and {leader} does not have them.',
+  'entries-left-behind': '{leader} lacks {names}, which are not committed.',
   'entry-left-behind': '{command} is not committed, and {leader} does not have it.',
   'leftovers-stay':
     'Heartbeats do not remove the leftover {count|entry|entries} on {holders}, but {leader}’s next write will.',
@@ -19,6 +19,7 @@ export const enOutcomeHeadlines = {
   'entry-inherited': '{command} was never confirmed to the client.',
   'next-commits-it': 'If {leader} commits a new write, that commits this one too.',
   'waits-for-new-write': 'The entry is from an older term, so it must wait for a new write.',
+  'each-waits-for-write': 'Each is from an older term, so they must wait for a new write.',
   'next-marks-this': '{leader} will mark it as committed if it commits a new write.',
   'next-marks-it': '{leader} will mark {command} as committed if it commits a new write.',
   'commit-unknown': '{leader} will mark the older entries as committed once it commits a new one.',

@@ -25,5 +25,9 @@ export const enSideEffectHeadlines = {
   'has-caught-up': '{nodes} {count|has|have} caught up.',
   'has-given-up': 'The client gave up on {command}.',
   'command-at-index': '{command} (entry {index})',
+  'command-from-term': '{command} from term {term}',
+  'command-at-index-from-term': '{command} (entry {index} from term {term})',
+  'listed-write': '{command}',
+  'other-entries': '{count} other {count|entry|entries}',
   'index-from-term': 'entry {index} from term {term}',
 } as const;

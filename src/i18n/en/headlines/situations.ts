@@ -22,6 +22,7 @@ export const enSituationHeadlines = {
   'single-vote': 'one vote',
   'two-votes': 'two votes',
   'more-votes': '{count} votes',
+  'timeouts-break-tie': 'New random timeouts should break the tie.',
   'next-timer': 'The next server to time out starts a new election.',
 
   campaign: '{candidates} {count|asks|ask} for votes in term {term}.',

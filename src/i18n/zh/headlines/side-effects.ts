@@ -24,5 +24,9 @@ export const zhSideEffectHeadlines = {
   'has-caught-up': '{nodes} 已跟上。',
   'has-given-up': '客户端已放弃等待 {command}。',
   'command-at-index': '{command}（条目 {index}）',
+  'command-from-term': '{command}（任期 {term}）',
+  'command-at-index-from-term': '{command}（任期 {term} 的条目 {index}）',
+  'listed-write': '{command}',
+  'other-entries': '另外 {count} 个条目',
   'index-from-term': '任期 {term} 的条目 {index}',
 } as const;

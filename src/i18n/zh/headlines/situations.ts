@@ -21,6 +21,7 @@ export const zhSituationHeadlines = {
   'single-vote': '1 票',
   'two-votes': '2 票',
   'more-votes': '{count} 票',
+  'timeouts-break-tie': '新的随机超时通常能打破僵局。',
   'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
   campaign: '{candidates} 在任期 {term} 请求投票',
