@@ -45,7 +45,7 @@ const ofEntry =
     const [, command, number, term] =
       [
         ...sentence.context.matchAll(
-          /(\w = \d+)|[Ee]ntr(?:y|ies \d+ to) (\d+)(?: from term (\d+))?|GET \w/g,
+          /(\w = \d+)|(?<!\()[Ee]ntr(?:y|ies \d+ to) (\d+)(?: from term (\d+))?|GET \w/g,
         ),
       ].at(-1) ?? [];
     // A read does not identify its entry.
