@@ -14,7 +14,11 @@ const INDEX_WITH_VALUES = new RegExp(
 );
 /** Matches `committed: 2`. Several numbers after that word could be entries. */
 const SHORT_FORM = new RegExp(String.raw`${START}commit(?:ted)?${GAP}+\d+${GAP}*$`, 'i');
-const REMARK = /(?:\(|#|\/\/|<-|←) ?\p{L}{2}\D*$/u;
+/** Matches words after a mark. If they are in brackets and have numbers, the brackets must end the line. */
+const REMARK =
+  /(?:\(|#|\/\/|<-|←) ?\p{L}{2}\D*$|(?<=\d[\s,]{0,40})(?=.*\p{L}{2})(?:\([^()]*\)\s*|(?:#|\/\/|<-|->|[←→–—]|--| - |because |since |因为).*)$/u;
+/** Matches a log in what would be a remark, as in `(S3: 1)` and `- log 1 1 2`. */
+const LOG_IN_REMARK = /(?:[:=[]|\d\s|log|日志)\s*t?\d/i;
 /** Matches the start of another server's log, or a setting for the leader, after the commit index. */
 const FURTHER_ROW = new RegExp(
   String.raw`${INDEX}(?:\W*\d.*:|.*${LEADER_KEYWORD_PATTERN}\W+[a-z])`,
@@ -23,7 +27,9 @@ const FURTHER_ROW = new RegExp(
 
 export function givesOnlyCommitIndex({ text }: Line): boolean {
   if (!/commit|提交/i.test(text)) return false;
-  const statement = text.replace(REMARK, (remark) => (mayChangeAnswers(remark) ? remark : ''));
+  const statement = text.replace(REMARK, (remark) =>
+    mayChangeAnswers(remark) || LOG_IN_REMARK.test(remark) ? remark : '',
+  );
   if (FURTHER_ROW.test(statement)) return false;
   return INDEX_WITH_VALUES.test(statement) || SHORT_FORM.test(statement);
 }

@@ -25,7 +25,8 @@ export const countsUp = (row: Row): boolean =>
 
 /**
  * True if rows that count up may be logs without a role. A role is not a name, so among logs that have only roles, just
- * the layout shows indexes: a row for each log, or one row below a cluster in which even the followers are labelled.
+ * the layout shows indexes: a row for each log, a last row that numbers the longest log, or one row below a cluster in
+ * which even the followers are labelled.
  */
 function mayBeLogsWithoutRoles(counting: readonly Row[], logs: readonly Row[]): boolean {
   const areWrittenAlike =
@@ -40,6 +41,10 @@ function mayBeLogsWithoutRoles(counting: readonly Row[], logs: readonly Row[]): 
     return !isCluster && filled.every((log) => areConsecutiveNumbers(filledCellsOf(log)));
   const hasFollower = logs.some(({ label }) => containsKeyword(FOLLOWER_KEYWORD_PATTERN, label));
   const isBelowLogs = counting.every((row) => logs.every((log) => log.line < row.line));
+  const indexes = filledCellsOf(counting[0]);
+  const numbersLongestLog =
+    indexes[0] === '1' && indexes.length === Math.max(...logs.map((log) => countRowEntries(log)));
+  if (isBelowLogs && numbersLongestLog && logs.every(({ label }) => label !== '')) return false;
   return !(isCluster && hasFollower && (isBelowLogs || counting.length === logs.length));
 }
 

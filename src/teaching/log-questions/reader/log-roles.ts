@@ -47,6 +47,16 @@ const hasOtherWords = (text: string): boolean => /[\p{L}*]/u.test(text.replaceAl
 export const isOnlyRole = (text: string): boolean =>
   containsKeyword(ROLE, text) && !hasOtherWords(text.replaceAll(AFFIRMING, ''));
 
+/** Matches the subject of a sentence about the labelled server itself. */
+const OWN_SUBJECT = new RegExp(
+  String.raw`^(?:(?:(?:this|that)(?: one| ${SERVER})?|it|here) is|i am|its the) (?:our )?|^[这此该它我][个台]?${SERVER}?就?[是为]`,
+  'i',
+);
+
+/** True for a sentence that only gives its server a role, such as `this is the leader`. */
+export const declaresRole = (remark: string): boolean =>
+  isOnlyRole(remark.replace(OWN_SUBJECT, ''));
+
 /** True if a remark gives a role, a failure or a term, and therefore must not be skipped. */
 export const mayChangeAnswers = (remark: string): boolean =>
   containsKeyword(String.raw`${FAILURE}|${LEADER}|leads|${TERM}[ :=]*\d+`, withoutMentions(remark));

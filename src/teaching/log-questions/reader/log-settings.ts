@@ -14,7 +14,7 @@ import {
   type LogParseNote,
   type LogQuestion,
 } from '../log-question.js';
-import { notesForLabel, withoutMentions } from './log-roles.js';
+import { declaresRole, notesForLabel, withoutMentions } from './log-roles.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
 interface Table {
@@ -43,7 +43,7 @@ export function findGuessedLeader({ logs, settings }: Table): GuessedLeader | un
   const log = logs.find(namesLeader);
   if (log === undefined || settings.some(namesLeader)) return undefined;
   const guesses = notesForLabel(log).flatMap((note) =>
-    note.kind === 'read-as-leader' ? note.text : [],
+    note.kind === 'read-as-leader' && !declaresRole(note.text) ? note.text : [],
   );
   const label = guesses.reduce((rest, guess) => rest.replace(guess, ''), log.label);
   const [text] = guesses;
