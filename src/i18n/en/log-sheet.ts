@@ -27,6 +27,8 @@ export const enLogSheet = {
   closeText: 'Hide the text',
   /** The lines that tell the reader of logs what the two numbers of an entry are. */
   pairHeadings: ['(index, term)', '(term, index)', '(term, command)'],
+  skipLine: 'Skip this line',
+  skippedLine: (line: string) => `You skipped “${line}”.`,
   readAs: (heading: string) => `Read as ${heading}`,
   correctFirst: 'There is no answer until the input is corrected.',
   working: 'Working out the answer…',

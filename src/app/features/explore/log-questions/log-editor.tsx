@@ -22,6 +22,7 @@ import {
   findInputProblem,
   createLogEditorState,
   withEmptyRow,
+  withLineSkipped,
   withRowEditingEnded,
   withoutRow,
   withPaste,
@@ -240,8 +241,13 @@ function EditFeedback({
     text === undefined || problem?.kind !== 'pair-order'
       ? []
       : words.pairHeadings
-          .map((heading) => ({ heading, next: withWholeText(input, `${heading}\n${text}`) }))
+          .map((heading) => ({
+            label: words.readAs(heading),
+            next: withWholeText(input, `${heading}\n${text}`),
+          }))
           .filter(({ next }) => findInputProblem(next) === null);
+  const skipped = problem && withLineSkipped(input, problem);
+  const remedies = skipped ? [{ label: words.skipLine, next: skipped }] : readings;
   return (
     <div>
       <p role="status" id={LOG_FEEDBACK_ID}>
@@ -251,20 +257,23 @@ function EditFeedback({
           </span>
         )}
         {say(...notes.map(logParseNotePhrase))}
+        {text !== undefined &&
+          input.skippedLines?.map((line) => ` ${words.skippedLine(line.trim())}`).join('')}
       </p>
       {(problem !== null || text !== undefined) && (
         <div className="row log-input-actions">
-          {readings.map(({ heading, next }) => (
+          {remedies.map(({ label, next }) => (
             <button
-              key={heading}
+              key={label}
               type="button"
               onClick={() => {
-                // This button disappears with the question that it answers.
-                close.current?.focus();
+                // This button disappears, unless another line can be skipped.
+                const remaining = findInputProblem(next);
+                if (!remaining || !withLineSkipped(next, remaining)) close.current?.focus();
                 onChange(next);
               }}
             >
-              {words.readAs(heading)}
+              {label}
             </button>
           ))}
           <button ref={close} type="button" onClick={onDiscard}>

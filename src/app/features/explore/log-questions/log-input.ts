@@ -18,6 +18,8 @@ export interface LogEditorState {
   readonly drafts: readonly (string | undefined)[];
   /** A pasted text that was refused. It stays in an editable box, also once the user has corrected it. */
   readonly text: string | undefined;
+  /** The lines of `text` that the user chose to skip. They stay in the box, and are read again once they are edited. */
+  readonly skippedLines?: readonly string[];
   /**
    * Why the last edit was rejected. It is null if the edit was accepted, or if the invalid text was kept in `drafts` or
    * `text`.
@@ -42,15 +44,28 @@ export function findInputProblem({
   question,
   drafts,
   text: pasted,
+  skippedLines = [],
   refusal,
 }: LogEditorState): LogInputProblem | null {
-  const whole = pasted === undefined ? null : parseLogs(pasted);
+  const whole = pasted === undefined ? null : parseWithout(skippedLines, pasted);
   if (whole !== null && 'problem' in whole) return whole.problem;
   const problems = drafts.flatMap((text, server) => {
     const parsed = text === undefined ? null : parseDraft(question, server, text);
     return parsed !== null && 'problem' in parsed ? [parsed.problem] : [];
   });
   return refusal ?? problems[0] ?? null;
+}
+
+/** Parses a text without some of its lines. A problem's line number still refers to the whole text. */
+function parseWithout(skippedLines: readonly string[], text: string): ParsedLogs {
+  if (skippedLines.length === 0) return parseLogs(text);
+  const kept = [...text.split(LINE_BREAK).entries()].filter(
+    ([, line]) => !skippedLines.includes(line),
+  );
+  const parsed = parseLogs(kept.map(([, line]) => line).join('\n'));
+  if ('question' in parsed) return parsed;
+  const [position] = kept[(parsed.problem.line ?? 0) - 1] ?? [];
+  return position === undefined ? parsed : { problem: { ...parsed.problem, line: position + 1 } };
 }
 
 /**
@@ -105,13 +120,41 @@ export function withPaste(
     );
   return staysInRow
     ? withRowText(input, server, text.trim())
-    : withWholeText(input, text.split(LINE_BREAK).join('\n'));
+    : withWholeText(createLogEditorState(input.question), text.split(LINE_BREAK).join('\n'));
 }
 
 /** Sets the text in the editable box. The logs follow the text whenever it can be read. */
-export function withWholeText({ question }: LogEditorState, text: string): LogEditorState {
-  const parsed = parseLogs(text);
-  return { ...createLogEditorState(question), ...('question' in parsed && parsed), text };
+export function withWholeText(input: LogEditorState, text: string): LogEditorState {
+  const lines = new Set(text.split(LINE_BREAK));
+  const skippedLines = input.skippedLines?.filter((line) => lines.has(line)) ?? [];
+  const parsed = parseWithout(skippedLines, text);
+  return {
+    ...createLogEditorState(input.question),
+    ...('question' in parsed && parsed),
+    text,
+    skippedLines,
+  };
+}
+
+/** These problems concern the whole text or ask about a log, so skipping a line is no remedy. */
+const UNSKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
+  'text-too-long',
+  'pair-order',
+  'no-terms',
+  'terms-missing',
+  'unclear-leader',
+] as const);
+
+/** Skips the line of the pasted text that has the problem. Returns null if that cannot help, or would leave no logs. */
+export function withLineSkipped(
+  input: LogEditorState,
+  problem: LogInputProblem,
+): LogEditorState | null {
+  const { text = '', skippedLines = [] } = input;
+  const line = text.split(LINE_BREAK)[(problem.line ?? 0) - 1];
+  if (!line || UNSKIPPABLE_PROBLEMS.has(problem.kind)) return null;
+  const next = withWholeText({ ...input, skippedLines: [...skippedLines, line] }, text);
+  return findInputProblem(next)?.kind === 'no-logs' ? null : next;
 }
 
 export const withEmptyRow = (input: LogEditorState, server: number): LogEditorState =>

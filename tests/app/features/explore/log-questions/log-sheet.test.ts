@@ -8,6 +8,7 @@ import {
   findInputProblem,
   createLogEditorState,
   withEmptyRow,
+  withLineSkipped,
   withRowEditingEnded,
   withoutRow,
   withPaste,
@@ -287,5 +288,28 @@ describe('The log questions screen', () => {
       return sheetOf(raftarium)?.hidden;
     });
     expect(hiddenAfter).toEqual([['elect', 'safe'], ['safe'], [], [], ['safe']]);
+  });
+});
+
+describe('skipping a pasted line', () => {
+  const empty = createLogEditorState({ logs: [[], [], []] });
+
+  it('keeps the text, marks the next problem, and reads the line again once it is edited', () => {
+    const text = 'S1: 1 1\nCommitted on 2/3 of the servers\nS2: 1 1\nS3: 1\nnextIndex: 3';
+    let input = withPaste(empty, text, null);
+    for (const line of [2, 5]) {
+      const problem = findInputProblem(input)!;
+      expect(problem.line).toBe(line);
+      input = withLineSkipped(input, problem)!;
+    }
+    expect(findInputProblem(input)).toBeNull();
+    expect(input).toMatchObject({ text, question: { logs: [[1, 1], [1, 1], [1]] } });
+    expect(findInputProblem(withWholeText(input, `${text}4`))?.line).toBe(5);
+    expect(findInputProblem(withPaste(input, text, null))?.line).toBe(2);
+  });
+
+  it('is not offered for the line that has all the logs', () => {
+    const input = withPaste(empty, 'S1: 1 | S2: 1 | nextIndex: 3', null);
+    expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
   });
 });
