@@ -118,3 +118,24 @@ describe('a server of hashicorp/raft', () => {
     expect(judgeTexts(...files).violations).toMatchObject([{ term: 2 }]);
   });
 });
+
+describe('"election won"', () => {
+  const won = [1, 'INFO', 'election won: term=5 tally=2'] as const;
+
+  it.each([
+    ['ends the log', [won]],
+    ['is followed by the new role', [won, leaderLine(1)]],
+  ])('makes a leader once if it %s', (_, lines) => {
+    expect(termsIn(log(candidateLine(1, 5), ...lines))).toEqual([
+      'timeout candidate 5',
+      'other leader 5',
+    ]);
+  });
+
+  it.each([
+    ['two servers could have written it', candidateLine(2, 5)],
+    ['the candidate has left that term', candidateLine(1, 6)],
+  ])('makes no leader if %s', (_, line) => {
+    expect(termsIn(log(candidateLine(1, 5), line, won))?.join()).not.toContain('leader');
+  });
+});

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import {
   parseJsonLine,
+  parseNonNegativeInteger,
   parseServerName,
   stringifyValue,
   type ParsedJsonObject,
@@ -86,6 +87,9 @@ export function parseHashicorpLine(line: string): LogMessage | null {
   }
   return null;
 }
+
+export const termOf = ({ value }: LogMessage): number | undefined =>
+  parseNonNegativeInteger(value('term'));
 
 /** The other server that a message names, as `{Voter id address}`, as JSON or by one name. */
 export function peerOf({ value }: LogMessage): unknown {

@@ -1,5 +1,5 @@
 import type { NodeId, Role } from '../../../core/raft/node.js';
-import { parseNonNegativeInteger, isDamagedJsonLine } from '../parse-json-fields.js';
+import { isDamagedJsonLine } from '../parse-json-fields.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { withTimes, type NumberedMessage } from '../log-line-times.js';
@@ -10,8 +10,10 @@ import {
   findMembers,
   MAX_ELECTION_MS,
   parseHashicorpLine,
+  termOf,
   type LogMessage,
 } from './hashicorp-lines.js';
+import { findLoneWins } from './hashicorp-wins.js';
 
 /** The log of hashicorp/raft, as text or JSON. It contains roles and votes, but terms only for elections. */
 export const hashicorpLogFormat: TraceFormat = {
@@ -44,14 +46,17 @@ export const hashicorpLogFormat: TraceFormat = {
     const timed = withTimes(parsed, originals, follows);
     const messages = identifyServers(timed, lines, builder.names);
     const authors = withWinners(messages, findAuthors(messages, builder.id));
+    const loneWins = findLoneWins(messages, authors);
     const elections = new ElectionParser(usesPreVote(messages, authors));
     for (const [i, message] of withOwnVotes(messages, authors, builder.names).entries()) {
       const [line] = timed[i]!;
       if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? line, line)) elections.forget();
       const node = authors[i];
-      if (node === undefined) builder.addUnusedLine(line, { lacksAuthor: true });
+      if (node === undefined || loneWins.get(i) === 'unclear')
+        builder.addUnusedLine(line, { lacksAuthor: true });
       else {
-        const step = elections.parse(node, message);
+        const step =
+          elections.parse(node, message) ?? (loneWins.has(i) ? elections.lead(node) : null);
         if (step !== null) builder.addLine(line, { ...step, node, at: message.at });
         else if (PEER_KINDS.has(message.kind) && !message.peer) builder.addUnusedLine(line);
       }
@@ -102,8 +107,6 @@ const NEXT_KINDS: Partial<Record<LogMessage['kind'], readonly LogMessage['kind']
 
 const follows = (first: LogMessage, second: LogMessage): boolean =>
   NEXT_KINDS[first.kind]?.includes(second.kind) === true;
-
-const termOf = ({ value }: LogMessage) => parseNonNegativeInteger(value('term'));
 
 type Authors = readonly (NodeId | undefined)[];
 
@@ -194,12 +197,8 @@ class ElectionParser {
           : this.#beginTerm(node);
       case 'campaign':
         return this.#beginTerm(node);
-      case 'leader': {
-        const step = roleStep(kind, this.#terms.get(node)?.term);
-        const event = this.#beginTerm(node)?.event ?? 'other';
-        this.#terms.delete(node);
-        return { ...step, event, changes: { ...step.changes, votedFor: node } };
-      }
+      case 'leader':
+        return this.lead(node);
       case 'follower':
         // The server may have moved to a later term without logging it.
         return roleStep(kind, undefined);
@@ -210,6 +209,14 @@ class ElectionParser {
       default:
         return peer === undefined || peer === node ? null : stepWithPeer(kind, text, peer, term);
     }
+  }
+
+  /** Makes a server the leader of the term for which it is a candidate. */
+  lead(node: NodeId): Step {
+    const step = roleStep('leader', this.#terms.get(node)?.term);
+    const event = this.#beginTerm(node)?.event ?? 'other';
+    this.#terms.delete(node);
+    return { ...step, event, changes: { ...step.changes, votedFor: node } };
   }
 
   #trackElection(
