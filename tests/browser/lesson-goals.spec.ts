@@ -73,7 +73,8 @@ test('A goal opens from Lessons, offers its actions in the picture, and survives
   await expect(turn).toContainText('Restart S1');
   await button(words.lesson.back).click();
   await expect(turn).toContainText('Start S3’s election');
+  await page.setViewportSize({ width: 667, height: 320 });
   await button('Restart S5').click();
   await button('Restart S5').click({ force: true });
-  await expect(page.locator('.goal-obstacle')).toBeVisible();
+  await expect(page.locator('.goal-obstacle')).toBeInViewport({ ratio: 0.9 });
 });

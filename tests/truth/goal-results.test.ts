@@ -35,6 +35,7 @@ function ballotsIn(turns: readonly GoalTurn[]) {
       const reason = Object.entries({
         laterTerm: request.term < currentTerm,
         alreadyVoted: request.term === currentTerm && (votedFor ?? from) !== from,
+        empty: request.lastLogIndex === 0 && log.length > 0,
         longerButOlder: request.lastLogTerm < lastTerm && request.lastLogIndex > log.length,
         older: request.lastLogTerm < lastTerm,
         shorter: request.lastLogTerm === lastTerm && request.lastLogIndex < log.length,
@@ -141,9 +142,17 @@ function isTrueOfEntry(
     (id) => holders.includes(id) && indexIn(nodeIn(before, id), command) !== index,
   );
   const isPending = !isCommitted && String(holders) === String(servers);
+  const isLost = after.servers.some(
+    ({ node: other }) =>
+      indexIn(other, command) !== index &&
+      [...other.log].slice(0, other.commitIndex).some(({ term }) => term > node.currentTerm),
+  );
   return {
+    lost: isPending && isLost,
     stuck:
-      isPending && Math.max(holders.length, reachedBy(after, leader).length) < majorityOf(after),
+      isPending &&
+      !isLost &&
+      Math.max(holders.length, reachedBy(after, leader).length) < majorityOf(after),
     uncommitted: isPending,
     committed: isCommitted && isOwn && holders.length >= majorityOf(after),
     copied: areNew,
@@ -173,7 +182,7 @@ function findUnexplained(news: readonly TurnNews[], turn: GoalTurn): unknown[] {
     return (
       hasOpenWrite &&
       reachedBy(world, id).length < majorityOf(world) &&
-      !news.some((one) => one.kind === 'stuck' && one.leader === id)
+      !news.some((one) => (one.kind === 'stuck' || one.kind === 'lost') && one.leader === id)
     );
   });
   return [...refusals, ...stuck];
@@ -227,6 +236,9 @@ describe('The reply to an action in a goal', () => {
     ['majority', 'crash S2, crash S3, crash S4, write', '3 of all 5 servers'],
     ['write', 'write, playOn', 'as committed until'],
     ['leader-dies', 'elect S3', 'S2 refused'],
+    ['leader-dies', 'elect S4', 'log is empty'],
+    ['two-leaders', 'cutOff S1, write S1, write S2', 'it is lost'],
+    ['two-leaders', 'cutOff S1, write S2, write S1', 'it is lost'],
     ['disk', 'crash S3, restart S3', 'forgotten its vote'],
     ['five-logs', 'elect S2', 'extra entries'],
   ] as const)('says what stands in the way in lesson %s after %s', (lesson, moves, reason) => {

@@ -32,7 +32,7 @@ it.each([
       currentTerm: marked?.term ? 0 : before.currentTerm,
       votedFor: marked?.vote ? null : before.votedFor,
       log: { length: marked?.logFrom ? 0 : before.log.length },
-      marks: null,
+      marks: marked?.term || marked?.vote ? marked : null,
     });
   },
 );

@@ -10,6 +10,7 @@ function describeRefusal({
   const why = {
     laterTerm: `${candidate}’s term is out of date`,
     alreadyVoted: `${servers.length === 1 ? 'it' : 'they'} had already voted in ${candidate}’s term`,
+    empty: `${candidate}’s log is empty, so it is less up to date`,
     shorter: `${candidate}’s log ends in the same term, but is shorter`,
     older: `${candidate}’s log ends in an earlier term`,
     behind: `${candidate}’s log is less up to date`,
@@ -64,7 +65,9 @@ export function describeNews(news: TurnNews): string {
     case 'forgotVote':
       return `${news.server} has forgotten its vote, which was only in memory.`;
     case 'stuck':
-      return `${write} is only on ${servers}, so it isn’t safe. To confirm it, ${news.leader} needs a majority: ${news.needed} of all ${news.total} servers, reachable or not.`;
+      return `${write} is only on ${servers}, so it isn’t safe. To confirm it, ${news.leader} needs it on a majority: ${news.needed} of all ${news.total} servers.`;
+    case 'lost':
+      return `${write} is still on ${servers}, but it is lost: a newer leader has committed a different entry.`;
     case 'uncommitted':
       return `${write} is stored ${isOne ? `only on ${servers}, so it can still be lost` : `on ${servers}`}. ${news.leader} can’t mark it as committed until it hears that a majority has it.`;
     case 'committed':

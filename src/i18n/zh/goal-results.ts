@@ -9,6 +9,7 @@ function describeRefusal({
   const why = {
     laterTerm: `${candidate} 的任期已经过时`,
     alreadyVoted: `在 ${candidate} 的任期里，票已经投出去了`,
+    empty: `${candidate} 的日志是空的，不够新`,
     shorter: `最后一个条目的任期相同，但 ${candidate} 的日志更短`,
     older: `${candidate} 最后一个条目的任期更早`,
     behind: `${candidate} 的日志不够新`,
@@ -57,7 +58,9 @@ export function describeNews(news: TurnNews): string {
     case 'forgotVote':
       return `${news.server} 的投票记录只在内存里，现在已经丢了。`;
     case 'stuck':
-      return `只有 ${servers} 存下了 ${write}，还不安全，${news.leader} 无法确认。多数派是全部 ${news.total} 台中的 ${news.needed} 台，联系不上的也算在总数里。`;
+      return `只有 ${servers} 存下了 ${write}，还不安全，${news.leader} 无法确认。共 ${news.total} 台，要有 ${news.needed} 台存下它才过半数。`;
+    case 'lost':
+      return `${servers} 还存有 ${write}，但这次写入已经丢失：更高任期的领导者提交了别的条目。`;
     case 'uncommitted':
       return `${servers} 存下了 ${write}${news.servers.length === 1 ? '，但只有这一份，仍可能丢失' : ''}。${news.leader} 得知多数派都有它之后，才能把它标记为已提交。`;
     case 'committed':

@@ -13,10 +13,9 @@ export interface MemoryOnlyState {
 
 /**
  * Tries a crash under the server's own rules. A field that is still empty is tried with a sample value, so that the bug
- * shows before there is anything to lose. Returns null if nothing would be lost.
+ * shows before there is anything to lose, and after it is lost. Returns null if nothing would be lost.
  */
 export function findMemoryOnlyState(world: World, server: RaftServer): MemoryOnlyState | null {
-  if (!isServerRunning(server)) return null;
   const { id, node } = server;
   const rules = rulesOf(world, id);
   const crashWith = (field: Partial<RaftNode>) => rules.stateAfterCrash({ ...node, ...field });
@@ -26,6 +25,7 @@ export function findMemoryOnlyState(world: World, server: RaftServer): MemoryOnl
   const term = crashWith({ currentTerm }).currentTerm !== currentTerm;
   const vote = crashWith({ votedFor }).votedFor !== votedFor;
   const kept = crashWith({ log }).log.length;
-  const logFrom = kept < log.length ? kept + 1 : null;
+  // The entries that a crashed server still has are on its disk.
+  const logFrom = isServerRunning(server) && kept < log.length ? kept + 1 : null;
   return term || vote || logFrom !== null ? { term, vote, logFrom } : null;
 }

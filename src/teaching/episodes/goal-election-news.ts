@@ -17,7 +17,14 @@ interface Refusal {
    * `longerButOlder` means that the candidate's log is longer, but ends in an earlier term. `behind` means that it is
    * `shorter` for some servers and `older` for others.
    */
-  readonly reason: 'laterTerm' | 'alreadyVoted' | 'shorter' | 'older' | 'behind' | 'longerButOlder';
+  readonly reason:
+    | 'laterTerm'
+    | 'alreadyVoted'
+    | 'empty'
+    | 'shorter'
+    | 'older'
+    | 'behind'
+    | 'longerButOlder';
 }
 
 interface Campaign {
@@ -144,6 +151,7 @@ function reasonOf(fact: FactOfKind<'vote-refused'>): Refusal['reason'] {
   // No goal has the capabilities that add other reasons.
   if (fact.reason !== 'log-behind')
     return fact.reason === 'stale-term' ? 'laterTerm' : 'alreadyVoted';
+  if (fact.lastLogIndex === 0) return 'empty';
   if (fact.lastLogTerm === fact.ownLastLogTerm) return 'shorter';
   return fact.lastLogIndex > fact.ownLastLogIndex ? 'longerButOlder' : 'older';
 }

@@ -13,6 +13,7 @@ export type LogNews = { readonly leader: NodeId; readonly servers: readonly Node
       readonly kind:
         | 'committed'
         | 'uncommitted'
+        | 'lost'
         | 'copied'
         | 'copiedOlder'
         | 'applied'
@@ -52,7 +53,7 @@ export function listLogNews(start: Moment, end: Moment): readonly LogNews[] {
   ].filter(({ servers }) => servers.length > 0);
 }
 
-function writeNews(start: Moment, { world, outcomes }: Moment): readonly LogNews[] {
+function writeNews(start: Moment, { world, outcomes, safety }: Moment): readonly LogNews[] {
   const commit = [...outcomesSince(outcomes, start.world.events)].find(
     ({ kind }) => kind === 'committed-write',
   );
@@ -75,7 +76,11 @@ function writeNews(start: Moment, { world, outcomes }: Moment): readonly LogNews
       servers: holdersOf(world, { ...entry, index }),
     };
     const total = world.servers.length;
-    // A write that is lost already is no longer open, but its leader still waits for a majority.
+    // An old leader can accept a write that is lost from the start, which has no outcome until the next commit.
+    const isLost =
+      entry.term < (safety.committed.last()?.entry.term ?? 0) &&
+      (index > safety.committed.length || safety.committed.at(index).entry.term !== entry.term);
+    if (isLost) return { kind: 'lost', ...about };
     const write = outcomes.writes.find((one) => one.index === index && one.term === entry.term);
     return write?.stuckBy === null
       ? { kind: 'uncommitted', ...about }

@@ -37,7 +37,10 @@ interface Props {
   readonly headline: ReactNode;
 }
 
-const scrollToTop = (element: Element | null): void => element?.scrollTo(0, 0);
+/** On a small phone, the goal fills the text's box, so a reason or a hint below it would be out of view. */
+function scrollIntoView(element: Element | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
 
 /** Like `useState`, but the value returns to null when the attempt changes. */
 function useStateUntilNextMove<Value>(
@@ -72,7 +75,7 @@ export function GoalCard({ attempt, headline }: Props): Markup {
   const endsLesson = hasEnded && turn.outcome?.why === 'solved' && isLessonFinished(runDescription);
   return (
     <section className="lesson-card goal-card" aria-label={yourTurn} tabIndex={-1}>
-      <div className="lesson-text" ref={showsHint || reason !== null ? scrollToTop : followNewText}>
+      <div className="lesson-text" ref={showsHint || reason !== null ? undefined : followNewText}>
         <div className="stack" ref={text}>
           <h1>
             {solutionMoves === null ? yourTurn : words.solutionStep(solutionMoves, solution.length)}
@@ -81,12 +84,12 @@ export function GoalCard({ attempt, headline }: Props): Markup {
             <LessonProse text={goal} />
           </p>
           {reason !== null && (
-            <p className="goal-obstacle">
+            <p key={reason} className="goal-obstacle" ref={scrollIntoView}>
               <LessonProse text={reason} />
             </p>
           )}
           {showsHint && (
-            <p className="goal-hint">
+            <p className="goal-hint" ref={scrollIntoView}>
               <b>{card.hint}</b> <LessonProse text={hint} />
             </p>
           )}
