@@ -62,7 +62,8 @@ const hasShare = (scene: Scene, { candidate, term, votes }: VoteShare): boolean 
 function electsLeaderUnaided({ after }: Scene): boolean {
   const [min, max] = after.settings.electionTimeout;
   let world: World = { ...after, agenda: [], weather: null, stream: null };
-  while (min < max && world.time < after.time + 20 * max) {
+  const until = after.time + (min < max ? 20 * max : 0);
+  while (world.time < until) {
     world = advanceWorldOneEvent(world);
     if (world.event.facts.some(({ kind }) => kind === 'became-leader')) return true;
   }

@@ -10,6 +10,7 @@ import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/r
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { startsElection } from '../../core/history/news.js';
+import { MIN_HARMFUL_LOSS } from '../explain/current-split.js';
 
 /** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
 export type SettingCausingElections = { readonly min: number; readonly max: number } & (
@@ -35,9 +36,6 @@ export type ElectionCause =
   | { readonly kind: 'timed-out-first'; readonly node: NodeId; readonly leader: NodeId }
   /** `node` was the first server to time out after a split vote in `term`. */
   | { readonly kind: 'random-timeouts'; readonly node: NodeId; readonly term: number };
-
-/** Below this fraction of lost messages, repeated failures are more likely to be bad luck. */
-const MIN_HARMFUL_LOSS = 0.2;
 
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
 export function findSettingCausingElections(moment: Moment): SettingCausingElections | null {

@@ -11,8 +11,8 @@ export interface CurrentSplit extends SplitElection {
   readonly canTimeoutsEndIt: boolean;
 }
 
-/** From this fraction of lost messages on, the next election may well fail too. */
-const HEAVY_LOSS = 0.2;
+/** Below this fraction of lost messages, repeated failures are more likely to be bad luck. */
+export const MIN_HARMFUL_LOSS = 0.2;
 
 /**
  * Returns the split vote that the cluster is waiting out. It lasts until a server that can reach a majority starts
@@ -57,6 +57,6 @@ function canTimeoutsEndSplit(moment: Moment): boolean {
     lastTimerChange?.fact.kind === 'election-started' &&
     max - min > delay * clockRate &&
     min >= 2 * delay * clockRate &&
-    links.every(({ loss }) => (loss ?? 0) < HEAVY_LOSS)
+    links.every(({ loss }) => (loss ?? 0) < MIN_HARMFUL_LOSS)
   );
 }
