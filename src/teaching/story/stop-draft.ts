@@ -22,6 +22,7 @@ import { HandDeliveries, refusalKindOf } from './hand-deliveries.js';
 import { rivalsNoteOf, trailNoteOf } from './server-notes.js';
 import { areSimilarEvents } from './similar-events.js';
 import { listSettingsOfInstant } from './staged-settings.js';
+import { findTieBreak } from '../episodes/election-cause.js';
 
 /** The number of recent events with news among which causes are sought. It bounds the memory that a long run needs. */
 const MAX_NEWS_KEPT = 500;
@@ -111,12 +112,12 @@ export class StopDraft {
     });
   }
 
-  /** True for a rival candidate, a new kind of refusal, and the reset of a timer that the lecturer had set. */
+  /** True for a rival candidate, a tie-break, a new kind of refusal, and the reset of a timer that the lecturer had set. */
   #isTurningPoint(fact: Fact, moment: Moment): boolean {
     if (fact.kind === 'election-started')
       return (
         isAtNews(moment) &&
-        rivalsNoteOf(fact, moment) !== null &&
+        (rivalsNoteOf(fact, moment) ?? findTieBreak(moment)) !== null &&
         isConnectedToMajority(moment.world, fact.node)
       );
     const refusal = refusalKindOf(fact);

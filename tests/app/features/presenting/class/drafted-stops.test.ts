@@ -88,7 +88,11 @@ describe('The drafted stops of a run', () => {
       [setTimer('S1', 9000), setTimer('S2', 5000), setTimer('S3', 9000)],
       /S2 .*leads/,
     ],
-    ['a split vote', [timeOut('S1'), timeOut('S2'), timeOut('S3')], /\nSplit vote/],
+    [
+      'a split vote, and the timeout that ends it',
+      [timeOut('S1'), timeOut('S2'), timeOut('S3')],
+      /\nSplit vote.*\n.*election in term 2/,
+    ],
     ['a candidate without a majority', [...ELECT, isolate('S3'), 400, write(1)], /\nS3 cannot win/],
     [
       'a refused candidate, and the rejection that begins its repair',
