@@ -1,5 +1,6 @@
 import { lastLogTerm, type NodeId, type RaftNode } from '../../raft/node.js';
 import { isOutvoted } from '../../raft/quorum.js';
+import { FIGURE_2_RULES } from '../../raft/rules.js';
 import type { Fact, FactOfKind } from '../../simulation/facts.js';
 import { findServer, rulesOf, type World } from '../../simulation/world.js';
 import type { PersistentList } from '../../util/persistent-list.js';
@@ -198,7 +199,9 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
 function wouldRefuseLog(world: World, voter: RaftNode, candidate: RaftNode): boolean {
   const [own, theirs] = [logEndOf(voter), logEndOf(candidate)];
   const hasGranted = voter.votedFor === candidate.id && voter.currentTerm === candidate.currentTerm;
-  return !hasGranted && theirs.term >= 0 && !rulesOf(world).isUpToDate(theirs, own);
+  // An edited rule can read the request, so it cannot be asked about one that never arrived.
+  const isEdited = rulesOf(world).isUpToDate !== FIGURE_2_RULES.isUpToDate;
+  return !isEdited && !hasGranted && theirs.term >= 0 && !FIGURE_2_RULES.isUpToDate(theirs, own);
 }
 
 const logEndOf = ({ log }: RaftNode): { index: number; term: number } => ({
