@@ -90,14 +90,21 @@ export async function openPastedClassLink(raftarium: Raftarium, pasted: string):
     raftarium.showProblems(problems);
     return true;
   }
-  const url = URL.canParse(address) ? remoteLessonUrl(new URL(address)) : null;
-  const file =
-    url !== null && URL.canParse(url, address)
-      ? await fetchText(new URL(url, address).href)
-      : undefined;
+  const url = hostedFileIn(address);
+  const file = url === null ? undefined : await fetchText(url);
   if (file === undefined || !looksLikeClassFile(file)) return false;
   await openClassFiles(raftarium, [file]);
   return true;
+}
+
+/** Returns the absolute URL after `?lesson=` in an address, or null if the text has none. */
+function hostedFileIn(address: string): string | null {
+  try {
+    const file = remoteLessonUrl(new URL(address));
+    return file === null ? null : new URL(file, address).href;
+  } catch {
+    return null;
+  }
 }
 
 /** Reads a class's hash. `link` is its text without the position. */
