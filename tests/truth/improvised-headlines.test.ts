@@ -127,6 +127,8 @@ function watch(origin: Origin, words: Words) {
       });
     }
     if (i === 0 || following.length * FRAME_MS < RESULT_MS) continue;
+    // A click can catch up with earlier events in the same frame, and then leaves no time for their results.
+    if (click !== undefined && world.events > frames[i - 1]!.world.events + 1) continue;
     for (const result of resultsBetween(frames[i - 1]!.world, world)) {
       const shownMs = FRAME_MS * following.filter(({ text }) => says(text, result, words)).length;
       results.push({
