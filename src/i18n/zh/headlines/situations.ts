@@ -13,15 +13,15 @@ export const zhSituationHeadlines = {
   'no-connected-majority': '选不出领导者：共 {nodes} 台服务器，没有一台能连通其中 {needed} 台',
   'waits-for-links': '多数派恢复连通之前，新的写入无法提交。',
 
-  'split-without': '任期 {term} 选票分裂：缺少 {absent}，没有候选人能得到过半数的票',
-  split: '任期 {term} 选票分裂：没有候选人能得到过半数的票',
+  'split-without': '任期 {term} 选票分裂：缺少 {absent}，无人能得票过半',
+  split: '任期 {term} 选票分裂：无人能得票过半',
   'votes-each': '{candidates} 各得 {votes}。',
   'vote-shares': '{shares}。',
   'vote-share': '{candidate} 得 {votes}',
   'single-vote': '1 票',
   'two-votes': '2 票',
   'more-votes': '{count} 票',
-  'timeouts-break-tie': '新的随机超时通常能打破僵局。',
+  'timeouts-break-tie': '随机超时可打破僵局。',
   'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
   campaign: '{candidates} 在任期 {term} 请求投票',
