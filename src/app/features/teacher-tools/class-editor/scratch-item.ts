@@ -3,7 +3,6 @@ import type { RunPoint } from '../../../../core/history/run-point.js';
 import {
   contentOfItem,
   runItemOf,
-  logSlideOfItem,
   type ClassItem,
   type RunItem,
 } from '../../../../formats/class-document.js';
@@ -44,8 +43,8 @@ export async function openForEditing(
   chosen?: ReturnType<typeof chosenPictureOf>,
 ): Promise<Raftarium> {
   const scratch = createRaftarium(DEFAULT_RUN_ORIGIN, page.store.getState().preferences);
-  const { document } = contentOfItem(item);
-  if ('logs' in item) scratch.showLogSheet(logSlideOfItem(item));
+  const { document, logSheet } = contentOfItem(item);
+  if (logSheet !== undefined) scratch.showLogSheet(logSheet);
   else if (!('lesson' in item) && document?.runDescription?.lesson === undefined)
     await openClassItem(scratch, item, 1, () => {});
   scratch.store.setState({ ...chosen });
