@@ -88,7 +88,7 @@ export class StopDraft {
     else if (isStep) this.addStop(moment, 'event', true);
     for (const kind of facts.flatMap((fact) => refusalKindOf(fact) ?? []))
       this.#shownRefusals.add(kind);
-    // Whoever sets timers wants to show the race between them, even if it is not the first election.
+    // After timers are set, the race between them gets its own stops, even if it is not the first election.
     if (facts.some(({ kind }) => TIMER_SETTINGS.has(kind)))
       this.#shownMechanisms.delete('election');
     for (const outcome of outcomes) this.#addCauses(outcome);

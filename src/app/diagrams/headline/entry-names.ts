@@ -56,8 +56,8 @@ export function withEntryNamedAsInLogCell(
   };
 }
 
-/** The phrases without a `fromTerm` that would seem to contradict the fate of another entry with the same command. */
-const ABOUT_FATE: ReadonlySet<string> = new Set([
+/** The phrases without a `fromTerm` that would seem to contradict the outcome of another entry with the same command. */
+const WRITE_OUTCOME_PHRASES: ReadonlySet<string> = new Set([
   'write-blocked',
   'write-pending',
   'write-unsure',
@@ -66,8 +66,8 @@ const ABOUT_FATE: ReadonlySet<string> = new Set([
   'next-marks-it',
 ]);
 
-/** Makes a phrase about the fate of a write say which entry it means, if another entry has the same command. */
-export function withEqualCommandsToldApart(
+/** Makes a phrase about the outcome of a write say which entry it means, if another entry has the same command. */
+export function withDisambiguatedCommands(
   item: Phrase,
   stored: StoredEntries,
   disks: InitialDisks,
@@ -79,11 +79,11 @@ export function withEqualCommandsToldApart(
       ...item,
       values: {
         ...values,
-        names: names.map((one) => withEqualCommandsToldApart(one, stored, disks)),
+        names: names.map((one) => withDisambiguatedCommands(one, stored, disks)),
       },
     };
-  const isAboutFate = fromTerm !== undefined || ABOUT_FATE.has(item.text);
-  if (!isAboutFate || index < 1 || index > stored.length) return item;
+  const describesOutcome = fromTerm !== undefined || WRITE_OUTCOME_PHRASES.has(item.text);
+  if (!describesOutcome || index < 1 || index > stored.length) return item;
   const [entry, rival] = stored
     .at(index)
     .map((one) => one.entry)
