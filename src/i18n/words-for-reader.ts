@@ -1,3 +1,4 @@
+import { stopNoteWords } from './catalogs/stop-notes.js';
 import type { Words } from './en/words.js';
 import type { HeadlinePhrase } from './format-headlines.js';
 
@@ -36,14 +37,14 @@ const cache = new WeakMap<Words, Words>();
 export function wordsForReader(words: Words): Words {
   const cached = cache.get(words);
   if (cached !== undefined) return cached;
-  const { facts, headline } = words;
+  const { facts, language } = words;
   const impersonal = Object.entries(IMPERSONAL_KEYS).map(
     ([key, other]) => [key, facts.texts[other]] as const,
   );
   const texts = {
     ...facts.texts,
     ...Object.fromEntries(impersonal),
-    ...headline.stopNotes.forReader,
+    ...stopNoteWords[language].forReader,
   };
   const replaced: Words = { ...words, facts: { ...facts, texts } };
   cache.set(words, replaced);

@@ -4,7 +4,6 @@ import { enHeadlines } from './headlines.js';
 import { enMessageLabels } from './message-labels.js';
 import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
-import { enStopNotes } from './stop-notes.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 
@@ -214,7 +213,6 @@ export const en = {
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
-    stopNotes: enStopNotes,
     rivals: (able: string | null, count: number) =>
       `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>

@@ -5,7 +5,6 @@ import { zhHeadlines } from './headlines.js';
 import { zhMessageLabels } from './message-labels.js';
 import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
-import { zhStopNotes } from './stop-notes.js';
 import { zhGreeting } from './greeting.js';
 import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 
@@ -203,7 +202,6 @@ export const zh: Words = {
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
-    stopNotes: zhStopNotes,
     rivals: (able, count) =>
       `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,

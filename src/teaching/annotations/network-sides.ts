@@ -2,7 +2,10 @@ import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { tallyVoterSet } from '../../core/raft/quorum.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../core/simulation/world.js';
-import { areSameVoterSets, displayedConfiguration } from '../explain/members/voter-change.js';
+import {
+  areSameVoterSets,
+  displayedConfiguration,
+} from '../explain/members/displayed-configuration.js';
 
 /** Running servers that all reach each other, and no other running server. */
 export interface NetworkSide {

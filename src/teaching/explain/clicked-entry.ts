@@ -8,7 +8,8 @@ import { followersOf, hasQuorum, nodesWithEntry, voterSetsOf } from '../../core/
 import { countEntryReplicas } from '../../core/raft/rules.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findLeader, rulesOf, findServer } from '../../core/simulation/world.js';
-import { findEntryRisk, isEntryCommitted, type EntryRisk } from './entry-status.js';
+import { findEntryRisk, type EntryRisk } from './entry-risk.js';
+import { isEntryCommitted } from './entry-status.js';
 import { findLeftoverEntries } from './leftover-entries.js';
 import { nodesReachableFrom } from '../../core/simulation/reachable-nodes.js';
 import { tallyPendingEntry, type PendingEntryTally } from './voter-tallies.js';

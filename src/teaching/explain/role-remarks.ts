@@ -1,6 +1,6 @@
 import { configurationOf, isPreCandidate } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
-import { membershipRoleOf } from './members/voter-change.js';
+import { membershipRoleOf } from './members/displayed-configuration.js';
 
 export type RoleRemark =
   | 'down'

@@ -8,12 +8,8 @@ import type { Moment } from '../../core/history/moment.js';
 import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Branch, RunSource } from '../../core/history/run-source.js';
 import { axisOf, type RunAxis, type Standstill } from '../../core/history/run-axis.js';
-import {
-  currentFlightOf,
-  FlightRecorder,
-  messageKeyOf,
-  type MessageFlight,
-} from './message-flights.js';
+import { FlightRecorder } from './flight-recorder.js';
+import { currentFlightOf, messageKeyOf, type MessageFlight } from './message-flights.js';
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';

@@ -3,9 +3,9 @@ import { createFirstMoment, type Moment } from '../../../src/core/history/moment
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { explainClickedEntry } from '../../../src/teaching/explain/clicked-entry.js';
+import { findEntryRisk } from '../../../src/teaching/explain/entry-risk.js';
 import {
   areCommitsSafe,
-  findEntryRisk,
   followsCorrectRules,
   isCorrectFixedMemberCluster,
   lastCommittedEntry,

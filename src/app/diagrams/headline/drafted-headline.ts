@@ -1,6 +1,7 @@
 /* Generates the text of a stop from the run's own headline and the stop's notes. */
 import { startsElection } from '../../../core/history/news.js';
 import { findLeader } from '../../../core/simulation/world.js';
+import { stopNoteWords } from '../../../i18n/catalogs/stop-notes.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { timerResultPhrases } from '../../../i18n/describe/timer-results.js';
 import { findTimerResult } from '../../../teaching/episodes/timer-result.js';
@@ -80,7 +81,7 @@ function findFullerTitle({ span, moment }: AppState, words: Words): string | und
       ({ kind }) => kind === 'term-adopted' || kind === 'leader-recognised',
     );
   return isOnlyNews && fact?.kind === 'append-refused' && fact.reason !== 'stale-term'
-    ? words.headline.stopNotes.mismatch(fact.node, fact.leader, fact.prevLogIndex)
+    ? stopNoteWords[words.language].mismatch(fact.node, fact.leader, fact.prevLogIndex)
     : undefined;
 }
 
@@ -90,7 +91,7 @@ function findRule(state: AppState, words: Words): string | undefined {
   if (deviations.lines.length > 0) return undefined;
   const { episode, action, news } = currentEpisode(state);
   const isAtAction = action?.event === world.events;
-  const rules: Readonly<Partial<Record<string, string>>> = words.headline.stopNotes.rules;
+  const rules: Readonly<Partial<Record<string, string>>> = stopNoteWords[words.language].rules;
   const kinds = new Set(world.event.facts.map(({ kind }) => kind));
   const topics = [
     isAtAction && action.leader !== null ? 'leader-lost' : undefined,
@@ -110,7 +111,8 @@ function describeEvent({ moment, span }: AppState, shownTitle: string, words: Wo
   const { title, why } = headlineForMoment(main, words, main.world.event.facts);
   // The explanation can refer to the title's subject as "it".
   if (why) return shownTitle.includes(title) ? why : joinSentences(words.facts, [title, why]);
-  const [leader, { stopNotes }] = [findLeader(moment.world), words.headline];
+  const leader = findLeader(moment.world);
+  const stopNotes = stopNoteWords[words.language];
   return leader === null
     ? stopNotes.noLeader
     : stopNotes.leader(leader.id, leader.node.currentTerm);

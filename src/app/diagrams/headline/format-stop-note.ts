@@ -1,3 +1,4 @@
+import { stopNoteWords } from '../../../i18n/catalogs/stop-notes.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
@@ -9,8 +10,9 @@ import type { StopNote } from '../../../teaching/story/stop-notes.js';
 export function formatStopNote(
   note: StopNote,
   isCorrectRaft: boolean,
-  { facts, headline: { stopNotes } }: Words,
+  { facts, language }: Words,
 ): readonly string[] {
+  const stopNotes = stopNoteWords[language];
   switch (note.kind) {
     case 'restart':
       return [stopNotes[note.isKept ? 'keptVote' : 'startsWith'](note.node, note.term, note.vote)];

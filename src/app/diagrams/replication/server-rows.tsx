@@ -9,7 +9,7 @@ import { findCutOffServers } from '../../../teaching/annotations/cut-off-servers
 import {
   displayedConfiguration,
   membershipRoleOf,
-} from '../../../teaching/explain/members/voter-change.js';
+} from '../../../teaching/explain/members/displayed-configuration.js';
 import type { LogExchange } from '../../../teaching/replication/followed-message.js';
 import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';

@@ -3,7 +3,8 @@ import { configurationOf, lastLogTerm, type NodeId } from '../../../core/raft/no
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
-import { withoutNodes, type VoterChange, type NodeIds } from './voter-change.js';
+import { withoutNodes, type NodeIds } from './displayed-configuration.js';
+import type { VoterChange } from './voter-change.js';
 import { indexAwaitingCommit } from './quorum-progress.js';
 
 /** "Which servers are enough to commit this entry?", about a leader that needs two majorities. */

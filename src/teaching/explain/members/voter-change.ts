@@ -1,58 +1,25 @@
 import { ageOf } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
 import {
-  isVoter,
   newestVoterSet,
   EMPTY_CONFIGURATION,
   type Configuration,
-  type NodeId,
   type VoterSets,
 } from '../../../core/raft/configuration.js';
-import {
-  configurationOf,
-  hasFixedMembers,
-  lastLogTerm,
-  type RaftNode,
-} from '../../../core/raft/node.js';
+import { configurationOf, hasFixedMembers, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum } from '../../../core/raft/quorum.js';
 import { wasEverCommitted } from '../../../core/safety/safety-state.js';
-import { isServerRunning, wasNeverReached } from '../../../core/server/raft-server.js';
-import { findLeader, type World } from '../../../core/simulation/world.js';
-
-export type NodeIds = readonly NodeId[];
+import { isServerRunning } from '../../../core/server/raft-server.js';
+import {
+  areSameVoterSets,
+  findReferenceNode,
+  isSameNodeSet,
+  latestVoters,
+  type NodeIds,
+} from './displayed-configuration.js';
 
 /** The voters before and after a change. */
 export type VoterChange = readonly [old: NodeIds, next: NodeIds];
-
-export const withoutNodes = (ids: NodeIds, others: NodeIds): NodeIds =>
-  ids.filter((id) => !others.includes(id));
-
-export const isSameNodeSet = (a: NodeIds, b: NodeIds): boolean =>
-  a.length === b.length && withoutNodes(a, b).length === 0;
-
-export const areSameVoterSets = (a: VoterSets, b: VoterSets): boolean =>
-  a.length === b.length && a.every((set, i) => isSameNodeSet(set, b[i] ?? []));
-
-const latestVoters = (node: RaftNode) => newestVoterSet(configurationOf(node));
-
-/**
- * Returns the node whose configuration the diagrams show: the leader, or else the member with the most up-to-date log.
- */
-function findReferenceNode(world: World): RaftNode | undefined {
-  const members = world.servers.filter(
-    (server) => !wasNeverReached(server) && latestVoters(server.node).length > 0,
-  );
-  const [newest] = members.toSorted(
-    ({ node: { log: a } }, { node: { log: b } }) =>
-      lastLogTerm(b) - lastLogTerm(a) || b.length - a.length,
-  );
-  return (findLeader(world) ?? newest)?.node;
-}
-
-export function displayedConfiguration(world: World): Configuration {
-  const reference = findReferenceNode(world);
-  return reference === undefined ? EMPTY_CONFIGURATION : configurationOf(reference);
-}
 
 /** The change that a configuration makes; null if the voters stay the same. */
 function voterChangeBetween(before: Configuration, now: Configuration): VoterChange | null {
@@ -123,12 +90,4 @@ export function findVoterChange(moment: Moment, lingerMs: number): VoterChange |
     findRivalVoterSets(running) ??
     recentChange(reference, moment, lingerMs)
   );
-}
-
-export function membershipRoleOf(
-  members: Configuration,
-  id: NodeId,
-): 'voter' | 'learner' | 'outsider' {
-  if (isVoter(members, id)) return 'voter';
-  return members.learners.includes(id) ? 'learner' : 'outsider';
 }

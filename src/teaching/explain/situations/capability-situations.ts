@@ -9,13 +9,13 @@ import {
 } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
+import { areSameVoterSets } from '../members/displayed-configuration.js';
 import {
   tallyPendingEntry,
   tallyPerVoterSet,
   downVotersNeededForQuorum,
   isShortOfMajority,
 } from '../voter-tallies.js';
-import { areSameVoterSets } from '../members/voter-change.js';
 import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
 import type { ClusterSituation, CandidateTally } from './situation-types.js';
 

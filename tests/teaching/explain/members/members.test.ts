@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import {
+  displayedConfiguration,
+  type NodeIds,
+} from '../../../../src/teaching/explain/members/displayed-configuration.js';
+import {
   quizExampleGroups,
   quizOutcome,
   findQuorumQuiz,
   quizStartEvent,
   commandsToTryQuizAnswer,
 } from '../../../../src/teaching/explain/members/quorum-quiz.js';
-import {
-  findVoterChange,
-  displayedConfiguration,
-  type NodeIds,
-} from '../../../../src/teaching/explain/members/voter-change.js';
+import { findVoterChange } from '../../../../src/teaching/explain/members/voter-change.js';
 import { leaderQuorumContact } from '../../../../src/teaching/explain/members/leader-quorum-contact.js';
 import { quorumProgressIn } from '../../../../src/teaching/explain/members/quorum-progress.js';
 import {

@@ -104,13 +104,6 @@ export function toggleOneWayCutAction({ cuts }: World, from: NodeId, to: NodeId)
   return { name, command: { do: name, from, to } };
 }
 
-/** Cuts a link in both directions, or heals it if either direction is cut. */
-export function toggleLinkCutAction({ cuts }: World, from: NodeId, to: NodeId): Action {
-  const isCut = cuts.includes(linkName(from, to)) || cuts.includes(linkName(to, from));
-  const name = isCut ? 'heal' : 'cut';
-  return { name, command: { do: name, from, to, both: true } };
-}
-
 const MESSAGE_DELAY_MS = 50;
 
 export function messageActions({ id: exchange, lost }: Exchange): readonly Action[] {

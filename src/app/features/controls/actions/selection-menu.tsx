@@ -12,15 +12,11 @@ import {
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useFaultWords } from '../faults/words.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import {
-  toggleOneWayCutAction,
-  toggleLinkCutAction,
-  messageActions,
-  SHORTCUTS,
-} from './selection-actions.js';
+import { toggleOneWayCutAction, messageActions, SHORTCUTS } from './selection-actions.js';
 import { LinkLatencyField } from './link-latency-field.js';
 import { RetryButtons } from './retry-buttons.js';
 import { ServerActionButtons } from './server-action-buttons.js';
+import { toggleLinkCutAction } from './toggle-link.js';
 import { useMenuAnchor } from './use-menu-anchor.js';
 import { mainViewOf } from '../../../store/modes/authored-picture.js';
 import './selection-menu.css';

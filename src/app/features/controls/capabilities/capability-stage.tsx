@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import {
   displayedConfiguration,
   isSameNodeSet,
-  type VoterChange,
-} from '../../../../teaching/explain/members/voter-change.js';
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { newestVoterSet } from '../../../../core/raft/configuration.js';
 import type { AppState } from '../../../store/state/app-state.js';

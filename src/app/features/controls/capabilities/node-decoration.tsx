@@ -1,8 +1,6 @@
+import { membershipRoleOf } from '../../../../teaching/explain/members/displayed-configuration.js';
 import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
-import {
-  membershipRoleOf,
-  type VoterChange,
-} from '../../../../teaching/explain/members/voter-change.js';
+import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import type { CapabilityLabelWords } from '../../../../i18n/en/capability-labels.js';
 import type { Words } from '../../../../i18n/en/words.js';
@@ -12,16 +10,15 @@ import { canLead } from '../../../../core/raft/quorum.js';
 import {
   isServerRunning,
   wasNeverReached,
-  type RaftServer,
   mayBeUp,
+  type RaftServer,
 } from '../../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 import { capitalizeName } from '../../../ui/formatting.js';
-import type { MembershipDraft } from '../members/draft-plan.js';
+import { needsNewCluster, type MembershipDraft } from '../members/draft-plan.js';
 import type { QuorumGuess } from '../members/member-selection.js';
 import type { NodeDecoration } from '../../../diagrams/stage/node-disc.js';
 import { LeaderCrownGauge, LeaseCountdownText } from './lease-gauge.js';
-import { needsNewCluster } from '../members/draft-plan.js';
 
 /** Decorates a pre-candidate, a leader that transfers leadership, and a leader with a read, a lease or CheckQuorum. */
 export function capabilityDecoration(

@@ -6,13 +6,13 @@
  * and the committed writes are repeated in it where possible.
  */
 import {
+  displayedConfiguration,
+  isSameNodeSet,
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import {
   replayWithSpareServer,
   type RunWithSpareServer,
 } from '../../../../teaching/explain/members/replay-with-spare-server.js';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-} from '../../../../teaching/explain/members/voter-change.js';
 import { membersOf, newestVoterSet } from '../../../../core/raft/configuration.js';
 import { isValidClusterSize, type World } from '../../../../core/simulation/world.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';

@@ -1,13 +1,13 @@
-import {
-  displayedConfiguration,
-  withoutNodes,
-} from '../../../../teaching/explain/members/voter-change.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { membersOf, newestVoterSet } from '../../../../core/raft/configuration.js';
 import { whyCannotChangeMembers } from '../../../../core/raft/membership-change.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
+import {
+  displayedConfiguration,
+  withoutNodes,
+} from '../../../../teaching/explain/members/displayed-configuration.js';
 import { useApp, useIsLive, useWords, useAppState } from '../../../ui/app-context.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { startDraftedMembershipChange } from './draft-actions.js';

@@ -1,9 +1,9 @@
+import { newestVoterSet } from '../../../../core/raft/configuration.js';
+import { rulesOf } from '../../../../core/simulation/world.js';
 import {
   displayedConfiguration,
   withoutNodes,
-} from '../../../../teaching/explain/members/voter-change.js';
-import { newestVoterSet } from '../../../../core/raft/configuration.js';
-import { rulesOf } from '../../../../core/simulation/world.js';
+} from '../../../../teaching/explain/members/displayed-configuration.js';
 import { useApp, useWorldIgnoringTimers, useIsLive } from '../../../ui/app-context.js';
 import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
 import {

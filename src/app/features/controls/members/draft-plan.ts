@@ -1,13 +1,13 @@
 import { parseKvCommand } from '../../../../core/kv/command.js';
 import {
+  displayedConfiguration,
+  isSameNodeSet,
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import {
   planMembershipChange,
   type MembershipChangeMethod,
   type MembershipPlan,
 } from '../../../../teaching/explain/members/membership-plan.js';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-} from '../../../../teaching/explain/members/voter-change.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,

@@ -1,17 +1,17 @@
 import { createStore, useStore, type StoreApi } from 'zustand';
 import {
+  displayedConfiguration,
+  withoutNodes,
+  type NodeIds,
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import {
   allVotersOfChange,
   quizOutcome,
   quizStartEvent,
   commandsToTryQuizAnswer,
   type QuorumQuiz,
 } from '../../../../teaching/explain/members/quorum-quiz.js';
-import {
-  displayedConfiguration,
-  findVoterChange,
-  withoutNodes,
-  type NodeIds,
-} from '../../../../teaching/explain/members/voter-change.js';
+import { findVoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { withNodeToggled } from '../../../../teaching/explain/members/membership-plan.js';
 import type { Moment } from '../../../../core/history/moment.js';
 import { isChangingMembers } from '../../../../core/raft/membership-change.js';

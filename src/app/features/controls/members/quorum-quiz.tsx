@@ -1,15 +1,15 @@
 import { useEffect } from 'react';
 import {
+  displayedConfiguration,
+  isSameNodeSet,
+  withoutNodes,
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import {
   allVotersOfChange,
   quizExampleGroups,
   quizOutcome,
   findQuorumQuiz,
 } from '../../../../teaching/explain/members/quorum-quiz.js';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-  withoutNodes,
-} from '../../../../teaching/explain/members/voter-change.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import { hasQuorum, tallyVoterSet } from '../../../../core/raft/quorum.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';

@@ -1,8 +1,8 @@
 import {
   isSameNodeSet,
-  type VoterChange,
   type NodeIds,
-} from '../../../../teaching/explain/members/voter-change.js';
+} from '../../../../teaching/explain/members/displayed-configuration.js';
+import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { quorumProgressIn } from '../../../../teaching/explain/members/quorum-progress.js';
 import type { Moment } from '../../../../core/history/moment.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';

@@ -1,5 +1,5 @@
-import type { NodeIds } from '../../../../teaching/explain/members/voter-change.js';
 import type { VoterSets } from '../../../../core/raft/configuration.js';
+import type { NodeIds } from '../../../../teaching/explain/members/displayed-configuration.js';
 import { MajorityTallies } from '../../../diagrams/log/majority-tallies.js';
 import { useMembershipChangeWords } from './hooks.js';
 

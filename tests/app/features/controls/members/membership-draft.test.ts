@@ -16,7 +16,7 @@ import {
 import { describeVoterSetCount } from '../../../../../src/app/features/controls/members/voter-set-groups.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import type { CapabilityName } from '../../../../../src/core/raft/capabilities.js';
-import { displayedConfiguration } from '../../../../../src/teaching/explain/members/voter-change.js';
+import { displayedConfiguration } from '../../../../../src/teaching/explain/members/displayed-configuration.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { words } from '../../../../support/words.js';
 
