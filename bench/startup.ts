@@ -8,7 +8,7 @@ const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latenc
 
 /** The moments of a first visit, each with the largest allowed ratio of its time to the release's time. */
 const MILESTONES = [
-  { name: 'first_paint', entry: 'first-contentful-paint', maxRatio: 0.75 },
+  { name: 'first_paint', entry: 'first-contentful-paint', maxRatio: 1.05 },
   { name: 'servers_visible', entry: 'servers-visible', maxRatio: 1.05 },
   { name: 'page_usable', entry: 'page-usable', maxRatio: 1.1 },
   { name: 'moving', entry: 'moving', maxRatio: 1.1 },

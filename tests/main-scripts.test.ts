@@ -12,12 +12,7 @@ beforeAll(async () => {
 });
 
 /** Runs the script in the head of `index.html`, and returns the files that it requests. */
-function listEarlyRequests({
-  address = '/',
-  hidden = false,
-  responseMs = 60,
-  globals = {},
-}): readonly string[] {
+function listEarlyRequests({ address = '/', hidden = false, globals = {} }): readonly string[] {
   const requested: string[] = [];
   const baseURI = 'https://raftarium.example/';
   const window = {};
@@ -28,7 +23,6 @@ function listEarlyRequests({
     window,
     parent: window,
     location: new URL(address, baseURI),
-    performance: { getEntriesByType: () => [{ requestStart: 500 }], now: () => 500 + responseMs },
     navigator: { language: 'en' },
     matchMedia: () => ({ matches: false }),
     document: {
@@ -52,7 +46,6 @@ it.each([
   ['a lesson', { address: '/lesson/majority/' }],
   ['a shared run', { address: '/#run=abc' }],
   ['a background tab', { hidden: true }],
-  ['a slow network', { responseMs: 61 }],
   ['a frame', { globals: { parent: {} } }],
   ['a saved tab', { globals: { sessionStorage: { 'raftarium.run': '' } } }],
   ['a later visit', { globals: { localStorage: { getItem: () => '{"newcomer":false}' } } }],

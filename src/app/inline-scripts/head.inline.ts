@@ -3,12 +3,6 @@ import type { Preferences } from '../store/state/preferences.js';
 import { recordEarlyVisit } from './early-visit.js';
 import { requestMainScripts } from './file-requests.js';
 
-/**
- * If the page took longer than this to arrive, the scripts come after the prerendered picture anyway. Then their
- * download starts at once, and only their execution waits.
- */
-const FAST_RESPONSE_MS = 60;
-
 const query = new URLSearchParams(location.search);
 const isHomePage =
   parent === window &&
@@ -27,7 +21,7 @@ const isFirst =
   isHomePage &&
   preferences.newcomer !== false &&
   !matchMedia('(prefers-reduced-motion: reduce)').matches;
-if (!isFirst || document.hidden || isNetworkSlow()) requestMainScripts();
+if (!isFirst || document.hidden) requestMainScripts();
 
 const language = query.get('lang') ?? preferences.language ?? navigator.language.slice(0, 2);
 recordEarlyVisit({ isFirst, language: language === 'zh' ? 'zh' : 'en' });
@@ -57,9 +51,4 @@ function isTabSaved(): boolean {
     // If storage is blocked, nothing is saved.
     return false;
   }
-}
-
-function isNetworkSlow(): boolean {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return performance.now() - (navigation?.requestStart ?? 0) > FAST_RESPONSE_MS;
 }
