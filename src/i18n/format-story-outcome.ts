@@ -9,11 +9,10 @@ import {
   lossReasonPhrases,
   splitCountPhrase,
 } from './describe/election-outcomes.js';
-import { qualifiedCommandPhrase } from './describe/phrase-parts.js';
 import type { StoryWords } from './en/story.js';
 import { withoutFullStop, type StoryLine } from './format-story-event.js';
-import { formatPhrase, formatPhrases, type PhraseTemplates } from './phrases.js';
-import { commandInSentence } from './short-command-formats.js';
+import { formatWriteName } from './format-write-name.js';
+import { formatPhrases, type PhraseTemplates } from './phrases.js';
 
 /** More writes than this are counted instead of named. */
 const MAX_NAMED_WRITES = 3;
@@ -72,13 +71,7 @@ const nameWrites = (
 ): string =>
   writes.length > MAX_NAMED_WRITES
     ? words.writes(writes.length)
-    : facts.grammar.list(
-        writes.map((write) =>
-          write.qualifier === undefined
-            ? commandInSentence(write.command)
-            : formatPhrase(facts, qualifiedCommandPhrase(write, write.qualifier)),
-        ),
-      );
+    : facts.grammar.list(writes.map((write) => formatWriteName(write, facts)));
 
 /** Names every server that deleted entries, and the entries too if they all deleted the same range. */
 function describeDeletions(

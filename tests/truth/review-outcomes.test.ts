@@ -94,6 +94,13 @@ describe('Story and Space-time', { tags: 'slow' }, () => {
     expect(lanes).toContain(`${leader} rules out 2 writes: they are lost`);
   });
 
+  it('say which of two equal commands is lost', () => {
+    const { worlds, lanes } = review([isolate('S1', 'S2'), write(2, 'S1')], [write(2)]);
+    const [lost, kept] = ['S1', 'S3'].map((id) => nodeOf(worlds[2], id).log.at(1));
+    expect(lost!.command).toBe(kept!.command);
+    expect(lanes.join()).toContain(`rules out x = 2 from term ${lost!.term}: it is lost`);
+  });
+
   it('give one reason for a series of elections without a majority', () => {
     const { story } = review([isolate('S2')]);
     expect(story).toEqual(['S2 cannot win term 2 for now: S2 cannot reach a majority']);

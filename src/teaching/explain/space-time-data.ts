@@ -12,7 +12,7 @@ import { FlightRecorder } from './flight-recorder.js';
 import { currentFlightOf, messageKeyOf, type MessageFlight } from './message-flights.js';
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
-import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome, StoredWrite } from '../../core/history/outcomes/outcome-types.js';
 import type { MissingMajority } from '../../core/history/majority-outlook.js';
 import { lacksMajority, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { shownEntryOf, shownExchangeOf } from '../../core/history/placeholder-command.js';
@@ -60,7 +60,7 @@ export type SpaceTimeNodeEvent = {
       readonly kind: 'defeat';
       readonly reason: 'split' | MissingMajority | 'too-few-votes' | 'too-few-for-now';
     }
-  | { readonly kind: 'stuck-write' | 'lost-write'; readonly commands: readonly string[] }
+  | { readonly kind: 'stuck-write' | 'lost-write'; readonly writes: readonly StoredWrite[] }
   | { readonly kind: 'crash' | 'restart' | 'step-down' | 'read' | 'members' }
 );
 
@@ -317,8 +317,7 @@ function toFailureEvents(outcome: RunOutcome): readonly SpaceTimeNodeEvent[] {
     return [{ at, event, node: outcome.candidate, kind: 'defeat', reason }];
   }
   if (kind !== 'stuck-write' && kind !== 'lost-write') return [];
-  const commands = outcome.writes.map(({ command }) => command);
-  return [{ at, event, node: outcome.leader, kind, commands }];
+  return [{ at, event, node: outcome.leader, kind, writes: outcome.writes }];
 }
 
 function toLaneEvent(fact: Fact, { time: at, events: event }: World): SpaceTimeNodeEvent | null {

@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
+import { formatWriteName } from '../../../i18n/format-write-name.js';
 import {
-  type MessageFlight,
   currentFlightOf,
   reachesReceiver,
+  type MessageFlight,
 } from '../../../teaching/explain/message-flights.js';
 import type { SpaceTimeNodeEvent } from '../../../teaching/explain/space-time-data.js';
 import { isRead } from '../../../core/server/read-modes.js';
@@ -40,7 +41,7 @@ export function describeMessageFlight(flight: MessageFlight, words: SpaceTimeDia
 /** A short label for an event. */
 export function laneEventLabel(
   event: SpaceTimeNodeEvent,
-  { spaceTime }: SpaceTimeDiagramWords,
+  { spaceTime, facts }: SpaceTimeDiagramWords,
 ): string {
   const { events } = spaceTime;
   switch (event.kind) {
@@ -66,7 +67,7 @@ export function laneEventLabel(
       return events.defeat[event.reason];
     case 'stuck-write':
     case 'lost-write':
-      return events[event.kind](commandInSentence(event.commands[0] ?? ''), event.commands.length);
+      return events[event.kind](formatWriteName(event.writes[0]!, facts), event.writes.length);
     case 'transfer':
       return events.transfer(event.to);
     case 'step-down':
