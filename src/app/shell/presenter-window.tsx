@@ -1,6 +1,7 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { presenterWords } from '../../i18n/catalogs/presenter.js';
+import { mirrorStyleSheets } from '../features/presenting/presenter/mirror-style-sheets.js';
 import { isOnDetour } from '../store/modes/detour.js';
 import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js';
 import { headlineForMoment } from '../diagrams/headline/headline-content.js';
@@ -14,7 +15,6 @@ import {
 } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from './run-title.js';
-import '../features/course/scenarios/scenarios.css';
 import { useStopHeadline } from '../features/course/scenarios/stop-headline.js';
 import { StoryItemText } from '../features/panels/story/story-row.js';
 import { localizeText } from '../../i18n/localized-text.js';
@@ -24,10 +24,7 @@ import { SheetToggleButton } from '../ui/sheet-button.js';
 import { PageModeBar } from './page-mode-bar.js';
 import { SheetFrame } from './sheets/sheet-frame.js';
 import { PlaybackBar } from '../features/controls/playback/playback-bar.js';
-import {
-  keepPresenterWindowForReload,
-  mirrorStyleSheets,
-} from '../features/presenting/presenter/presenter-window-lifecycle.js';
+import { keepPresenterWindowForReload } from '../features/presenting/presenter/presenter-window-lifecycle.js';
 import { NextClassItemTitle } from '../features/presenting/class/class-menu.js';
 import { PresenterNotes } from '../features/presenting/presenter/presenter-notes.js';
 import { activePanelToolName, lessonProgressOf } from '../store/state/app-state.js';
@@ -43,6 +40,7 @@ import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';
 import { skippedHeadline } from '../diagrams/headline/quiet-headline.js';
+import '../features/course/scenarios/scenarios.css';
 import './layout/presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;

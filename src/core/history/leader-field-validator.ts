@@ -1,5 +1,5 @@
 import type { NodeId } from '../raft/node.js';
-import { findInitialLeaderProblem } from '../simulation/initial-leader.js';
+import { findInitialLeaderProblem } from '../simulation/initial-leader-problem.js';
 import { createWorld, type Origin } from '../simulation/world.js';
 import {
   childJsonPath,

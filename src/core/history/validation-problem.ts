@@ -1,5 +1,5 @@
 import type { ExpressionError } from '../edits/expression-error.js';
-import type { InitialLeaderProblem } from '../simulation/initial-leader.js';
+import type { InitialLeaderProblem } from '../simulation/initial-leader-problem.js';
 import type { SimulationSettings } from '../simulation/settings.js';
 
 /** Kinds of values that a path can require. */

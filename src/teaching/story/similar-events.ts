@@ -2,10 +2,6 @@
 import { ageOf } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { RunEvent } from '../annotations/annotation-types.js';
-import { eventsLike, type RecentEvents } from '../annotations/highlight.js';
-import { findLastFact, isAction } from '../explain/recent-facts.js';
-import { factTrait } from '../../core/history/fact-traits.js';
 import { QUICK_REPEAT_MS } from '../episodes/latest-action.js';
 
 /** Returns the values in which the decisions of two servers must agree, so that one sentence can describe both. */
@@ -53,15 +49,4 @@ export function areSimilarEvents(earlier: Moment, later: Moment): boolean {
     decisions === decisionsAt(later) &&
     ageOf({ at, event }, later) <= QUICK_REPEAT_MS
   );
-}
-
-/** Lists the events that a stop at `latest` explains: the similar ones since the last action or result. */
-export function eventsOfStop(latest: RunEvent, recent: RecentEvents): RecentEvents {
-  const since = findLastFact(
-    latest.moment,
-    (fact, timed) =>
-      timed.event < latest.after.events &&
-      (isAction(timed) || factTrait(fact, 'episode') === 'result'),
-  );
-  return eventsLike(latest, recent).filter(({ after }) => after.events >= (since?.event ?? 0));
 }

@@ -37,10 +37,10 @@ import type {
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { HighlightTarget } from '../../../teaching/scenarios/highlight-target.js';
+import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { canSteppingStopAt } from './step-targets.js';
-import { eventsOfStop } from '../../../teaching/story/similar-events.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
