@@ -93,7 +93,7 @@ test('The address bar names the open scenario, and a reload keeps the position',
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/scenario/figure-8/');
+  await app.open('/scenario/figure-8/');
   await expect(page).toHaveTitle('Figure 8 · Raftarium');
   await expect(app.nodes()).toHaveCount(5);
   await app.openScenario(words.scenarios.descriptions['split-vote'].title);

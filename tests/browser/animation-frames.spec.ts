@@ -32,7 +32,7 @@ test('All parts of an animation frame show the same moment, at every speed', asy
   await expect(app.playButton).toBeVisible();
   /** Advances the fake clock until a lazily loaded part has arrived. */
   const runClockUntil = (hasArrived: () => Promise<boolean>) =>
-    expect.poll(() => page.clock.runFor(100).then(hasArrived)).toBe(true);
+    expect.poll(() => page.clock.runFor(100).then(hasArrived), { intervals: [100] }).toBe(true);
   await runClockUntil(() => page.evaluate(() => 'raftarium' in window));
   const raftarium = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
   for (const command of STORM) {

@@ -3,6 +3,7 @@ import { words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
 import { LectureByHand } from './support/lecture-by-hand.js';
+import { RaftariumPage } from './support/raftarium-page.js';
 
 test('By hand, Space-time holds a whole write with its interval, and its broadcast is a fan', async ({
   app,
@@ -47,7 +48,7 @@ test('A link opens no menu, and on a phone it plays its run from the start to it
 
   const phone = await context.newPage();
   await phone.setViewportSize({ width: 390, height: 664 });
-  await phone.goto(link);
+  await new RaftariumPage(phone).open(link);
   const watch = phone.getByRole('button', { name: words.page.headline.watchFromStart });
   await expect(watch).toBeInViewport({ ratio: 1 });
   await expect(phone.locator('.node.selected')).toHaveCount(1);
