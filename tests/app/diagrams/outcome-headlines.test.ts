@@ -215,3 +215,19 @@ it('The headline and Story say which of two equal commands is lost', () => {
   );
   expect(rows).toEqual(['x = 2 from term 1 is lost']);
 });
+
+it('The headline gives the index of a command that was repeated in its own term and in another', () => {
+  const moves = [
+    write(2),
+    30,
+    timeOut('S2'),
+    50,
+    write(2, 'S2'),
+    30,
+    isolate('S2'),
+    write(2, 'S2'),
+  ];
+  expect(playing([...moves, timeOut('S3'), 50, write(3, 'S3'), 30]).why).toContain(
+    'x = 2 (entry 3) is lost',
+  );
+});

@@ -54,6 +54,17 @@ it('A caption counts the entries that do not fit', () => {
   ]);
 });
 
+it('A caption counts the omitted entries of each group separately', () => {
+  const groups = listCommands(
+    [1, 6],
+    (index) => range(index).map((term) => ({ text: 'x=1', term })),
+    en.log,
+  );
+  const [short, long] = fitCaption(groups, 25, en.log);
+  expect(short?.omitted).toBe(0);
+  expect(long?.omitted).toBeGreaterThan(0);
+});
+
 it.each(['SET d = 5', 'SET x = 100', 'SET owner = alice', ''])(
   'The live entry "%s" shares its slot only if its command and term stay whole',
   { tags: 'slow' },

@@ -204,3 +204,13 @@ it('gives the note that was typed in Share to the stop at its moment', async () 
   const { events } = editor.page.playhead().moment.world;
   expect(shownStops(editor).filter(({ why }) => why)).toMatchObject([{ events, why: 'Look here' }]);
 });
+
+it('redoes several changes in their original order', async () => {
+  const editor = await editRun();
+  typeAt(editor, 1, 'A');
+  typeAt(editor, 2, 'B');
+  for (const direction of ['undo', 'undo', 'redo'] as const) await editor.step(direction);
+  expect(typedHeadlines(editor)).toEqual(['A']);
+  await editor.step('redo');
+  expect(typedHeadlines(editor)).toEqual(['A', 'B']);
+});

@@ -120,6 +120,12 @@ describe.each([2, -1])('A duplicate of stop %i', (position) => {
   });
 });
 
+it('selects the copy of a duplicated stop', async () => {
+  const editor = await editRun();
+  duplicateStop(editor, 2);
+  expect(currentStop(editor.state.scratch!.store.getState())?.number).toBe(3);
+});
+
 it('gives an added stop an explanation', async () => {
   const editor = await editRun();
   editor.state.scratch?.seekBy(5);
