@@ -34,10 +34,12 @@ const LABEL_SIZE = { padding: 0.1, halfHeight: 0.58 };
 const MAX_UNJOINED_GAP = 0.7;
 /** A label is left out if it would be further from its message than this. */
 const MAX_GAP = 5;
+/** A label is preferably this much nearer to its own message than to any other. */
+const AMPLE_LEAD = 1;
 const TRAIL_HALF_WIDTH = 0.45;
 
 /** The cost per em of each flaw in a label's position. An em of distance from the message costs 1. */
-const COST = { covering: 200, onTrail: 3, nearerToOther: 2, offCentre: 0.2 };
+const COST = { covering: 200, onTrail: 3, nearerToOther: 30, offCentre: 0.2 };
 const SECOND_LINE_COST = 1;
 
 /**
@@ -73,22 +75,43 @@ function findBestPlace(
   const { em, outerRadius } = obstacles.geometry;
   const own = placed.find((one) => one.message === message) as PlacedStageMessage;
   const occupied = [...placed.map(({ box }) => box), ...taken];
+  // The label also describes the other copies of a broadcast, and nobody takes it for that of a pale message.
   const rivals = placed
-    .filter(({ message: { part } }) => part !== message.part && part !== 'unrelated')
+    .filter(
+      ({ message: other }) =>
+        other.part !== 'unrelated' &&
+        (other.part !== message.part || other.glyph.kind !== message.glyph.kind),
+    )
     .map(({ box }) => box);
-  const trail = placed.flatMap((one) => (one.message.part === 'cause' ? trailBoxes(one, em) : []));
+  const trail = placed.flatMap((one) =>
+    one === own || one.message.part === 'cause' ? trailBoxes(one, em) : [],
+  );
 
   const gapTo = (others: readonly MovableBox[], box: MovableBox): number =>
     others.reduce((gap, other) => Math.min(gap, gapBetween(box, other) / em), Infinity);
   const clearanceOf = (box: MovableBox): number =>
     Math.min(gapToObstacles(box, obstacles, outerRadius) / em, gapTo(occupied, box));
   const distanceOf = (box: MovableBox): number => gapBetween(box, own.box) / em;
+  /** How much nearer a label is to its message than to any rival. Both its edge and its centre count. */
+  const leadOf = (box: MovableBox): number => {
+    const fromCentre = ({ x, y }: Point): number =>
+      Math.sqrt((x - box.x) ** 2 + (y - box.y) ** 2) / em;
+    return rivals.reduce(
+      (lead, rival) => Math.min(lead, fromCentre(rival) - fromCentre(own.box)),
+      gapTo(rivals, box) - distanceOf(box),
+    );
+  };
   const costs: readonly PositionCost[] = [
     (box) =>
       distanceOf(box) +
       (COST.offCentre * (Math.abs(box.x - own.box.x) / 2 + Math.abs(box.y - own.position.y))) / em,
+    (box) => {
+      const lead = leadOf(box);
+      return (
+        COST.nearerToOther * Math.max(0, SEPARATION_EM - lead) + Math.max(0, AMPLE_LEAD - lead)
+      );
+    },
     (box) => COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)),
-    (box) => COST.nearerToOther * Math.max(0, distanceOf(box) + SEPARATION_EM - gapTo(rivals, box)),
     (box) => COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)),
   ];
 
@@ -100,6 +123,8 @@ function findBestPlace(
   });
   const { lines, box } = forms.reduce((best, form) => (form.cost < best.cost ? form : best));
   const gap = distanceOf(box);
+  // Only the cause of a step keeps its label on a stage that is too crowded for an unambiguous position.
+  if (leadOf(box) < 0 && message.part !== 'cause') return null;
   const isAdjacent = gap <= MAX_UNJOINED_GAP;
   const connector = isAdjacent
     ? null
