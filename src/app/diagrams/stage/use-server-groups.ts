@@ -5,8 +5,9 @@ import type { World } from '../../../core/simulation/world.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
 import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { findNetworkSides } from '../../../teaching/annotations/network-sides.js';
-import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
+import { plannedPartitionGroupsOf, type AppState } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import {
@@ -37,7 +38,7 @@ export function useServerGroups(
  */
 function useTintedGroups(world: World, voterSets: readonly ServerGroup[]): readonly ServerGroup[] {
   const words = useWords();
-  const isAsking = useAppState(hasOpenLessonQuestion);
+  const hidesNotes = useAppState(hidesSideNotes);
   const planned = useAppState(({ tool }) => plannedPartitionGroupsOf(tool));
   const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   const proof = useDeepEqualSlice(({ moment }) => {
@@ -58,6 +59,21 @@ function useTintedGroups(world: World, voterSets: readonly ServerGroup[]): reado
   if (voterSets.length > 0) return voterSets;
   if (proof?.kind === 'majorities') return voterGroupsOfRivalLeaders(proof, isCountDoubtful, words);
   const groups = serverGroupsOfPartition(findNetworkSides(world), words);
-  // Hide the notes during a lesson's question, which is often about which side has a majority.
-  return isAsking ? groups.map((group) => ({ ...group, forms: [] })) : groups;
+  return hidesNotes ? groups.map((group) => ({ ...group, forms: [] })) : groups;
+}
+
+/**
+ * Returns whether the sides of a partition have no notes. A lesson's question is often about which side has a majority.
+ * A leader in a minority can commit with the help of earlier replies, and "no majority" would seem to deny that.
+ */
+export function hidesSideNotes(state: AppState): boolean {
+  const fact = visibleHighlight(state)?.latest.fact;
+  return (
+    hasOpenLessonQuestion(state) ||
+    (fact?.kind === 'committed' &&
+      !fact.despite &&
+      findNetworkSides(state.moment.world).some(
+        ({ ids, isMajority }) => !isMajority && ids.includes(fact.node),
+      ))
+  );
 }

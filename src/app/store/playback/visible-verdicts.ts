@@ -2,7 +2,7 @@ import { verdictsOf, type Verdict } from '../../../i18n/describe/verdicts.js';
 import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations, visibleHighlight } from './visible-highlight.js';
 import { hasOpenLessonQuestion, isAwaitingQuizAnswer } from '../modes/is-awaiting-quiz-answer.js';
-import { partsHiddenByLesson } from '../modes/lesson-view.js';
+import { currentLessonStep, partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
 
 /**
@@ -15,6 +15,14 @@ const hidesVerdicts = (state: AppState): boolean =>
   hasOpenLessonQuestion(state) ||
   partsHiddenByLesson(state).includes('commit');
 
+/** Moves the refusals by the servers that a lesson's step is about to the end, because a phone shows only the last. */
+function withSubjectLast(verdicts: readonly Verdict[], state: AppState): readonly Verdict[] {
+  const about = currentLessonStep(state)?.about;
+  const rankOf = ({ node, tone }: Verdict): number =>
+    about && 'servers' in about && tone === 'refusal' && about.servers.includes(node) ? 1 : 0;
+  return verdicts.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
 /**
  * Returns the verdicts (short descriptions of what each server decided) to display beside the logs. While the run is
  * playing and not at a scenario stop, there is less time to read, so each verdict omits the values that the server
@@ -23,7 +31,7 @@ const hidesVerdicts = (state: AppState): boolean =>
 export function visibleVerdicts(state: AppState): readonly Verdict[] {
   const highlight = visibleHighlight(state);
   if (highlight === null || hidesVerdicts(state)) return [];
-  if (!state.playing || state.isAtStop) return verdictsOf(highlight);
+  if (!state.playing || state.isAtStop) return withSubjectLast(verdictsOf(highlight), state);
   if (!pausesForAnimations(state) || animationTimeScaleAt(state.speed) < 1) return [];
   return verdictsOf(highlight).map(({ node, event, phrase, tone }) => ({
     node,

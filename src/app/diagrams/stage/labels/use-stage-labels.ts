@@ -9,7 +9,11 @@ import {
 } from '../../../../teaching/annotations/server-annotations.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import { areElectionsScripted, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
+import {
+  areElectionsScripted,
+  currentLessonStep,
+  partsHiddenByLesson,
+} from '../../../store/modes/lesson-view.js';
 import { isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
 import { useWords } from '../../../ui/app-context.js';
 import { isLongCommand } from '../../../ui/shorten-command.js';
@@ -123,9 +127,14 @@ function shownCompetingTimers(state: AppState): readonly NodeId[] {
   return areHidden ? [] : findCompetingTimers(state.moment.world);
 }
 
-/** Returns the servers whose timers get an arc but no number. By hand, the numbers would never change. */
-function omittedCountdowns(state: AppState): readonly NodeId[] {
-  if (state.tool?.name === 'by-hand') return state.moment.world.servers.map(({ id }) => id);
+/**
+ * Returns the servers whose timers get an arc but no number. By hand, the numbers would never change. In a lesson's
+ * step whose marks omit them, they would distract from its subject.
+ */
+export function omittedCountdowns(state: AppState): readonly NodeId[] {
+  const marks = currentLessonStep(state)?.picture?.marks;
+  if (state.tool?.name === 'by-hand' || marks?.includes('countdowns') === false)
+    return state.moment.world.servers.map(({ id }) => id);
   const end = state.runDescription?.outline?.stops.at(-1)?.at;
   return end !== undefined && isFollowingScenarioStops(state)
     ? findTimersOutlastingScenario(state.moment.world, end)

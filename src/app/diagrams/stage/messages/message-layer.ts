@@ -8,7 +8,7 @@ import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
-import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, isMessageWithId, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
@@ -48,6 +48,8 @@ export interface MessageLayerState extends Required<MessageFilter> {
   readonly texts: readonly Box[];
   /** False if messages move too fast for anyone to read a label. */
   readonly labelsMovingMessages: boolean;
+  /** True if an author has listed the messages under discussion. A stopped picture then labels no other effect. */
+  readonly hasListedMessages: boolean;
   /** The ID of the exchange whose request a lesson quotes, or null. */
   readonly quoted: number | null;
   readonly vocabulary: LabelVocabulary;
@@ -135,11 +137,17 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   /** In a stopped picture, highlights and labels the message that caused the step, and labels one more of the subject. */
   function syncStillPicture(world: World, view: MessageLayerState): void {
     for (const erase of stillErasers) erase();
-    const { step, texts, vocabulary } = view;
+    const { step, texts, vocabulary, ofHighlight, hasListedMessages } = view;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const cause = placed.find(({ message }) => message.part === 'cause');
-    const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
+    const effects = drawn
+      .map(({ flight }) => flight)
+      .filter(
+        ({ part, exchange }) =>
+          part === 'effect' &&
+          (!hasListedMessages || ofHighlight.some((id) => isMessageWithId(exchange, id))),
+      );
     // The number of a cause reaches up to 1 em beyond its server's ring.
     const outerRadius = Math.max(
       geometry.outerRadius,
