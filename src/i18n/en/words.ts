@@ -279,6 +279,7 @@ export const en = {
     folded: (count: number) => `${count} ${count === 1 ? 'entry' : 'entries'}`,
     endsAt: (index: number) => `ends at ${index}`,
     endsAtShort: (index: number) => `to ${index}`,
+    conflictAt: (index: number) => `conflict at ${index}:`,
     entryAt: (index: number) => `entry ${index}:`,
     deletedBy: (ids: readonly string[]) => `${ids.join(', ')} deleted`,
     andMore: (count: number) => `and ${count} more`,

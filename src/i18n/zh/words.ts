@@ -261,6 +261,7 @@ export const zh: Words = {
     folded: (count) => `${count} 个条目`,
     endsAt: (index) => `到 ${index} 为止`,
     endsAtShort: (index) => `到 ${index}`,
+    conflictAt: (index) => `索引 ${index} 冲突：`,
     entryAt: (index) => `条目 ${index}：`,
     deletedBy: (ids) => `${ids.join('、')} 删除了`,
     andMore: (count) => `及另外 ${count} 个`,

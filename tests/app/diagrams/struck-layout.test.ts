@@ -46,10 +46,19 @@ it.each([
   },
 );
 
+it('A caption calls different entries at one index a conflict', () => {
+  const groups = listCommands(
+    [1, 2],
+    (index) => range(index).map((term) => ({ text: 'x=1', term })),
+    en.log,
+  );
+  expect(groups.map(({ heading }) => heading)).toEqual([en.log.entryAt(1), en.log.conflictAt(2)]);
+});
+
 it('A caption counts the entries that do not fit', () => {
   const groups = listCommands([4], () => range(6).map((term) => ({ text: 'x=1', term })), en.log);
   expect(fitCaption(groups, 40, en.log)).toEqual(groups);
-  expect(fitCaption(groups, 18, en.log)).toMatchObject([
+  expect(fitCaption(groups, 20, en.log)).toMatchObject([
     { labels: [{ text: 'x=1 t0' }, { text: 'x=1 t1' }], omitted: 4 },
   ]);
 });

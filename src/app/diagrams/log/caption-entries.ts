@@ -60,9 +60,8 @@ export function listCommands(
     const labels = all
       .filter(({ text, term }) => text !== '' && term >= 0)
       .map(({ text, term }) => ({ term, text: all.length > 1 ? `${text} t${term}` : text }));
-    return labels.length === 0
-      ? []
-      : { heading: words.entryAt(index), labels, isDeleted: false, omitted: 0 };
+    const heading = labels.length > 1 ? words.conflictAt(index) : words.entryAt(index);
+    return labels.length === 0 ? [] : { heading, labels, isDeleted: false, omitted: 0 };
   });
 }
 
