@@ -1,3 +1,4 @@
+import { stepsOfOpenRun } from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { marksOfAllTexts } from '../subject/authored-subject.js';
 
@@ -20,4 +21,14 @@ export function columnsOfTexts(state: AppState): ColumnsOfTexts {
     both: withCommit.flat().includes('votes'),
     next: all.flat().includes('nextIndex'),
   };
+}
+
+/** An author's text may refer to any column. Drafted stops show the logs as free play did when the run was staged. */
+export function needsAllSideColumns(state: AppState): boolean {
+  const { runDescription } = state;
+  const isDrafted = runDescription?.outline?.stops.every(
+    ({ place, explains, picture }) =>
+      place === 'start' || (explains !== undefined && picture?.marks === undefined),
+  );
+  return runDescription !== null && (isDrafted !== true || stepsOfOpenRun(state).length > 0);
 }

@@ -17,10 +17,12 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
   return name === undefined ? words.unnamed : words.next(localizeText(name, language));
 }
 
-/** The headline while the run plays to the next stop; null if no stop follows, or if it needs no hint. */
+/** The headline while the run plays to the next stop; null if no stop follows, or if the run's own headline may show. */
 export function nextStopHint(state: AppState, { language }: Words): string | null {
   const stop = nextStop(state);
-  return stop === null || stop.explains ? null : hintBeforeStop(stop, language);
+  // The run's own headline could give away the answer to a question that was typed over a generated one.
+  const isUnedited = stop?.explains !== undefined && stop.title === undefined;
+  return stop === null || isUnedited ? null : hintBeforeStop(stop, language);
 }
 
 /**

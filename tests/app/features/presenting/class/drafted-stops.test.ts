@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { needsAllSideColumns } from '../../../../../src/app/diagrams/log/columns-of-texts.js';
 import { indexVariableLabels } from '../../../../../src/app/diagrams/log/index-values.js';
 import { currentHeadline } from '../../../../../src/app/diagrams/headline/current-headline.js';
+import { enBetweenStops } from '../../../../../src/i18n/en/between-stops.js';
 import { loadedWords } from '../../../../../src/i18n/languages.js';
 import { subjectOf } from '../../../../../src/app/diagrams/subject/subject.js';
 import { documentWithStops } from '../../../../../src/app/features/course/scenarios/document-with-stops.js';
@@ -22,11 +24,11 @@ import {
   originOfLogs,
   TIMER_RACE,
   VOTE_SURVIVES_RESTART,
-  type StagedMove,
   openItemNamed,
   openMovesAsItem,
   statesAtStops,
   textAtStop,
+  type StagedMove,
 } from '../../../../support/drafted-class.js';
 import {
   crash,
@@ -247,6 +249,25 @@ describe('A run that is saved with its stops', () => {
     page.stepByStop(1);
     for (let now = 0; page.store.getState().isAtStop; now += 50) page.tick(50, now);
     expect(currentHeadline(page.store.getState(), loadedWords('en'))).toEqual(TYPED);
+  });
+
+  it('does not give away a typed question on the way to it', async () => {
+    const page = await editStops(await openMovesAsItem([400]), (stop) =>
+      stop.number === 2 ? withTypedText(stop) : stop,
+    );
+    page.goToStop(stopsOf(page)[1]!);
+    page.stepByStop(1);
+    for (let now = 0; page.store.getState().isAtStop; now += 50) page.tick(50, now);
+    expect(currentHeadline(page.store.getState(), loadedWords('en'))).toEqual({
+      title: enBetweenStops.unnamed,
+    });
+  });
+
+  it('lets long commands take the side columns, unless it is a written scenario', async () => {
+    const drafted = await editStops(await openMovesAsItem([400]), withTypedText);
+    const written = await openItemNamed('scenario/four-indexes');
+    expect(needsAllSideColumns(drafted.store.getState())).toBe(false);
+    expect(needsAllSideColumns(written.store.getState())).toBe(true);
   });
 
   it('starts at its first stop if the earlier ones are deleted', async () => {
