@@ -169,7 +169,10 @@ test('Typed logs are added from Share, and get a typed headline', async ({ app, 
   await app.open('/#logs=1,1,2/1,1/1');
   for (const name of [words.page.share.title, words.share.addToClass(classes.defaultName(1))])
     await button(page, name).click();
+  const pages = page.locator('.class-editor-strip button');
+  await pages.last().click();
   await headlineField(page).fill(QUESTION);
+  await expect(pages.first()).toHaveAttribute('aria-current', 'true');
   await button(page, editor.start).click();
   await expect(page.locator('.log-slide h1')).toHaveText(QUESTION);
   await page.keyboard.press('PageDown');

@@ -134,7 +134,7 @@ export const enPresenter = {
     hideAnswers: 'Hide the answers in print',
     add: 'Insert link',
     notALink:
-      'This is not a link to your own run, logs, lesson or class. Open your example, and copy its link from Share. Built-in lessons and scenarios are in the list above.',
+      'This is not a link to your own run, logs, lesson or class. Open your example, and copy its link from Share. To add logs, paste them into “Ask about any logs” first. Built-in lessons and scenarios are in the list above.',
     remote:
       'This link loads a file from a server, so it would not work offline. For a lesson, open the link, and copy a new one from Share.',
   },

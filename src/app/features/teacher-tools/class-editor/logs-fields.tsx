@@ -40,6 +40,8 @@ export function LogsFields({
       ...item,
       logs: logsTextOf({ question, hidden: hides ? LOG_ANSWER_NAMES : [] }),
     });
+  // The fields belong to the first page, so the preview returns to it.
+  const showFirstPage = (): void => scratch.showLogSheet(logSlideOfItem(item, null));
   return (
     <>
       <div className="class-editor-strip">
@@ -57,11 +59,11 @@ export function LogsFields({
       <div className="class-editor-fields stack scrolling">
         <label className="stack">
           {words.headline}
-          <textarea rows={2} {...headlineField} />
+          <textarea rows={2} onFocus={showFirstPage} {...headlineField} />
         </label>
         <label className="stack">
           {words.explanation}
-          <textarea rows={3} {...whyField} />
+          <textarea rows={3} onFocus={showFirstPage} {...whyField} />
         </label>
         <ToggleSwitch checked={hidden.length > 0} onChange={setHidden}>
           {hideAnswers}
