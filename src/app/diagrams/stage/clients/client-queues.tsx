@@ -177,6 +177,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
     height,
   };
   const near = away === 1 ? bubble.x : bubble.x + bubble.width;
+  const tail = queue.length > 0 ? away : null;
   const middle = bubble.y + bubble.height / 2;
   const slotX = (slot: number) =>
     near + away * (bubbleEm + BUBBLE_GAP_EM + (slot + 0.5) * FIGURE_PITCH_EM) * em;
@@ -189,7 +190,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
             client={asked}
             lines={linesOf(asked)}
             box={bubble}
-            tail={away}
+            tail={tail}
             {...{ em, fitsSign }}
           />
         </g>
@@ -199,7 +200,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
           client={first}
           lines={linesOf(first)}
           box={bubble}
-          tail={away}
+          tail={tail}
           {...{ em, fitsSign }}
         />
         {remark && (
@@ -248,7 +249,7 @@ function Bubble({
   readonly client: TrackedClientRequest;
   readonly lines: readonly string[];
   readonly box: Box;
-  readonly tail: 1 | -1;
+  readonly tail: 1 | -1 | null;
   readonly em: number;
   readonly fitsSign: boolean;
 }) {
@@ -322,18 +323,19 @@ function ClientFigure({
   );
 }
 
-/** The outline of a speech bubble, with its tail on the right (1) or on the left (-1). */
+/** The outline of a speech bubble, with its tail on the right (1), on the left (-1) or nowhere. */
 function bubblePath(
   x: number,
   y: number,
   width: number,
   height: number,
-  to: 1 | -1,
+  side: 1 | -1 | null,
   em: number,
 ): string {
+  const to = side ?? 1;
   const r = 0.28 * BUBBLE_HEIGHT_EM * em;
   const [near, far] = to === 1 ? [x, x + width] : [x + width, x];
-  const [tail, middle] = [0.2 * BUBBLE_HEIGHT_EM * em, y + 0.55 * height];
+  const [tail, middle] = [side === null ? 0 : 0.2 * BUBBLE_HEIGHT_EM * em, y + 0.55 * height];
   const sweep = to === 1 ? 1 : 0;
   const corner = (dx: number, dy: number) => `a${r},${r} 0 0 ${sweep} ${dx * r},${dy * r}`;
   return [
