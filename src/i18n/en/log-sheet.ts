@@ -28,7 +28,7 @@ export const enLogSheet = {
   /** The lines that tell the reader of logs what the two numbers of an entry are. */
   pairHeadings: ['(index, term)', '(term, index)', '(term, command)'],
   skipLine: 'Skip this line',
-  skippedLine: (line: string) => `You skipped “${line}”.`,
+  skippedLine: (line: string) => `You skipped this line: “${line}”`,
   readAs: (heading: string) => `Read as ${heading}`,
   correctFirst: 'There is no answer until the input is corrected.',
   working: 'Working out the answer…',

@@ -27,7 +27,7 @@ export const zhLogSheet: LogSheetWords = {
   closeText: '收起文字',
   pairHeadings: ['(索引, 任期)', '(任期, 索引)', '(任期, 命令)'],
   skipLine: '跳过这一行',
-  skippedLine: (line) => `已跳过“${line}”。`,
+  skippedLine: (line) => `已跳过这一行：“${line}”`,
   readAs: (heading) => `按 ${heading} 读取`,
   correctFirst: '改正输入后才有答案。',
   working: '正在计算答案…',

@@ -141,8 +141,8 @@ function StripResult({ message, namedEntries }: Pick<Props, 'message' | 'namedEn
       </p>
       {namedEntries}
       <p className="at-sender">
-        {status} {conclusions[0] && <b>{`${message.exchange.from} ${conclusions[0]}`}</b>}{' '}
-        <span className="strip-details">{conclusions[1]}</span>
+        {status} {conclusions[0] && <b>{`${message.exchange.from} ${conclusions[0]}`}</b>}
+        <span className="strip-details">{conclusions[1] && words.separator + conclusions[1]}</span>
       </p>
     </>
   );
