@@ -11,14 +11,22 @@ import { reportProgress } from './measurements.js';
 /** Makes a laptop's CPU about as slow as a cheap phone's. */
 export const CPU_SLOWDOWN = 4;
 
-/** An emulated network. Throughput is in bytes per second, and latency in ms. */
-type Network = Readonly<Record<'downloadThroughput' | 'uploadThroughput' | 'latency', number>>;
+/** The throughput of the slow network, in bytes per second. */
+const THROUGHPUT = 9e6 / 8;
 
-/** Slows a page's CPU and its network. */
-export async function throttle(page: Page, network: Network): Promise<void> {
+/**
+ * Slows a page's CPU and limits its throughput. The server adds the latency, because an emulated one is missing from
+ * the response's timing, which the page reads.
+ */
+export async function throttle(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', { offline: false, ...network });
+  await session.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency: 0,
+    downloadThroughput: THROUGHPUT,
+    uploadThroughput: THROUGHPUT,
+  });
   await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
 }
 
@@ -30,9 +38,10 @@ export async function measureInTurn<T>(
   folders: Compared<string>,
   rounds: number,
   measure: (url: string) => Promise<T>,
+  latencyMs = 0,
 ): Promise<Compared<readonly T[]>> {
-  const page = await serveCompressed(folders.page);
-  const release = await serveCompressed(folders.release);
+  const page = await serveCompressed(folders.page, latencyMs);
+  const release = await serveCompressed(folders.release, latencyMs);
   try {
     return await visitInTurn({ page: urlOf(page), release: urlOf(release) }, rounds, measure);
   } finally {
@@ -63,6 +72,7 @@ export function urlOf(server: Server): string {
 /** Serves a folder with gzip, as web hosts do and Vite's preview does not. `pages` adds HTML by path. */
 export async function serveCompressed(
   folder: string,
+  latencyMs: number,
   pages: Readonly<Record<string, string>> = {},
 ): Promise<Server> {
   const files = new Map(
@@ -76,7 +86,7 @@ export async function serveCompressed(
     const body = files.get(path);
     const headers = { 'Content-Type': getMimeType(path) ?? '', 'Content-Encoding': 'gzip' };
     if (body === undefined) response.writeHead(404).end();
-    else response.writeHead(200, headers).end(body);
+    else setTimeout(() => response.writeHead(200, headers).end(body), latencyMs);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return server;

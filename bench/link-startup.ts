@@ -9,8 +9,8 @@ import { serveCompressed, throttle, urlOf, visitInTurn } from './comparison.js';
 import { buildRunWithCommands } from './link-length.js';
 import { median, type Measurement } from './measurements.js';
 
-/** A slow phone's network. */
-const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 1.5e6 / 8, latency: 150 };
+/** The round trip of a slow phone's network. */
+const LATENCY_MS = 150;
 const PHONE = { viewport: { width: 390, height: 664 }, serviceWorkers: 'block' } as const;
 const MAX_RATIO = 1.25;
 const MAX_FILES = 20;
@@ -32,8 +32,8 @@ export async function measureLinkStartup(
   releaseFolder: string,
   rounds = 9,
 ): Promise<readonly Measurement[]> {
-  const server = await serveCompressed(folder, { '/host.html': HOST_PAGE });
-  const release = await serveCompressed(releaseFolder);
+  const server = await serveCompressed(folder, LATENCY_MS, { '/host.html': HOST_PAGE });
+  const release = await serveCompressed(releaseFolder, LATENCY_MS);
   const home = urlOf(server);
   const urls = {
     home,
@@ -97,7 +97,7 @@ function buildLesson(): ScenarioDocument {
 
 async function waitUntilShown(browser: Browser, url: string, isLesson: boolean): Promise<Shown> {
   const page = await browser.newPage(PHONE);
-  await throttle(page, NETWORK);
+  await throttle(page);
   await page.addInitScript(watchPage, isLesson);
   await page.goto(url, { waitUntil: 'commit' });
   const shown = await page.waitForFunction((): unknown => Reflect.get(window, 'shown'), null, {

@@ -4,7 +4,7 @@ import { measureInTurn, throttle, type Compared } from './comparison.js';
 import { median, type Measurement } from './measurements.js';
 
 const CHANGED_FRAMES = 10;
-const NETWORK = { downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8, latency: 60 };
+const LATENCY_MS = 60;
 
 /** The moments of a first visit, each with the largest allowed ratio of its time to the release's time. */
 const MILESTONES = [
@@ -26,7 +26,12 @@ export async function measureStartup(
 ): Promise<readonly Measurement[]> {
   const folders = { page: folder, release: releaseFolder };
   const visit = (isSlowed: boolean): Promise<Visits> =>
-    measureInTurn(folders, rounds, (url) => timeMilestones(browser, url, isSlowed));
+    measureInTurn(
+      folders,
+      rounds,
+      (url) => timeMilestones(browser, url, isSlowed),
+      isSlowed ? LATENCY_MS : 0,
+    );
   return [
     ...compareVisits('startup', await visit(true)),
     ...compareVisits('startup.local', await visit(false)),
@@ -59,7 +64,7 @@ async function timeMilestones(
   isSlowed: boolean,
 ): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
-  if (isSlowed) await throttle(page, NETWORK);
+  if (isSlowed) await throttle(page);
   await page.addInitScript(markMilestones, CHANGED_FRAMES);
   await page.goto(url, { waitUntil: 'commit' });
   const found = await page.waitForFunction(

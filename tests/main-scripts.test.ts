@@ -12,7 +12,12 @@ beforeAll(async () => {
 });
 
 /** Runs the script in the head of `index.html`, and returns the files that it requests. */
-function listEarlyRequests({ address = '/', hidden = false, globals = {} }): readonly string[] {
+function listEarlyRequests({
+  address = '/',
+  hidden = false,
+  responseMs = 50,
+  globals = {},
+}): readonly string[] {
   const requested: string[] = [];
   const baseURI = 'https://raftarium.example/';
   const window = {};
@@ -23,6 +28,9 @@ function listEarlyRequests({ address = '/', hidden = false, globals = {} }): rea
     window,
     parent: window,
     location: new URL(address, baseURI),
+    performance: {
+      getEntriesByType: () => [{ requestStart: 500, responseStart: 500 + responseMs }],
+    },
     navigator: { language: 'en' },
     matchMedia: () => ({ matches: false }),
     document: {
@@ -46,6 +54,7 @@ it.each([
   ['a lesson', { address: '/lesson/majority/' }],
   ['a shared run', { address: '/#run=abc' }],
   ['a background tab', { hidden: true }],
+  ['a slow network', { responseMs: 51 }],
   ['a frame', { globals: { parent: {} } }],
   ['a saved tab', { globals: { sessionStorage: { 'raftarium.run': '' } } }],
   ['a later visit', { globals: { localStorage: { getItem: () => '{"newcomer":false}' } } }],

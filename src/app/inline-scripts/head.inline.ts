@@ -3,6 +3,12 @@ import type { Preferences } from '../store/state/preferences.js';
 import { recordEarlyVisit } from './early-visit.js';
 import { requestMainScripts } from './file-requests.js';
 
+/**
+ * If the server took longer than this to respond, the scripts come after the prerendered picture anyway. Then their
+ * download starts at once, and only their execution waits.
+ */
+const FAST_RESPONSE_MS = 50;
+
 const query = new URLSearchParams(location.search);
 const isHomePage =
   parent === window &&
@@ -21,7 +27,7 @@ const isFirst =
   isHomePage &&
   preferences.newcomer !== false &&
   !matchMedia('(prefers-reduced-motion: reduce)').matches;
-if (!isFirst || document.hidden) requestMainScripts();
+if (!isFirst || document.hidden || responseDelayMs() > FAST_RESPONSE_MS) requestMainScripts();
 
 const language = query.get('lang') ?? preferences.language ?? navigator.language.slice(0, 2);
 recordEarlyVisit({ isFirst, language: language === 'zh' ? 'zh' : 'en' });
@@ -51,4 +57,10 @@ function isTabSaved(): boolean {
     // If storage is blocked, nothing is saved.
     return false;
   }
+}
+
+/** Returns the time from the page's request to its first byte. A busy processor does not lengthen it. */
+function responseDelayMs(): number {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return navigation === undefined ? 0 : navigation.responseStart - navigation.requestStart;
 }
