@@ -2,10 +2,8 @@ import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { tallyVoterSet } from '../../core/raft/quorum.js';
 import { findPartitionGroups } from '../../core/simulation/partition-groups.js';
 import { linkName, type World } from '../../core/simulation/world.js';
-import {
-  areSameVoterSets,
-  displayedConfiguration,
-} from '../explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../explain/members/displayed-configuration.js';
+import { areSameVoterSets } from '../explain/members/node-sets.js';
 
 /** Running servers that all reach each other, and no other running server. */
 export interface NetworkSide {

@@ -4,24 +4,13 @@ import {
   EMPTY_CONFIGURATION,
   type Configuration,
   type NodeId,
-  type VoterSets,
 } from '../../../core/raft/configuration.js';
 import { configurationOf, lastLogTerm, type RaftNode } from '../../../core/raft/node.js';
 import { wasNeverReached } from '../../../core/server/raft-server.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
+import type { NodeIds } from './node-sets.js';
 
-export type NodeIds = readonly NodeId[];
-
-export const withoutNodes = (ids: NodeIds, others: NodeIds): NodeIds =>
-  ids.filter((id) => !others.includes(id));
-
-export const isSameNodeSet = (a: NodeIds, b: NodeIds): boolean =>
-  a.length === b.length && withoutNodes(a, b).length === 0;
-
-export const areSameVoterSets = (a: VoterSets, b: VoterSets): boolean =>
-  a.length === b.length && a.every((set, i) => isSameNodeSet(set, b[i] ?? []));
-
-export const latestVoters = (node: RaftNode) => newestVoterSet(configurationOf(node));
+export const latestVoters = (node: RaftNode): NodeIds => newestVoterSet(configurationOf(node));
 
 /**
  * Returns the node whose configuration the diagrams show: the leader, or else the member with the most up-to-date log.

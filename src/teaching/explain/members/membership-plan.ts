@@ -8,7 +8,7 @@ import { configurationOf, type RaftNode } from '../../../core/raft/node.js';
 import { hasQuorum } from '../../../core/raft/quorum.js';
 import { mayBeUp } from '../../../core/server/raft-server.js';
 import { linkName, rulesOf, type World } from '../../../core/simulation/world.js';
-import { isSameNodeSet, withoutNodes, type NodeIds } from './displayed-configuration.js';
+import { isSameNodeSet, withoutNodes, type NodeIds } from './node-sets.js';
 
 export type MembershipChangeMethod = 'joint' | 'single';
 

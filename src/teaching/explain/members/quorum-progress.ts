@@ -2,7 +2,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import { configurationOf, type NodeId, type RaftNode } from '../../../core/raft/node.js';
 import { nodesWithEntry } from '../../../core/raft/quorum.js';
 import { isServerRunning } from '../../../core/server/raft-server.js';
-import { isSameNodeSet, type NodeIds } from './displayed-configuration.js';
+import { isSameNodeSet, type NodeIds } from './node-sets.js';
 
 /**
  * The progress of node `by` towards a majority. It counts copies of the entry at `index`, or votes if `index` is null.

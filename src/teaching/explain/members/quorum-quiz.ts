@@ -3,7 +3,7 @@ import { configurationOf, lastLogTerm, type NodeId } from '../../../core/raft/no
 import { hasQuorum, tallyVoterSet } from '../../../core/raft/quorum.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
-import { withoutNodes, type NodeIds } from './displayed-configuration.js';
+import { withoutNodes, type NodeIds } from './node-sets.js';
 import type { VoterChange } from './voter-change.js';
 import { indexAwaitingCommit } from './quorum-progress.js';
 

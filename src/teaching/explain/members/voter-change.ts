@@ -10,13 +10,8 @@ import { configurationOf, hasFixedMembers, type RaftNode } from '../../../core/r
 import { hasQuorum } from '../../../core/raft/quorum.js';
 import { wasEverCommitted } from '../../../core/safety/safety-state.js';
 import { isServerRunning } from '../../../core/server/raft-server.js';
-import {
-  areSameVoterSets,
-  findReferenceNode,
-  isSameNodeSet,
-  latestVoters,
-  type NodeIds,
-} from './displayed-configuration.js';
+import { findReferenceNode, latestVoters } from './displayed-configuration.js';
+import { areSameVoterSets, isSameNodeSet, type NodeIds } from './node-sets.js';
 
 /** The voters before and after a change. */
 export type VoterChange = readonly [old: NodeIds, next: NodeIds];

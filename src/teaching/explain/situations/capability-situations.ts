@@ -9,7 +9,7 @@ import {
 } from '../../../core/raft/node.js';
 import { canLead } from '../../../core/raft/quorum.js';
 import { findLeader, type World } from '../../../core/simulation/world.js';
-import { areSameVoterSets } from '../members/displayed-configuration.js';
+import { areSameVoterSets } from '../members/node-sets.js';
 import {
   tallyPendingEntry,
   tallyPerVoterSet,

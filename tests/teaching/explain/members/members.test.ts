@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  displayedConfiguration,
-  type NodeIds,
-} from '../../../../src/teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../src/teaching/explain/members/displayed-configuration.js';
+import type { NodeIds } from '../../../../src/teaching/explain/members/node-sets.js';
 import {
   quizExampleGroups,
   quizOutcome,

@@ -1,8 +1,6 @@
 import { useMemo } from 'react';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { isSameNodeSet } from '../../../../teaching/explain/members/node-sets.js';
 import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { newestVoterSet } from '../../../../core/raft/configuration.js';

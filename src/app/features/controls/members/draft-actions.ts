@@ -5,10 +5,8 @@
  * spare servers. If that would alter the run's past, or if a capability is missing, a new cluster is started instead,
  * and the committed writes are repeated in it where possible.
  */
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { isSameNodeSet } from '../../../../teaching/explain/members/node-sets.js';
 import {
   replayWithSpareServer,
   type RunWithSpareServer,

@@ -4,10 +4,8 @@ import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { membersOf, newestVoterSet } from '../../../../core/raft/configuration.js';
 import { whyCannotChangeMembers } from '../../../../core/raft/membership-change.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
-import {
-  displayedConfiguration,
-  withoutNodes,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { withoutNodes } from '../../../../teaching/explain/members/node-sets.js';
 import { useApp, useIsLive, useWords, useAppState } from '../../../ui/app-context.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { startDraftedMembershipChange } from './draft-actions.js';

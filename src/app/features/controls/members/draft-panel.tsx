@@ -1,9 +1,7 @@
 import { newestVoterSet } from '../../../../core/raft/configuration.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
-import {
-  displayedConfiguration,
-  withoutNodes,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { withoutNodes } from '../../../../teaching/explain/members/node-sets.js';
 import { useApp, useWorldIgnoringTimers, useIsLive } from '../../../ui/app-context.js';
 import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
 import {

@@ -1,8 +1,5 @@
 import { parseKvCommand } from '../../../../core/kv/command.js';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
 import {
   planMembershipChange,
   type MembershipChangeMethod,
@@ -24,6 +21,7 @@ import {
   committedEntriesOf,
   type WorldWithCommitHistory,
 } from '../../../../teaching/explain/entry-status.js';
+import { isSameNodeSet } from '../../../../teaching/explain/members/node-sets.js';
 
 /** A membership change that has not touched the run yet. */
 export interface MembershipDraft {

@@ -1,6 +1,6 @@
 import { hasQuorum } from '../../../../core/raft/quorum.js';
-import type { NodeIds } from '../../../../teaching/explain/members/displayed-configuration.js';
 import { withNodeToggled } from '../../../../teaching/explain/members/membership-plan.js';
+import type { NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 
 /** Two majorities that a learner picks one after the other, to find that they overlap. */
 export interface MajorityPair {

@@ -1,9 +1,6 @@
 import { createStore, useStore, type StoreApi } from 'zustand';
-import {
-  displayedConfiguration,
-  withoutNodes,
-  type NodeIds,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { withoutNodes, type NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 import {
   allVotersOfChange,
   quizOutcome,

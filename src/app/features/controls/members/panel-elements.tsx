@@ -1,6 +1,6 @@
 import { Check, CircleDashed, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import type { NodeIds } from '../../../../teaching/explain/members/displayed-configuration.js';
+import type { NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp } from '../../../ui/app-context.js';
 import { toggleSelectedMember } from './member-selection.js';

@@ -1,9 +1,6 @@
 import { useEffect } from 'react';
-import {
-  displayedConfiguration,
-  isSameNodeSet,
-  withoutNodes,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
+import { isSameNodeSet, withoutNodes } from '../../../../teaching/explain/members/node-sets.js';
 import {
   allVotersOfChange,
   quizExampleGroups,

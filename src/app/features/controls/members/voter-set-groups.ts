@@ -1,7 +1,4 @@
-import {
-  isSameNodeSet,
-  type NodeIds,
-} from '../../../../teaching/explain/members/displayed-configuration.js';
+import { isSameNodeSet, type NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { quorumProgressIn } from '../../../../teaching/explain/members/quorum-progress.js';
 import type { Moment } from '../../../../core/history/moment.js';

@@ -1,5 +1,5 @@
 import type { VoterSets } from '../../../../core/raft/configuration.js';
-import type { NodeIds } from '../../../../teaching/explain/members/displayed-configuration.js';
+import type { NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 import { MajorityTallies } from '../../../diagrams/log/majority-tallies.js';
 import { useMembershipChangeWords } from './hooks.js';
 
