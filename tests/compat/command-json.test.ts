@@ -37,6 +37,17 @@ describe('raftarium scenario', () => {
     const lines = await collectJson(runScenarioCommand, runs);
     await expect(listFieldPaths(lines)).toMatchFileSnapshot('fields/scenario-trace.txt');
   });
+
+  it('prints a line with the released fields for each item of a class', async () => {
+    const file = 'tests/compat/stored-aa3d412d/class-version-12.json';
+    const lines = (await collectJson(runScenarioCommand, [[file]])) as object[];
+    expect(lines.filter((line) => 'item' in line)).toMatchObject([
+      { item: 1, kind: 'run', title: 'Catching up (part 1/2)' },
+      { item: 2, kind: 'logs', title: 'Who can win?' },
+      { item: 3, kind: 'lesson', title: 'Homework, part 1' },
+      { item: 4, kind: 'comparison' },
+    ]);
+  });
 });
 
 describe('raftarium judge --json', () => {
