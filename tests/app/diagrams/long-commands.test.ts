@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { annotatedIndexesOf } from '../../../src/app/diagrams/log/annotation-geometry.js';
+import { annotatedIndexesOf } from '../../../src/app/diagrams/subject/annotation-places.js';
 import { layOutCellInColumn } from '../../../src/app/diagrams/log/cell-layout.js';
 import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';

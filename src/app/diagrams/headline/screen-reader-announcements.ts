@@ -20,7 +20,7 @@ import { isOnDetour } from '../../store/modes/detour.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
-import { describeMessageInFlight } from '../stage/messages/message-descriptions.js';
+import { describeMessageInFlight } from '../message-text/message-descriptions.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';

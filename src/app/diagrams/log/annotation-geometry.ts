@@ -8,7 +8,10 @@ import type {
 } from '../../../teaching/annotations/annotation-types.js';
 import type { Box, Point } from '../stage/geometry.js';
 import { findColumn, indexRangePixelBounds, type LogColumns } from './log-columns.js';
-import { annotationSymbolPositions, type CheckSymbolPosition } from './annotation-places.js';
+import {
+  annotationSymbolPositions,
+  type CheckSymbolPosition,
+} from '../subject/annotation-places.js';
 import type { RowLayout } from './row-layout.js';
 
 /** The horizontal extent of a column, in px from the left of the rows. */
@@ -213,12 +216,4 @@ export function placeHighlight(highlight: Highlight, geometry: LogGeometry): Pla
       isLatest: annotated === highlight.latest,
     })),
   };
-}
-
-/** Returns the log indexes that a highlight refers to. Long logs keep them unfolded. */
-export function annotatedIndexesOf({ events }: Highlight): readonly number[] {
-  const columns = events
-    .flatMap(({ annotations }) => annotations)
-    .flatMap((annotation) => annotationSymbolPositions(annotation, []).columns);
-  return columns.filter((column) => typeof column === 'number');
 }

@@ -13,7 +13,7 @@ import {
   progressOf,
   type FollowedMessage,
 } from '../../../teaching/replication/followed-message.js';
-import { hasPositiveReply } from '../stage/messages/message-labels.js';
+import { hasPositiveReply } from '../message-text/message-labels.js';
 
 /** The parts of a request that refer to a log. A number that a recording does not have is negative. */
 export interface StripRequest {

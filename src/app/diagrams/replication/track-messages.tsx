@@ -8,9 +8,9 @@ import { termHueClass } from '../../ui/formatting.js';
 import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
-import { messageVerbPhrase } from '../stage/messages/message-descriptions.js';
+import { messageVerbPhrase } from '../message-text/message-descriptions.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
-import { hasPositiveReply, senderAndReceiver } from '../stage/messages/message-labels.js';
+import { hasPositiveReply, senderAndReceiver } from '../message-text/message-labels.js';
 import { isConnectionError } from '../stage/messages/messages-in-flight.js';
 import { isQueued, queueStateAt } from '../stage/messages/queued-messages.js';
 

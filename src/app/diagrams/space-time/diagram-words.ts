@@ -14,7 +14,7 @@ import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { spaceTimeWords } from '../../../i18n/catalogs/space-time.js';
 import { useWords, useLocalizedCatalog } from '../../ui/app-context.js';
-import { messageVerbPhrase } from '../stage/messages/message-descriptions.js';
+import { messageVerbPhrase } from '../message-text/message-descriptions.js';
 import { formatMs } from '../../ui/formatting.js';
 
 /** The page's text, with that of the diagram. */

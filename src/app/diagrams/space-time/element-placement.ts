@@ -17,7 +17,7 @@ import {
   type MessageGlyph,
 } from '../stage/messages/message-glyphs.js';
 import { textWidth } from '../../ui/text-width.js';
-import { hasPositiveReply } from '../stage/messages/message-labels.js';
+import { hasPositiveReply } from '../message-text/message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from '../stage/messages/messages-in-flight.js';
 import { placeCauseLabel } from './cause-label-placement.js';
 import {

@@ -4,7 +4,7 @@ import type { MessageFlight } from '../../../teaching/explain/message-flights.js
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { drawMessageShape, termForMessageColor } from '../stage/messages/draw-message-shapes.js';
 import { GLYPH_BASE_TEXT_SIZE_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
-import { hasPositiveReply } from '../stage/messages/message-labels.js';
+import { hasPositiveReply } from '../message-text/message-labels.js';
 import { boxCenterOf } from '../stage/geometry.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { termColorClass } from '../../ui/formatting.js';

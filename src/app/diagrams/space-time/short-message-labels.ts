@@ -2,7 +2,7 @@ import type { MessageFlight } from '../../../teaching/explain/message-flights.js
 import type { SpaceTimeWords } from '../../../i18n/en/space-time.js';
 import type { ExchangePath } from '../../../core/simulation/exchange.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
-import { hasPositiveReply } from '../stage/messages/message-labels.js';
+import { hasPositiveReply } from '../message-text/message-labels.js';
 
 type LabelKey = keyof SpaceTimeWords['short'];
 /** Labels of a request, of a positive reply and of a negative one. */

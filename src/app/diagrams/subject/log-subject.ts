@@ -7,7 +7,7 @@ import {
 } from '../../../teaching/annotations/annotation-types.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { visibleCausalChain } from '../../ui/use-causal-chain.js';
-import { annotatedIndexesOf } from '../log/annotation-geometry.js';
+import { annotatedIndexesOf } from './annotation-places.js';
 import { discussedIndexOf, type TextSubject } from './headline-subject.js';
 
 /** The parts of the logs that a text is about. */

@@ -6,7 +6,7 @@ import type { MessageRoute } from '../../../teaching/scenarios/picture-needs.js'
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
-import { senderAndReceiver } from '../stage/messages/message-labels.js';
+import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
 
 /**

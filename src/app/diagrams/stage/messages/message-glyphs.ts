@@ -4,7 +4,7 @@ import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { shortenCommand } from '../../../ui/shorten-command.js';
 import { textWidth } from '../../../ui/text-width.js';
-import { hasPositiveReply } from './message-labels.js';
+import { hasPositiveReply } from '../../message-text/message-labels.js';
 import type { MessageShapeSize } from './message-shape-geometry.js';
 
 /** An entry in a message. `x` is its middle. */

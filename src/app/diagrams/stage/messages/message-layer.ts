@@ -20,7 +20,7 @@ import {
   type PlacedMovingMessageLabel,
   type MovingMessageLabel,
 } from './message-label-placement.js';
-import { messageLabelOf } from './message-labels.js';
+import { messageLabelOf } from '../../message-text/message-labels.js';
 import { createMessageMover, type MessageMover } from './message-mover.js';
 import {
   placeMessages,

@@ -1,7 +1,7 @@
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import { useApp, useScreenReaderState, useWords } from '../../../ui/app-context.js';
-import { describeMessageInFlight } from './message-descriptions.js';
+import { describeMessageInFlight } from '../../message-text/message-descriptions.js';
 import { queueStateAt, withoutLeftOverMessages } from './queued-messages.js';
 
 /** Lists messages in flight for screen readers. It leaves out the same lost messages as the stage. */

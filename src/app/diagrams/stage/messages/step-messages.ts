@@ -24,7 +24,7 @@ import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
-import { senderAndReceiver } from './message-labels.js';
+import { senderAndReceiver } from '../../message-text/message-labels.js';
 import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
 
 /** The worlds before and after the event that the user has stepped to. */

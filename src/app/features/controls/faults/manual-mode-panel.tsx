@@ -6,11 +6,11 @@ import { messageKeyOf } from '../../../../teaching/explain/message-flights.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { termForMessageColor } from '../../../diagrams/stage/messages/draw-message-shapes.js';
-import { messageVerbPhrase } from '../../../diagrams/stage/messages/message-descriptions.js';
+import { messageVerbPhrase } from '../../../diagrams/message-text/message-descriptions.js';
 import {
   senderAndReceiver,
   messageLabelOf,
-} from '../../../diagrams/stage/messages/message-labels.js';
+} from '../../../diagrams/message-text/message-labels.js';
 import { remainingTimerMs } from '../../../diagrams/stage/timer-display.js';
 import { useHighlightOnHoverProps } from '../../../ui/use-pointed-name.js';
 import { deliverMessages } from './deliver-messages.js';

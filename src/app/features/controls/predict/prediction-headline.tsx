@@ -1,10 +1,10 @@
 import { useWords, useAppState } from '../../../ui/app-context.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
-import { messageVerbPhrase } from '../../../diagrams/stage/messages/message-descriptions.js';
+import { messageVerbPhrase } from '../../../diagrams/message-text/message-descriptions.js';
 import {
   messageLabelOf,
   senderAndReceiver,
-} from '../../../diagrams/stage/messages/message-labels.js';
+} from '../../../diagrams/message-text/message-labels.js';
 import { decidingValuesOf } from '../../../../teaching/explain/predictions/deciding-values.js';
 import { predictionAtPlayhead } from '../../../store/state/prediction-at-playhead.js';
 import { usePredictWords } from './words.js';

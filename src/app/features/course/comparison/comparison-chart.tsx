@@ -11,7 +11,7 @@ import {
   describeLaneEvent,
   useSpaceTimeWords,
 } from '../../../diagrams/space-time/diagram-words.js';
-import { hasPositiveReply } from '../../../diagrams/stage/messages/message-labels.js';
+import { hasPositiveReply } from '../../../diagrams/message-text/message-labels.js';
 import { ClientRequestLines } from './client-request-lines.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ComparisonChartData } from './comparison-chart-data.js';

@@ -14,7 +14,7 @@ import { useElementSize } from '../../../ui/use-element-size.js';
 import { marksOf } from '../../../diagrams/log/use-index-marks.js';
 import { LogRow } from '../../../diagrams/log/log-row.js';
 import { termColorClass } from '../../../ui/formatting.js';
-import { messageLabelOf } from '../../../diagrams/stage/messages/message-labels.js';
+import { messageLabelOf } from '../../../diagrams/message-text/message-labels.js';
 import {
   LegendTermSegmentFigure,
   LegendClientFigure,

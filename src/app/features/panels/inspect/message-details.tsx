@@ -6,11 +6,11 @@ import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { toMessageRef } from '../../../../core/simulation/world-draft.js';
 import { useWordsWithoutBrokenRules } from '../../../ui/use-run-words.js';
-import { messageVerbPhrase } from '../../../diagrams/stage/messages/message-descriptions.js';
+import { messageVerbPhrase } from '../../../diagrams/message-text/message-descriptions.js';
 import {
   senderAndReceiver,
   messageLabelOf,
-} from '../../../diagrams/stage/messages/message-labels.js';
+} from '../../../diagrams/message-text/message-labels.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { describeRequestChanges } from './request-changes.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';

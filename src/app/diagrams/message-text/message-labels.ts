@@ -1,10 +1,10 @@
-import type { Words } from '../../../../i18n/en/words.js';
-import { shortCommand } from '../../../../i18n/short-command-formats.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type {
   ExchangePath,
   ExchangeBodiesByPath,
   Exchange,
-} from '../../../../core/simulation/exchange.js';
+} from '../../../core/simulation/exchange.js';
 
 /** The two lines beside a message: its HTTP form and its meaning. */
 export interface MessageLabel {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import type {
   Annotation,
+  Highlight,
   LogDiagramCellRef,
 } from '../../../teaching/annotations/annotation-types.js';
 
@@ -93,4 +94,12 @@ export function annotationSymbolPositions<Kind extends Annotation['kind']>(
 ): AnnotationPlaces {
   const kind: Kind = annotation.kind;
   return ANNOTATION_PLACES[kind](annotation, rows);
+}
+
+/** Returns the log indexes that a highlight refers to. Long logs keep them unfolded. */
+export function annotatedIndexesOf({ events }: Highlight): readonly number[] {
+  const columns = events
+    .flatMap(({ annotations }) => annotations)
+    .flatMap((annotation) => annotationSymbolPositions(annotation, []).columns);
+  return columns.filter((column) => typeof column === 'number');
 }

@@ -1,6 +1,6 @@
-import type { Words } from '../../../../i18n/en/words.js';
-import { messageDescriptionWords } from '../../../../i18n/catalogs/message-descriptions.js';
-import { arrivalTimeOf, type Exchange } from '../../../../core/simulation/exchange.js';
+import type { Words } from '../../../i18n/en/words.js';
+import { messageDescriptionWords } from '../../../i18n/catalogs/message-descriptions.js';
+import { arrivalTimeOf, type Exchange } from '../../../core/simulation/exchange.js';
 import { senderAndReceiver, hasPositiveReply } from './message-labels.js';
 
 /** The key of each RPC's verbs in the language files. */
