@@ -55,6 +55,17 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'live-cluster',
     'console-api.ts',
   ],
+  'app/diagrams': [
+    'diagram-layers.ts',
+    'message-text',
+    'timeline',
+    'headline',
+    'subject',
+    'stage',
+    'log',
+    'space-time',
+    'replication',
+  ],
   'app/features': [
     'controls',
     'panels',
@@ -176,6 +187,8 @@ describe('the imports in src', () => {
     expect(new Set(files.filter(isInside).map(partOf))).toEqual(new Set(order));
     const wrong = imports
       .filter(({ file, target }) => isInside(file) && isInside(target))
+      // This file lists the props of every diagram's layers, so it needs their types.
+      .filter(({ file, typesOnly }) => !(typesOnly && file.endsWith('/diagram-layers.ts')))
       .filter(({ file, target }) => order.indexOf(partOf(target)) > order.indexOf(partOf(file)));
     expect(wrong.map(named)).toEqual([]);
   });
