@@ -5,11 +5,7 @@
  */
 import { expect, it } from 'vitest';
 import { findRecordOwner, recordOf } from '../../src/app/diagrams/replication/records.js';
-import {
-  senderTextsOf,
-  stripDecisionOf,
-  stripRequestOf,
-} from '../../src/app/diagrams/replication/strip-content.js';
+import { stripRequestOf, stripResultOf } from '../../src/app/diagrams/replication/strip-content.js';
 import {
   firstMomentOfWorld,
   momentFromNextWorld,
@@ -22,10 +18,9 @@ import { enReplication as words } from '../../src/i18n/en/replication.js';
 import { enVerdicts } from '../../src/i18n/en/verdicts.js';
 import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
 import { highlightOfEvents } from '../../src/teaching/annotations/highlight.js';
-import { discussedExchangeOf } from '../../src/teaching/replication/discussed-exchange.js';
+import { discussedExchangesOf } from '../../src/teaching/replication/discussed-exchange.js';
 import {
   followMessage,
-  progressOf,
   type FollowedMessage,
 } from '../../src/teaching/replication/followed-message.js';
 import { repairTrailOf } from '../../src/teaching/replication/repair-trail.js';
@@ -53,6 +48,20 @@ function momentsOf(worlds: Iterable<World>): Moment[] {
   return moments;
 }
 
+const statusIn = (world: World, id: string) => world.servers.find((one) => one.id === id)?.status;
+
+/** Returns whether the event that led to a world handed a request to a running server. */
+function deliversRequest(before: World, after: World, id: number): boolean {
+  const { event } = after;
+  const was = exchangeIn(before, id);
+  if (was?.phase !== 'request' || statusIn(before, was.to) !== 'up') return false;
+  if (event.kind === 'command')
+    return event.command.do === 'deliver' && event.command.exchange === id;
+  return (
+    event.kind === 'message' && event.exchange.id === id && !was.lost && was.arrivesAt <= after.time
+  );
+}
+
 /** Returns whether the event that led to a world handed a reply to a caller that was waiting for it. */
 function deliversReply(before: World, after: World, id: number): boolean {
   const { event } = after;
@@ -70,52 +79,86 @@ function deliversReply(before: World, after: World, id: number): boolean {
   );
 }
 
-function checkStrip(message: FollowedMessage, worlds: readonly World[]): void {
-  const { id, from, to } = message.exchange;
+/** Returns the name of a sentence in a table of them. */
+const fateOf = (table: Record<string, (server: string) => string>, server: string, text: unknown) =>
+  Object.keys(table).find((fate) => table[fate]!(server) === text);
+
+/** Returns the fates that the strip has named. */
+function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[] {
+  const { id, from, to, path } = message.exchange;
   const states = worlds.flatMap((world) => exchangeIn(world, id) ?? []);
   const [{ request }, last] = [states[0]!, states.at(-1)!];
   const { checked, entries, leaderCommit } = stripRequestOf(message, false);
+  expect(checked === null).toBe(path === '/request' || path === '/timeout_now');
   expect(request).toMatchObject({
-    [`${checked!.field}Index`]: checked!.index,
-    [`${checked!.field}Term`]: checked!.term,
+    ...(checked && {
+      [`${checked.field}Index`]: checked.index,
+      [`${checked.field}Term`]: checked.term,
+    }),
     ...('entries' in request && { entries, leaderCommit }),
   });
 
+  const { atReceiver, atSender } = stripResultOf(message, { strip: words, verdicts: enVerdicts });
   const body: Record<string, unknown> | null = last.reply?.body ? { ...last.reply.body } : null;
-  const decision = stripDecisionOf(message, words, enVerdicts);
-  const isYes =
-    body?.['success'] ??
-    body?.['voteGranted'] ??
-    Number(body?.['term']) <= message.exchange.request.term;
-  expect(decision?.isAccepted).toBe(body === null ? undefined : isYes);
-
+  const arrival = worlds.findIndex(
+    (world, i) => i > 0 && deliversRequest(worlds[i - 1]!, world, id),
+  );
+  const hasArrived = arrival > 0 || body !== null;
   const knows = worlds.some((world, i) => i > 0 && deliversReply(worlds[i - 1]!, world, id));
-  expect(senderTextsOf(message, words, enVerdicts)[0] === `${from} got the reply.`).toBe(knows);
   const now = exchangeIn(worlds.at(-1)!, id);
-  const isTrue = {
-    sent: now?.phase === 'request',
-    held: worlds.at(-1)!.servers.some((server) => server.id === to && server.status === 'paused'),
-    lost: body === null && last.lost !== null,
-    'receiver-down': worlds.some(
-      (world) =>
-        world.time >= last.sentAt &&
-        world.servers.some((server) => server.id === to && server.status === 'down'),
-    ),
-    replied: now?.phase === 'reply' && body !== null,
-    'reply-missed': body !== null && !knows,
-    answered: knows,
-    unknown: true,
+  const wasDown = (server: string) =>
+    worlds.some((world) => world.time >= last.sentAt && statusIn(world, server) === 'down');
+  // A copy of a connection error comes after the crash.
+  const hasFailed = wasDown(to) || states[0]!.reply?.failure != null;
+  const requestFates: Record<string, boolean> = {
+    sent: now?.phase === 'request' && !now.held,
+    held: now?.phase === 'request' && statusIn(worlds.at(-1)!, to) === 'paused',
+    lost: !hasArrived && last.lost !== null,
+    'was-down': !hasArrived && hasFailed,
+    crashed: body === null && hasFailed,
+    received: hasArrived && path === '/request',
   };
-  expect([progressOf(message), isTrue[progressOf(message)]]).toEqual([progressOf(message), true]);
+  const replyFates: Record<string, boolean> = {
+    sent: now?.phase === 'reply' && body !== null && !now.held,
+    held: now?.phase === 'reply' && statusIn(worlds.at(-1)!, from) === 'paused',
+    lost: body !== null && !knows && last.lost !== null,
+    crashed: hasArrived && !knows && (wasDown(from) || states[0]!.abandoned),
+    'gave-up': hasArrived && !knows && worlds.at(-1)!.time >= last.sentAt + 1000,
+    received: knows,
+    none: body === null && typeof atReceiver === 'string',
+  };
+  const requestFate = fateOf(words.request, to, atReceiver);
+  const replyFate =
+    typeof atSender === 'string' ? (fateOf(words.reply, from, atSender) ?? 'none') : 'received';
+  expect([requestFate, requestFate ? requestFates[requestFate] : hasArrived]).toEqual([
+    requestFate,
+    true,
+  ]);
+  expect([replyFate, replyFates[replyFate]]).toEqual([replyFate, true]);
 
-  const decided = worlds.findIndex((world) => exchangeIn(world, id)?.reply);
-  if (decision && !hasBugs(worlds[decided]!))
-    checkReasons(
-      [decision.text, ...decision.details].join(),
-      last,
-      worlds[decided - 1]!,
-      worlds[decided]!,
-    );
+  if (typeof atReceiver !== 'string') {
+    const { isAccepted, ...parts } = atReceiver;
+    const isYes = body?.['success'] ?? body?.['voteGranted'];
+    expect(isAccepted).toBe(isYes ?? isAccepted);
+    if (arrival > 0 && !hasBugs(worlds[arrival]!))
+      checkReasons(Object.values(parts).join(), last, worlds[arrival - 1]!, worlds[arrival]!);
+  }
+  if (typeof atSender !== 'string') checkConclusion(atSender.conclusion, from, worlds, id);
+  return [`request ${requestFate}`, `reply ${replyFate}`];
+}
+
+/** Checks the sender's conclusions that are not verdicts of the logs. */
+function checkConclusion(text: string, from: string, worlds: readonly World[], id: number): void {
+  const at = worlds.findIndex((world, i) => i > 0 && deliversReply(worlds[i - 1]!, world, id));
+  const { leadership, candidacy } = nodeIn(worlds[at]!, from);
+  const votes = /has (\d+) of the (\d+) votes/.exec(text);
+  if (text === words.becomesLeader)
+    expect([nodeIn(worlds[at - 1]!, from).leadership, leadership !== null]).toEqual([null, true]);
+  if (votes && !hasBugs(worlds[at]!) && worlds[at]!.capabilities.length === 0)
+    expect(votes.slice(1).map(Number)).toEqual([
+      candidacy?.granted.length,
+      Math.floor(worlds[at]!.servers.length / 2) + 1,
+    ]);
 }
 
 /** Checks the numbers in a decision against the receiver's log, before and after the request. */
@@ -138,6 +181,15 @@ function checkReasons(text: string, { to, request }: Exchange, before: World, af
     [/deletes entries (\d+)–(\d+)/, (first, last) => first > previous && last === log.length],
     [/stores entr\w+ (?:\d+–)?(\d+)/, (last) => last === now.log.length && now.log !== log],
     [/(\d+) (?:is|are) committed/, (index) => index === now.commitIndex],
+    [/term is over/, () => fields['term']! < now.currentTerm],
+    [
+      /does not need the snapshot/,
+      () => now.log === log && fields['lastIncludedIndex']! <= now.commitIndex,
+    ],
+    [
+      /starts an election/,
+      () => now.votedFor === to && now.currentTerm > nodeIn(before, to).currentTerm,
+    ],
     [
       /ends in term (\d+), S\d in term (\d+)/,
       (sent, own) => sent === fields['lastLogTerm'] && own === termAt(log.length),
@@ -217,17 +269,17 @@ it(
       const isCorrect = !worlds.some(hasBugs);
       for (let event = 1; event < moments.length; event++) {
         const [before, moment] = [worlds[event - 1]!, moments[event]!];
-        const exchange = discussedExchangeOf(before, moment.world);
-        if (exchange === null) continue;
+        const [exchange] = discussedExchangesOf(before, moment.world);
+        if (exchange === undefined) continue;
         const sentIn = worlds.findIndex((world) => exchangeIn(world, exchange.id));
         const follow = followMessage(past, exchange);
         try {
           if (isCorrect) checkRecords(before, moment, exchange);
           for (const later of DELAYS.flatMap((delay) => moments[event + delay] ?? [])) {
             const [message, soFar] = [follow(later), worlds.slice(0, later.world.events + 1)];
-            checkStrip(message, soFar.slice(Math.max(0, sentIn - 1)));
+            for (const fate of checkStrip(message, soFar.slice(Math.max(0, sentIn - 1))))
+              seen.add(fate);
             if (isCorrect && checkTrail(message, later, soFar) > 2) seen.add('trail');
-            seen.add(progressOf(message));
           }
         } catch (error) {
           throw new Error(`${run.name}, event ${event}`, { cause: error });
@@ -243,10 +295,14 @@ it(
     }
     const kinds = [
       'trail',
-      'lost',
-      'reply-missed',
-      'held',
-      'receiver-down',
+      'request lost',
+      'request held',
+      'request was-down',
+      'reply lost',
+      'reply held',
+      'reply crashed',
+      '/request',
+      '/timeout_now',
       'duplicated',
       'reordered',
       'two leaders',

@@ -6,6 +6,7 @@ import {
 } from '../../src/app/diagrams/headline/current-headline.js';
 import { listDrawnMessages } from '../../src/app/diagrams/stage/messages/drawn-messages.js';
 import { findWorldsAroundStep } from '../../src/app/diagrams/stage/messages/step-messages.js';
+import { subjectMessagesOf } from '../../src/app/diagrams/subject/message-subject.js';
 import { layOutStage } from '../../src/app/diagrams/stage/stage-layout.js';
 import { visibleHighlight } from '../../src/app/store/playback/visible-highlight.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
@@ -78,7 +79,7 @@ function drawnCauses(page: Raftarium) {
   const step = findWorldsAroundStep(page.store.getState(), page.visiblePlayhead());
   return listDrawnMessages(geometry, world, {
     step,
-    ofHighlight: [],
+    ofSubject: subjectMessagesOf(page.store.getState()),
     selected: null,
     minFlightMs: 0,
     isStopped: true,

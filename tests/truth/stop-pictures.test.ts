@@ -1,6 +1,7 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withLostMessages } from '../../src/app/diagrams/stage/messages/messages-in-flight.js';
+import { subjectMessagesOf } from '../../src/app/diagrams/subject/message-subject.js';
 import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import {
   visibleHighlight,
@@ -42,7 +43,7 @@ beforeAll(async () => {
         hasStruckEntries: visibleStruckOutEntries(state).length > 0,
         text: `${localizeText(title ?? '', 'en')} ${localizeText(why, 'en')}`,
         highlight,
-        messages: withLostMessages(state.moment.world.exchanges, highlight?.messages ?? []).filter(
+        messages: withLostMessages(state.moment.world.exchanges, subjectMessagesOf(state)).filter(
           isInFlight,
         ),
       });

@@ -10,18 +10,15 @@ const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to 
 
 /** Describes the entries or the new commit index in a round of heartbeats. Returns null if it carries neither. */
 function heartbeatNewsPhrases(node: NodeId, event: EventSummary) {
-  const { timerAt: at, sentRequests: requests = [], sentWithNewCommit: withCommit = [] } = event;
+  const { timerAt: at, sentWithNews: requests = [] } = event;
   if (at === undefined) return null;
   const timer = phrase('heartbeat-due', { node, at });
-  const [first] = withCommit;
-  if (first !== undefined && withCommit.every(({ request }) => request.entries.length === 0)) {
-    const values = { node, index: first.request.leaderCommit, followers: followersIn(withCommit) };
+  const [first] = requests;
+  if (first?.request.entries.length === 0) {
+    const values = { node, index: first.request.leaderCommit, followers: followersIn(requests) };
     return [phrase('heartbeats-with-commit', values), timer];
   }
-  const title = sentEntriesPhrase(
-    node,
-    requests.filter(({ request }) => request.entries.length > 0),
-  );
+  const title = sentEntriesPhrase(node, requests);
   return title && [title, timer, phrase('resends-until-confirmed', { node })];
 }
 

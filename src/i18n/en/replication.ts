@@ -1,7 +1,12 @@
-import type { MessageProgress } from '../../teaching/replication/followed-message.js';
+import type {
+  ReplyProgress,
+  RequestProgress,
+} from '../../teaching/replication/followed-message.js';
 
 /** A number, or a question mark if a recording does not have it. */
 type Shown = number | '?';
+
+type Sentences<Progress extends string> = Readonly<Record<Progress, (server: string) => string>>;
 
 const range = (from: Shown, to: Shown): string =>
   from === to ? `entry ${to}` : `entries ${from}–${to}`;
@@ -11,6 +16,8 @@ export const enReplication = {
   strip: 'The message under discussion',
   noMessage: 'When a server sends entries or asks for votes, its message appears here.',
   attempt: (attempt: number) => `attempt ${attempt}`,
+  forwarded: 'Client request',
+  sentAt: (time: string) => `sent at ${time} ms`,
   term: (term: Shown) => `term ${term}`,
   check: 'check',
   lastEntry: 'last entry',
@@ -28,18 +35,33 @@ export const enReplication = {
   accepts: 'accepts',
   rejects: 'rejects',
   separator: '; ',
-  /** What has happened at the receiver, as long as it has not decided. */
-  atReceiver: {
-    sent: (to: string) => `The request has not reached ${to} yet.`,
-    held: (to: string) => `The request waits, because ${to} is frozen.`,
-    lost: (to: string) => `The request is lost on its way to ${to}.`,
-    'receiver-down': (to: string) => `${to} was down, and did not reply.`,
-  } as Partial<Record<MessageProgress, (to: string) => string>>,
-  atSender: {
-    replied: (from: string) => `${from} has not got the reply yet.`,
-    'reply-missed': (from: string) => `${from} does not get this reply.`,
-    answered: (from: string) => `${from} got the reply.`,
-  } as Partial<Record<MessageProgress, (from: string) => string>>,
+  returnsResult: 'replies with the result',
+  returnsError: 'replies with an error',
+  termIsOver: (sender: string) => `${sender}’s term is over`,
+  needsNoSnapshot: 'does not need the snapshot',
+  startsElection: 'starts an election',
+  becomesLeader: 'becomes the leader',
+  countsVotes: (votes: number, needed: number) => `has ${votes} of the ${needed} votes it needs`,
+  /** What has become of the request, as long as the receiver has not decided. */
+  request: {
+    sent: (to) => `The request has not reached ${to} yet.`,
+    held: (to) => `The request waits, because ${to} is frozen.`,
+    lost: (to) => `The request is lost on its way to ${to}.`,
+    'was-down': (to) => `${to} was down, and did not reply.`,
+    crashed: (to) => `${to} crashed before it replied.`,
+    received: (to) => `${to} got the request.`,
+    unknown: (to) => `It is not known whether ${to} got the request.`,
+  } satisfies Sentences<RequestProgress>,
+  /** What has become of the reply, as long as the sender has drawn no conclusion. */
+  reply: {
+    sent: (from) => `${from} has not got the reply yet.`,
+    held: (from) => `The reply waits, because ${from} is frozen.`,
+    lost: (from) => `The reply is lost on its way to ${from}.`,
+    crashed: (from) => `${from} crashed, so it never gets the reply.`,
+    'gave-up': (from) => `${from} has stopped waiting for the reply.`,
+    received: (from) => `${from} got the reply.`,
+    unknown: (from) => `It is not known whether ${from} got the reply.`,
+  } satisfies Sentences<ReplyProgress>,
   records: (leader: string) => `${leader}’s records`,
   votesOf: (candidate: string) => `${candidate}’s count`,
   noLeader: 'No leader',

@@ -84,6 +84,15 @@ export function annotateEvent(before: World, moment: Moment): RunEvent | null {
   };
 }
 
+/** Annotates an event as if one of its facts were the main one. */
+export function annotateFact(fact: Fact, event: RunEvent): RunEvent {
+  const annotations = [
+    ...reasonAnnotations(fact, event, event.moment),
+    ...effectAnnotations(fact, event, event.moment),
+  ];
+  return { ...event, fact, annotations };
+}
+
 function isBackgroundFact(fact: Fact): boolean {
   if (fact.kind === 'reply-ignored') return fact.reason !== 'older-term';
   if (fact.kind === 'call-refused' || fact.kind === 'message-held') return true;

@@ -211,12 +211,6 @@ export interface RunEvent extends AnnotatedEvent {
   readonly moment: Moment;
 }
 
-/** Identifies the request or the reply of an exchange. */
-export interface MessageId {
-  readonly exchange: number;
-  readonly leg: 'request' | 'reply';
-}
-
 /** The annotations currently shown: those of one event and of similar events just before it. */
 export interface Highlight {
   /** The newest event. Only its annotations are animated. */
@@ -225,8 +219,6 @@ export interface Highlight {
   readonly events: readonly AnnotatedEvent[];
   /** The servers that get a yellow spot; none if there would be more than three. */
   readonly highlightedServers: readonly NodeId[];
-  /** The messages that these events sent or that a command changed, the newest first. Some may have arrived. */
-  readonly messages: readonly MessageId[];
   /** The visible struck-out entries, including those from earlier highlights. */
   readonly struckOutEntries: readonly DeletionAnnotation[];
 }

@@ -20,22 +20,10 @@ export function highlightOfServers(
     isBug: false,
     durationMs: 0,
   };
-  const isBetweenThem = ({ from, to }: Record<'from' | 'to', NodeId>): boolean =>
-    highlightedServers.includes(from) && highlightedServers.includes(to);
-  const inFlight = world.exchanges.flatMap(({ id, from, to, phase }) => {
-    const isInFlight = phase === 'request' || phase === 'reply';
-    return isBetweenThem({ from, to }) && isInFlight ? { exchange: id, leg: phase } : [];
-  });
-  const justLost = world.event.facts.flatMap((fact) =>
-    fact.kind === 'message-lost' && isBetweenThem(fact)
-      ? { exchange: fact.exchange, leg: fact.leg }
-      : [],
-  );
   return {
     latest,
     events: [latest],
     highlightedServers,
-    messages: [...justLost, ...inFlight],
     struckOutEntries: [],
   };
 }

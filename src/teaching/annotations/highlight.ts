@@ -11,7 +11,6 @@ import type { Moment } from '../../core/history/moment.js';
 import { isRefusedVote } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
-import { findSentExchanges } from '../explain/find-exchange-of-event.js';
 import { findDividedVotes } from '../../core/history/outcomes/split-outcomes.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { contradictionOf } from './contradiction-annotations.js';
@@ -19,7 +18,6 @@ import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, annotateEvent } from './annotate-e
 import type {
   Highlight,
   AnnotatedEvent,
-  MessageId,
   DeletionAnnotation,
   RunEvent,
 } from './annotation-types.js';
@@ -194,7 +192,6 @@ export function highlightOfEvents(
     latest,
     events,
     highlightedServers: highlightedServers.length > MAX_SPOTS ? [] : highlightedServers,
-    messages: events.toReversed().flatMap(messagesOf),
     struckOutEntries,
   };
 }
@@ -251,18 +248,6 @@ function rowOf(world: World, id: NodeId): string {
   if (server === undefined) return '';
   const { currentTerm, commitIndex, log } = server.node;
   return [server.status, currentTerm, commitIndex, log.start, log.length, log.last()?.term].join();
-}
-
-/**
- * Returns the message that the event's fact refers to, if there is one. Otherwise, returns the messages sent during the
- * event.
- */
-function messagesOf({ fact, before, after }: AnnotatedEvent): readonly MessageId[] {
-  if ('leg' in fact) return [{ exchange: fact.exchange, leg: fact.leg }];
-  return findSentExchanges(before, after).map(({ id, phase }) => ({
-    exchange: id,
-    leg: phase === 'reply' ? 'reply' : 'request',
-  }));
 }
 
 /**

@@ -11,7 +11,8 @@ export interface EventDetails {
   /** The time of a timer's event, in ms. */
   readonly timerAt?: number;
   readonly sentRequests?: readonly AppendExchange[];
-  readonly sentWithNewCommit?: readonly AppendExchange[];
+  /** The heartbeats that the headline names, because they carry entries or a new commit index. */
+  readonly sentWithNews?: readonly AppendExchange[];
   readonly copies?: CountedCopies | null;
   readonly surplus?: { readonly first: number; readonly last: number } | null;
   readonly resetsTimer?: boolean;
@@ -19,14 +20,8 @@ export interface EventDetails {
 
 export function findEventDetails(fact: Fact, world: World): EventDetails {
   switch (fact.kind) {
-    case 'heartbeat-sent': {
-      const sentRequests = appendRequestsSentBy(fact.node, world);
-      return {
-        timerAt: world.time,
-        sentRequests,
-        sentWithNewCommit: requestsWithNewCommit(sentRequests, world),
-      };
-    }
+    case 'heartbeat-sent':
+      return { timerAt: world.time, sentWithNews: findHeartbeatsWithNews(fact.node, world) };
     case 'votes-requested-again':
       return { timerAt: world.time };
     case 'became-leader':
@@ -63,12 +58,13 @@ function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExch
   );
 }
 
-/** Returns the requests whose leaderCommit is above the commitIndex of their running receiver. */
-const requestsWithNewCommit = (
-  requests: readonly AppendExchange[],
-  world: World,
-): readonly AppendExchange[] =>
-  requests.filter(({ to, request }) => {
+/**
+ * Returns the heartbeats that a leader has just sent and that bring news. Those are the ones that only tell a running
+ * follower of a commit, unless one of these followers also gets entries. Otherwise they are the ones with entries.
+ */
+export function findHeartbeatsWithNews(leader: NodeId, world: World): readonly AppendExchange[] {
+  const requests = appendRequestsSentBy(leader, world);
+  const withCommit = requests.filter(({ to, request }) => {
     const server = findServer(world, to);
     return (
       server !== undefined &&
@@ -76,6 +72,11 @@ const requestsWithNewCommit = (
       server.node.commitIndex < request.leaderCommit
     );
   });
+  const hasEntries = ({ request }: AppendExchange): boolean => request.entries.length > 0;
+  return withCommit.length > 0 && !withCommit.some(hasEntries)
+    ? withCommit
+    : requests.filter(hasEntries);
+}
 
 interface CountedCopies {
   readonly count: number;

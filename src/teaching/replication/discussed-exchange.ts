@@ -1,68 +1,50 @@
-import type { Moment } from '../../core/history/moment.js';
-import type { NodeId } from '../../core/raft/node.js';
+import { CLIENT_SENDER_ID, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
+import { findHeartbeatsWithNews } from '../explain/event-details.js';
 import { findExchangeOfEvent, findSentExchanges } from '../explain/find-exchange-of-event.js';
-import { findLastFact } from '../explain/recent-facts.js';
-import { isLogExchange, type LogExchange } from './followed-message.js';
+import { mainFactOf } from '../explain/main-fact.js';
 
-/** Facts that are about the request that their event sends, and not about the message that caused the event. */
-const SENDING_FACTS: ReadonlySet<Fact['kind']> = new Set([
+/** Facts whose text is about the requests that their event sends, and not about the message that caused the event. */
+const SENDING_FACTS: ReadonlySet<Fact['kind'] | undefined> = new Set([
   'election-started',
   'pre-vote-started',
+  'entry-stored',
   'next-index-lowered',
   'snapshot-sent',
-]);
+  'timeout-now-sent',
+] as const);
 
-const MESSAGE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
-  ...SENDING_FACTS,
-  'entry-stored',
-  'append-accepted',
-  'append-refused',
-  'committed',
-  'commit-withheld',
-  'commit-learned',
-  'snapshot-installed',
-  'vote-granted',
-  'vote-refused',
-  'pre-vote-granted',
-  'pre-vote-refused',
-  'became-leader',
-]);
-
-/** Returns the exchange that an event is about. Of several requests, that is the first to reach a running server. */
-export function discussedExchangeOf(before: World, after: World): LogExchange | null {
-  const arrivalOf = ({ lost, to, arrivesAt }: LogExchange) =>
-    lost === null && findServer(after, to)?.status === 'up' ? arrivesAt : Number.MAX_VALUE;
-  const [sent] = findSentExchanges(before, after)
-    .filter(isLogExchange)
-    .toSorted((a, b) => arrivalOf(a) - arrivalOf(b));
-  const { facts } = after.event;
-  const changed = after.exchanges.find(({ id }) =>
-    facts.some((fact) => 'leg' in fact && fact.exchange === id),
+/** Lists the messages between servers that an event's text is about. The first is the main one. */
+export function discussedExchangesOf(before: World, after: World): readonly Exchange[] {
+  const fact = mainFactOf(after.event.facts);
+  const handled =
+    findExchangeOfEvent(before, after) ??
+    after.exchanges.find(({ id }) => fact && 'leg' in fact && fact.exchange === id);
+  const sent = findSentExchanges(before, after).filter(({ reply }) => reply?.failure == null);
+  const named = preferring(sent, ({ to }) => receiversNamedBy(fact, after).includes(to));
+  const arrivalOf = ({ reply, lost, to, arrivesAt }: Exchange): number =>
+    reply === null && lost === null && findServer(after, to)?.status === 'up'
+      ? arrivesAt
+      : Number.MAX_VALUE;
+  const ordered = preferring(named, ({ lost }) => lost !== 'cut').toSorted(
+    (a, b) => arrivalOf(a) - arrivalOf(b),
   );
-  const isSending = facts.some(({ kind }) => SENDING_FACTS.has(kind));
-  return (
-    [isSending ? sent : null, findExchangeOfEvent(before, after), changed, sent].find(
-      isLogExchange,
-    ) ?? null
+  return (SENDING_FACTS.has(fact?.kind) ? [...ordered, handled] : [handled, ...ordered]).filter(
+    (one): one is Exchange => one !== undefined && one.from !== CLIENT_SENDER_ID,
   );
 }
 
-/**
- * Returns the number of the latest event in which a message brought news, which a routine heartbeat does not. If
- * `servers` are given, the event must concern one of them.
- */
-export function findLatestMessageEvent(
-  moment: Moment,
-  servers: readonly NodeId[] = [],
-): number | null {
-  const concerns = (fact: Fact) =>
-    servers.length === 0 ||
-    servers.some(
-      (id) => ('node' in fact && fact.node === id) || ('follower' in fact && fact.follower === id),
-    );
-  return (
-    findLastFact(moment, (fact) => MESSAGE_FACTS.has(fact.kind) && concerns(fact))?.event ?? null
-  );
+function receiversNamedBy(fact: Fact | undefined, world: World): readonly string[] {
+  if (fact?.kind === 'heartbeat-sent')
+    return findHeartbeatsWithNews(fact.node, world).map(({ to }) => to);
+  return fact?.kind === 'snapshot-sent' ? [fact.follower] : [];
+}
+
+/** Returns the exchanges that pass a test, or all of them if none does. */
+function preferring(
+  all: readonly Exchange[],
+  test: (one: Exchange) => boolean,
+): readonly Exchange[] {
+  return all.some(test) ? all.filter(test) : all;
 }

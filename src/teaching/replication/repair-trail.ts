@@ -1,6 +1,6 @@
 import type { Moment } from '../../core/history/moment.js';
+import type { Exchange } from '../../core/simulation/exchange.js';
 import { findServer } from '../../core/simulation/world.js';
-import type { LogExchange } from './followed-message.js';
 
 /** The most facts that are searched for one step of a repair, so that a long run without repairs costs little. */
 const MAX_FACTS_BETWEEN_STEPS = 500;
@@ -11,11 +11,11 @@ const MAX_FACTS_BETWEEN_STEPS = 500;
  */
 export function repairTrailOf(
   { world, feed }: Pick<Moment, 'world' | 'feed'>,
-  { from, to, request }: LogExchange,
+  { from, to, request }: Exchange,
 ): readonly number[] {
   const leader = findServer(world, from)?.node;
-  if (leader?.leadership == null || leader.currentTerm !== request.term || 'candidateId' in request)
-    return [];
+  const isOfRepair = 'entries' in request || 'lastIncludedIndex' in request;
+  if (!isOfRepair || leader?.leadership == null || leader.currentTerm !== request.term) return [];
   // The search is either still open, or it ended with this request.
   const ends = [leader.leadership.nextIndex[to], 'entries' in request && request.prevLogIndex + 1];
   const backwards: number[] = [];

@@ -4,7 +4,6 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
 import { findLastFact } from '../explain/recent-facts.js';
-import { isLogExchange } from '../replication/followed-message.js';
 import { repairTrailOf } from '../replication/repair-trail.js';
 
 export type ServerNote =
@@ -70,15 +69,13 @@ export function rivalsNoteOf(fact: Fact, { world }: Moment): ServerNote | null {
 export function trailNoteOf(fact: Fact, moment: Moment): ServerNote | null {
   if (fact.kind !== 'append-accepted' || fact.stored === 0) return null;
   const { leader, node: follower, prevLogIndex } = fact;
-  const exchange = moment.world.exchanges
-    .filter(isLogExchange)
-    .find(
-      ({ from, to, request }) =>
-        from === leader &&
-        to === follower &&
-        'entries' in request &&
-        request.prevLogIndex === prevLogIndex,
-    );
+  const exchange = moment.world.exchanges.find(
+    ({ from, to, request }) =>
+      from === leader &&
+      to === follower &&
+      'entries' in request &&
+      request.prevLogIndex === prevLogIndex,
+  );
   const trail = exchange === undefined ? [] : repairTrailOf(moment, exchange);
   const [from = 0, to] = [trail[0], prevLogIndex + 1];
   return from > to && trail.at(-1) === to ? { kind: 'trail', leader, follower, from, to } : null;

@@ -15,6 +15,7 @@ import { arrivalTimeOf } from '../../../src/core/simulation/exchange.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
 import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import { en } from '../../../src/i18n/en/words.js';
+import { discussedExchangesOf } from '../../../src/teaching/replication/discussed-exchange.js';
 import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
 import { highlightOfEvents } from '../../../src/teaching/annotations/highlight.js';
 import { buildEventCausalChain } from '../../../src/teaching/explain/causes/causal-chain.js';
@@ -76,7 +77,7 @@ function explanationOf(moments: readonly Moment[], event: number): object {
     fact: annotated?.fact,
     annotations: annotated?.annotations,
     servers: highlight?.highlightedServers,
-    messages: highlight?.messages,
+    messages: discussedExchangesOf(before, moment.world).map(({ id, phase }) => [id, phase]),
     verdicts: highlight && verdictsOf(highlight).map(({ node, phrase }) => ({ node, phrase })),
     why: buildEventCausalChain(runOf(moments), 0, event),
     question: predictionQuestionFor(before, moment.world),

@@ -80,7 +80,7 @@ function measureLabels(
   );
   const filter = {
     step,
-    ofHighlight: subjectMessagesOf(state),
+    ofSubject: subjectMessagesOf(state),
     selected: null,
     minFlightMs: 0,
     isStopped: true,

@@ -35,7 +35,7 @@ function read(file: unknown) {
 function pictureAt(state: AppState) {
   const subject = subjectOf(state);
   const { marked, hasCountdowns, hasVotes, hasCommitIndex } = subject;
-  const ids = subjectMessagesOf(state).map(({ exchange }) => exchange);
+  const ids = subjectMessagesOf(state).map(({ id }) => id);
   return {
     ...marked,
     hasCountdowns,

@@ -5,13 +5,15 @@ import {
   visibleRecordNames,
 } from '../../../src/app/diagrams/replication/records.js';
 import {
-  senderTextsOf,
-  stripDecisionOf,
   stripRequestOf,
+  stripResultOf,
 } from '../../../src/app/diagrams/replication/strip-content.js';
 import { createStripMessageFinder } from '../../../src/app/diagrams/replication/strip-message.js';
 import { startManualMode } from '../../../src/app/features/controls/faults/fault-tools.js';
-import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
+import {
+  answerLessonQuestion,
+  openLessonStep,
+} from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
 import { mainViewOf, showsTermsAlone } from '../../../src/app/store/modes/authored-picture.js';
 import {
@@ -29,10 +31,12 @@ import {
 } from '../../../src/teaching/scenarios/scenario-document.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { isolate, playWithLeader, timeOut, write } from '../../support/short-runs.js';
+import { crash, isolate, playWithLeader, timeOut, write } from '../../support/short-runs.js';
 
 const stripOf = (page: Raftarium) =>
   createStripMessageFinder(page.runSource)(page.store.getState())!;
+const resultOf = (page: Raftarium) =>
+  stripResultOf(stripOf(page), { strip: words, verdicts: enVerdicts });
 const viewOf = (page: Raftarium) => mainViewOf(page.store.getState());
 const newPage = () => createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
 
@@ -51,15 +55,102 @@ describe('The strip', () => {
       checked: { index: 1, term: 1 },
       entries: [{ command: 'SET x = 3' }],
     });
-    expect(stripDecisionOf(message, words, enVerdicts)).toBeNull();
+    expect(resultOf(scenarioAt('conflicting-tail', 147))).toEqual({
+      atReceiver: words.request.sent('S1'),
+      atSender: '',
+    });
   });
 
   it('gives the check, the deletion and the new entries, which the leader does not know yet', () => {
-    const message = stripOf(scenarioAt('conflicting-tail', 157));
-    expect(stripDecisionOf(message, words, enVerdicts)?.details.join()).toMatch(
-      /entry 1 has term 1.*deletes entries 2–3.*stores entry 2/,
-    );
-    expect(senderTextsOf(message, words, enVerdicts)).toEqual([words.atSender.replied!('S2')]);
+    expect(resultOf(scenarioAt('conflicting-tail', 157))).toEqual({
+      atReceiver: {
+        isAccepted: true,
+        decision: 'accepts',
+        reason: 'entry 1 has term 1 in both logs',
+        deletion: 'deletes entries 2–3: conflict',
+        storage: 'stores entry 2',
+      },
+      atSender: words.reply.sent('S2'),
+    });
+  });
+
+  const { request, reply } = words;
+  const accepted = expect.objectContaining({ isAccepted: true, storage: 'stores entry 1' });
+  const freeze = (node: string) => ({ do: 'freeze', node }) as const;
+  it.each([
+    ['its receiver is down', [crash('S2'), 'deliver'], request['was-down']('S2'), ''],
+    ['both servers are down', [crash('S2'), crash('S1'), 'deliver'], request['was-down']('S2'), ''],
+    ['its receiver is frozen', [freeze('S2'), 'deliver'], request.held('S2'), ''],
+    [
+      'its frozen receiver crashes',
+      [freeze('S2'), 'deliver', crash('S2')],
+      request.crashed('S2'),
+      '',
+    ],
+    ['the request is lost', ['drop', 50], request.lost('S2'), ''],
+    ['its sender crashes first', [crash('S1'), 'deliver'], accepted, reply.crashed('S1')],
+    ['its sender crashes later', ['deliver', crash('S1')], accepted, reply.crashed('S1')],
+    ['its sender is frozen', ['deliver', freeze('S1'), 'deliver'], accepted, reply.held('S1')],
+    ['the reply is lost', ['deliver', 'drop', 50], accepted, reply.lost('S1')],
+    ['the reply is too slow', ['deliver', 'delay', 1100], accepted, reply['gave-up']('S1')],
+    [
+      'the reply commits',
+      ['deliver', 'deliver'],
+      accepted,
+      expect.objectContaining({ conclusion: 'commits: 2 of 3 confirmed' }),
+    ],
+    [
+      'its sender has moved on',
+      ['deliver', timeOut('S3'), 'delay', 40, 'deliver'],
+      accepted,
+      expect.objectContaining({ conclusion: 'ignores a late reply' }),
+    ],
+  ] as const)('says what has become of a message when %s', (_, moves, atReceiver, atSender) => {
+    const page = pageWithWrite();
+    const find = () =>
+      page
+        .playhead()
+        .moment.world.exchanges.findLast(
+          ({ to, request: body }) => to === 'S2' && 'entries' in body && body.entries.length > 0,
+        )!;
+    const exchange = find();
+    for (const move of moves) {
+      if (typeof move === 'number') page.seekBy(move);
+      else if (move === 'delay') page.dispatch({ do: move, exchange: exchange.id, by: 5000 });
+      else page.dispatch(typeof move === 'string' ? { do: move, exchange: exchange.id } : move);
+    }
+    page.select({ kind: 'message', exchange, hasEnded: true });
+    expect(resultOf(page)).toEqual({ atReceiver, atSender });
+  });
+
+  it('shows a selected message only until the run moves on', () => {
+    const page = pageWithWrite();
+    const { id, to } = stripOf(page).exchange;
+    const other = page
+      .playhead()
+      .moment.world.exchanges.findLast((one) => one.from === 'S1' && one.to !== to)!;
+    page.select({ kind: 'message', exchange: other, hasEnded: false });
+    expect(stripOf(page).exchange.id).toBe(other.id);
+    page.stepOver(1);
+    expect(stripOf(page).exchange.id).toBe(id);
+  });
+
+  it('stays with the request that a lesson asks about, and rests on its rejection', async () => {
+    const page = newPage();
+    await openLessonByName(page, 'five-logs');
+    openLessonStep(page, page.store.getState().runDescription!, 1);
+    const find = createStripMessageFinder(page.runSource);
+    const ids = new Set([stripOf(page).exchange.id]);
+    answerLessonQuestion(page, 1);
+    for (let realMs = 0; page.store.getState().playing; realMs += 200) {
+      page.tick(200, realMs);
+      ids.add(find(page.store.getState(), realMs)!.exchange.id);
+    }
+    expect([ids.size, stripOf(page).exchange.to]).toEqual([1, 'S1']);
+    expect(resultOf(page)).toMatchObject({
+      atReceiver: { decision: 'rejects: its entry 2 differs' },
+      atSender: { conclusion: 'resends from entry 2 on' },
+    });
   });
 
   it('invents no previous entry for the heartbeat of a real server', () => {

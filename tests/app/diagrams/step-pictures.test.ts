@@ -34,6 +34,7 @@ import {
 import { layOutStage } from '../../../src/app/diagrams/stage/stage-layout.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { spaceTimeWords } from '../../../src/i18n/catalogs/space-time.js';
+import { discussedExchangesOf } from '../../../src/teaching/replication/discussed-exchange.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
 import { playEventfulSteps } from '../../support/eventful-steps.js';
@@ -68,7 +69,7 @@ function stillOf(step: WorldsAroundStep, screen: (typeof SCREENS)[number]): Stil
     placeMessages(
       listDrawnMessages(geometry, world, {
         step: shown,
-        ofHighlight: [],
+        ofSubject: shown ? discussedExchangesOf(shown.before, shown.after) : [],
         selected: null,
         minFlightMs: 0,
         isStopped: shown !== null,
@@ -184,7 +185,7 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
       const window = windowAroundPlayhead(step.after.time, layout);
       const traffic = withoutConnectionErrors(collectSpaceTimeData(run, run.branch(0), ...window));
       const emphasis = {
-        partOf: createMessageRoleLookup(step),
+        partOf: createMessageRoleLookup(step, discussedExchangesOf(step.before, step.after)),
         causeLabel: formatCauseLabelWithRoute(step, en, 'usual'),
       };
       const x = scaleLinear(window, [0, layout.width]);

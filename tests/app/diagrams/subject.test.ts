@@ -99,9 +99,7 @@ function paleAfter(moves: Move[], nodes: number, about?: string, isStopped = tru
   const { world } = playWithLeader(moves, { nodes });
   const drawn = listDrawnMessages(stageOf(world), world, {
     step: null,
-    ofHighlight: world.exchanges.flatMap(({ id, to }) =>
-      to === about ? { exchange: id, leg: 'request' } : [],
-    ),
+    ofSubject: world.exchanges.filter(({ to }) => to === about),
     selected: null,
     minFlightMs: 0,
     isStopped,
@@ -151,7 +149,7 @@ function pageAfterWrite() {
 describe('The run’s own headline', () => {
   it('is about the copies of a write that get past a cut', () => {
     const state = pageAfterWrite().store.getState();
-    const ids = subjectMessagesOf(state).map(({ exchange }) => exchange);
+    const ids = subjectMessagesOf(state).map(({ id }) => id);
     const discussed = state.moment.world.exchanges.filter(
       ({ id, from }) => from === 'S1' && ids.includes(id),
     );
@@ -204,7 +202,7 @@ describe('In a lesson', () => {
     const state = (await openStep('five-logs', 1)).store.getState();
     const quoted = findQuotedRequest(state);
     expect(quoted).toMatchObject({ to: 'S1', request: { prevLogIndex: 3, prevLogTerm: 4 } });
-    expect(subjectMessagesOf(state)).toEqual([{ exchange: quoted?.id, leg: 'request' }]);
+    expect(subjectMessagesOf(state)[0]).toEqual(quoted);
   });
 
   it('both refusals of a candidate are highlighted, although a vote came between them', async () => {

@@ -1,9 +1,7 @@
-import type { ReactNode } from 'react';
+import { formatMs } from '../../../i18n/format-ms.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
-import {
-  progressOf,
-  type FollowedMessage,
-} from '../../../teaching/replication/followed-message.js';
+import { shortCommand } from '../../../i18n/short-command-formats.js';
+import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
@@ -11,7 +9,7 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import type { LogGeometry } from '../log/annotation-geometry.js';
 import { findColumn } from '../log/log-columns.js';
 import { StripCells } from './strip-cells.js';
-import { senderTextsOf, stripDecisionOf, type StripRequest } from './strip-content.js';
+import { stripResultOf, type StripRequest } from './strip-content.js';
 import { usePlainNames, useReplicationWords } from './words.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { linesInCell } from '../log/row-layout.js';
@@ -23,37 +21,29 @@ interface Props {
   /** The request's place in a repair, from 1. It is 0 outside a repair. */
   readonly attempt: number;
   readonly geometry: LogGeometry;
-  /** A caption about something else, which replaces the message's result. */
-  readonly caption: ReactNode;
-  /** The entries for which the cells have no room. */
-  readonly namedEntries: ReactNode;
+  /** True if the message has ended, and the headline is about something later. */
+  readonly isOver: boolean;
 }
 
 const shown = (value: number): number | '?' => (value < 0 ? '?' : value);
 
 /** The message under discussion, followed by the receiver's decision and by what the sender knows of it. */
-export function MessageStrip({
-  message,
-  request,
-  attempt,
-  geometry,
-  caption,
-  namedEntries,
-}: Props): Markup {
+export function MessageStrip({ message, request, attempt, geometry, isOver }: Props): Markup {
   const words = useReplicationWords();
   const plain = usePlainNames();
   const [cells, { height }] = useElementSize<HTMLDivElement>();
-  const { path, from, to } = message.exchange;
+  const { path, from, to, sentAt, request: body } = message.exchange;
+  const which = 'term' in body ? words.term(shown(body.term)) : shortCommand(body.command);
   const hidesResult = useAppState(
     (state) => hasOpenLessonQuestion(state) || partsHiddenByLesson(state).includes('commit'),
   );
   return (
     <>
       <p className="strip-title">
-        <b>{plain?.request ?? RPC_NAMES[path]}</b>{' '}
+        <b>{path === '/request' ? words.forwarded : (plain?.request ?? RPC_NAMES[path])}</b>{' '}
         <span>
           <b translate="no">{`${from} → ${to}`}</b>
-          {` · ${attempt > 0 ? words.attempt(attempt) : words.term(shown(message.exchange.request.term))}`}
+          {` · ${isOver ? words.sentAt(formatMs(sentAt)) : attempt > 0 ? words.attempt(attempt) : which}`}
         </span>
       </p>
       <div className="log-cells strip-cells" aria-hidden="true" ref={cells}>
@@ -69,9 +59,7 @@ export function MessageStrip({
           <Field name="leaderCommit" value={request.leaderCommit} />
         </p>
       )}
-      <div className="strip-result">
-        {caption ?? (hidesResult ? namedEntries : <StripResult {...{ message, namedEntries }} />)}
-      </div>
+      <div className="strip-result">{!hidesResult && <StripResult message={message} />}</div>
     </>
   );
 }
@@ -119,31 +107,33 @@ function StripFields({
   );
 }
 
-function StripResult({ message, namedEntries }: Pick<Props, 'message' | 'namedEntries'>): Markup {
-  const words = useReplicationWords();
+function StripResult({ message }: Pick<Props, 'message'>): Markup {
+  const strip = useReplicationWords();
   const { verdicts } = useWords();
-  const { to } = message.exchange;
-  const decision = stripDecisionOf(message, words, verdicts);
-  const [status, ...conclusions] = senderTextsOf(message, words, verdicts);
-  // Once the sender has drawn a conclusion, that is the news, and it gets the room of the receiver's details.
-  const details = conclusions.length > 0 ? [] : (decision?.details ?? []);
+  const { from, to } = message.exchange;
+  const { atReceiver, atSender } = stripResultOf(message, { strip, verdicts });
+  const details = (...parts: readonly (string | undefined)[]): Markup => (
+    <span className="strip-details">
+      {withNonBreakingPhrases(parts.filter((part) => part !== undefined).join(strip.separator))}
+    </span>
+  );
   return (
     <>
-      <p className="at-receiver" data-accepted={decision?.isAccepted}>
-        {decision === null ? (
-          words.atReceiver[progressOf(message)]?.(to)
-        ) : (
-          <b>{`${decision.isAccepted ? '✓' : '✗'} ${to} ${decision.text}`}</b>
-        )}{' '}
-        <span className="strip-details">
-          {withNonBreakingPhrases(details.join(words.separator))}
-        </span>
-      </p>
-      {namedEntries}
-      <p className="at-sender">
-        {status} {conclusions[0] && <b>{`${message.exchange.from} ${conclusions[0]}`}</b>}
-        <span className="strip-details">{conclusions[1] && words.separator + conclusions[1]}</span>
-      </p>
+      {typeof atReceiver === 'string' ? (
+        <p className="at-receiver">{atReceiver}</p>
+      ) : (
+        <p className="at-receiver" data-accepted={atReceiver.isAccepted}>
+          <b>{`${atReceiver.isAccepted ? '✓' : '✗'} ${to} ${atReceiver.decision}`}</b>{' '}
+          {details(atReceiver.reason, atReceiver.deletion, atReceiver.storage, atReceiver.commit)}
+        </p>
+      )}
+      {typeof atSender === 'string' ? (
+        <p className="at-sender">{atSender}</p>
+      ) : (
+        <p className="at-sender">
+          <b>{`${from} ${atSender.conclusion}`}</b> {details(atSender.reason)}
+        </p>
+      )}
     </>
   );
 }

@@ -5,8 +5,6 @@ import type { FollowedMessage } from '../../../teaching/replication/followed-mes
 import { repairTrailOf } from '../../../teaching/replication/repair-trail.js';
 import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
-import { visibleHighlight } from '../../store/playback/visible-highlight.js';
-import type { AppState } from '../../store/state/app-state.js';
 import {
   useApp,
   useAppState,
@@ -19,9 +17,9 @@ import {
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
 import { LogPanel, type LogPanelLayers } from '../log/log-panel.js';
-import { CaptionEntries, LogCaption } from '../log/log-verdicts.js';
+import { CaptionEntries } from '../log/log-verdicts.js';
 import { StageScreenReaderLists } from '../stage/screen-reader-lists.js';
-import { isAboutViolation } from '../subject/message-subject.js';
+import { subjectMessagesOf } from '../subject/message-subject.js';
 import { LatestClient } from './latest-client.js';
 import { MessageStrip } from './message-strip.js';
 import { RecordsHeading, type ShownRecords } from './record-cells.js';
@@ -53,11 +51,13 @@ export function ReplicationView({ isPicture = false }: { readonly isPicture?: bo
 const MESSAGE_FIELDS = [
   'moment',
   'highlight',
+  'span',
   'selection',
   'tool',
   'playing',
   'isAtStop',
-  'isAnimatingHighlight',
+  'lastStop',
+  'keepsConclusion',
 ] as const;
 
 function useStripMessage(): FollowedMessage | null {
@@ -91,14 +91,9 @@ const LayeredLogs = memo(function LayeredLogs({
   const isObserved = useShowsRealServers();
   const request = message && stripRequestOf(message, isObserved);
   const checked = request?.checked?.index ?? 0;
-  const isAboutMessage = useAppState((state) => isHighlightAbout(message, state));
+  const isSubject = useAppState((state) => subjectMessagesOf(state)[0]?.id === exchange?.id);
 
-  const renderBelow: LogPanelLayers['renderBelow'] = (geometry, verdicts, entries) => {
-    const caption =
-      verdicts.length > 0 && !isAboutMessage ? (
-        <LogCaption {...{ verdicts, entries }} gap={0} />
-      ) : null;
-    const namedEntries = entries.length > 0 && <CaptionEntries groups={entries} />;
+  const renderBelow: LogPanelLayers['renderBelow'] = (geometry, entries) => {
     return (
       <div className="below-rows" style={{ '--cells-left': `${geometry.spans.cells.left}px` }}>
         {exchange && trail.length > 0 ? (
@@ -110,17 +105,16 @@ const LayeredLogs = memo(function LayeredLogs({
         ) : (
           <LatestClient />
         )}
+        {entries.length > 0 && <CaptionEntries groups={entries} />}
         <div className="strip" role="group" aria-label={words.strip}>
           {message && request ? (
             <MessageStrip
-              {...{ message, request, geometry, caption, namedEntries }}
+              {...{ message, request, geometry }}
+              isOver={message.hasEnded && !isSubject}
               attempt={request.entries ? trail.indexOf(checked + 1) + 1 : 0}
             />
           ) : (
-            <>
-              <p className="strip-empty">{words.noMessage}</p>
-              <div className="strip-result">{caption ?? namedEntries}</div>
-            </>
+            <p className="strip-empty">{words.noMessage}</p>
           )}
         </div>
       </div>
@@ -131,21 +125,17 @@ const LayeredLogs = memo(function LayeredLogs({
       layers={{
         mentioned: request ? [checked, checked + 1] : [],
         heading: <RecordsHeading {...records} />,
-        overRows: <ServerRows records={records} discussed={exchange} />,
+        overRows: (
+          <ServerRows
+            records={records}
+            discussed={message?.hasEnded && !isSubject ? undefined : exchange}
+          />
+        ),
         renderBelow,
       }}
     />
   );
 });
-
-/** Returns whether the strip already says what the highlight's verdict would. */
-function isHighlightAbout(message: FollowedMessage | null, state: AppState): boolean {
-  const events = [message?.receipt, message?.answer].map((event) => event?.after.events);
-  const isOfMessage = visibleHighlight(state)?.events.some(
-    ({ before, after }) => before !== after && events.includes(after.events),
-  );
-  return isOfMessage === true && !isAboutViolation(state);
-}
 
 function useShownRecords(sender: string | null): ShownRecords {
   const selected = useAppState(({ selection }) =>

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import type { ReplicationWords } from '../../../i18n/en/replication.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -10,7 +11,6 @@ import {
   displayedConfiguration,
   membershipRoleOf,
 } from '../../../teaching/explain/members/displayed-configuration.js';
-import type { LogExchange } from '../../../teaching/replication/followed-message.js';
 import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { nodeAriaLabel } from '../../ui/formatting.js';
@@ -21,7 +21,7 @@ import { useReplicationWords } from './words.js';
 
 interface Props {
   readonly records: ShownRecords;
-  readonly discussed: LogExchange | undefined;
+  readonly discussed: Exchange | undefined;
 }
 
 /** The layer over the logs' rows. It makes each name a button, and adds the tracks and the records. */

@@ -5,12 +5,12 @@ import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import type { ReplicationWords } from '../../../i18n/en/replication.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatVerdict } from '../../../i18n/format-verdict.js';
+import { annotateFact } from '../../../teaching/annotations/annotate-event.js';
 import type { LogEnd, RunEvent } from '../../../teaching/annotations/annotation-types.js';
-import { voteDecisionAnnotations } from '../../../teaching/annotations/election-annotations.js';
 import { highlightOfEvents } from '../../../teaching/annotations/highlight.js';
-import { consistencyCheckAnnotations } from '../../../teaching/annotations/log-annotations.js';
 import {
-  progressOf,
+  replyProgressOf,
+  requestProgressOf,
   type FollowedMessage,
 } from '../../../teaching/replication/followed-message.js';
 import { hasPositiveReply } from '../message-text/message-labels.js';
@@ -41,80 +41,141 @@ export function stripRequestOf(
       leaderCommit,
     };
   }
-  const checked =
-    'candidateId' in request
-      ? ({ field: 'lastLog', index: request.lastLogIndex, term: request.lastLogTerm } as const)
-      : ({
-          field: 'lastIncluded',
-          index: request.lastIncludedIndex,
-          term: request.lastIncludedTerm,
-        } as const);
-  return { checked, entries: null, leaderCommit: null };
+  const unchecked = { checked: null, entries: null, leaderCommit: null };
+  if ('candidateId' in request) {
+    const { lastLogIndex: index, lastLogTerm: term } = request;
+    return { ...unchecked, checked: { field: 'lastLog', index, term } };
+  }
+  if (!('lastIncludedIndex' in request)) return unchecked;
+  const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
+  return { ...unchecked, checked: { field: 'lastIncluded', index, term } };
 }
 
-export interface StripDecision {
+/** The receiver's decision. Each part is a clause without the server's name. */
+export interface ReceiverDecision {
   readonly isAccepted: boolean;
-  /** The decision, without the server's name. */
-  readonly text: string;
-  /** The reason, and what the receiver did. */
-  readonly details: readonly string[];
+  readonly decision: string;
+  readonly reason?: string | undefined;
+  readonly deletion?: string | undefined;
+  readonly storage?: string | undefined;
+  readonly commit?: string | undefined;
 }
 
-type Verdicts = Words['verdicts'];
+/** What the sender made of the reply. */
+export interface SenderConclusion {
+  readonly conclusion: string;
+  readonly reason?: string | undefined;
+}
 
-/** Returns the receiver's decision, or null if it has made none. The reasons are the verdicts that the logs show. */
-export function stripDecisionOf(
-  { exchange, receipt }: FollowedMessage,
-  words: ReplicationWords,
-  verdicts: Verdicts,
-): StripDecision | null {
-  if (exchange.reply?.body == null) return null;
-  const isAccepted = hasPositiveReply(exchange);
-  const plain = isAccepted ? words.accepts : words.rejects;
-  if (receipt === null) return { isAccepted, text: plain, details: [] };
-  if (receipt.isBug) return { isAccepted, text: plain, details: verdictTexts(receipt, verdicts) };
-  const about = (pattern: RegExp): readonly string[] => {
-    const fact = receipt.after.event.facts.find(({ kind }) => pattern.test(kind));
-    return fact ? verdictTexts(withMainFact(receipt, fact), verdicts) : [];
-  };
-  const [decision = plain, ...reasons] = about(
-    /^(append|vote|pre-vote|snapshot)-(accepted|granted|installed|refused)$/,
-  );
-  const learned = about(/^commit-learned$/);
-  if (!isAccepted || exchange.path !== '/append_entries' || exchange.request.entries.length === 0)
-    return { isAccepted, text: decision, details: learned.length > 0 ? learned : reasons };
-  const deleted = about(/^entries-deleted$/).slice(0, 1);
+/** Each server has either a result, or a sentence that says why it has none. */
+export interface StripResult {
+  readonly atReceiver: ReceiverDecision | string;
+  readonly atSender: SenderConclusion | string;
+}
+
+type StripWords = Pick<Words, 'verdicts'> & { readonly strip: ReplicationWords };
+
+export function stripResultOf(message: FollowedMessage, words: StripWords): StripResult {
+  const { from, to } = message.exchange;
+  const { request, reply } = words.strip;
+  const replyProgress = replyProgressOf(message);
   return {
-    isAccepted,
-    text: plain,
-    details: [...reasons, ...deleted, decision].filter((text) => text !== plain),
+    atReceiver: decisionOf(message, words) ?? request[requestProgressOf(message)](to),
+    atSender:
+      (message.answer && conclusionOf(message.answer, words)) ??
+      (replyProgress === null ? '' : reply[replyProgress](from)),
   };
 }
 
-/** Says whether the sender has the reply, and what it concluded from it. */
-export function senderTextsOf(
-  message: FollowedMessage,
-  words: ReplicationWords,
-  verdicts: Verdicts,
-): readonly string[] {
-  const status = words.atSender[progressOf(message)]?.(message.exchange.from);
-  return status === undefined
-    ? []
-    : [status, ...(message.answer ? verdictTexts(message.answer, verdicts) : [])];
+/** Reads the decision from the receiver's event. A copy of a reply has no such event, so its body decides. */
+function decisionOf(
+  { exchange, receipt }: FollowedMessage,
+  words: StripWords,
+): ReceiverDecision | null {
+  const { accepts, rejects, returnsResult, returnsError } = words.strip;
+  const isPositive = exchange.reply?.body == null ? undefined : hasPositiveReply(exchange);
+  // The leader replies to a client's request in a later event.
+  if (exchange.path === '/request')
+    return isPositive === undefined
+      ? null
+      : { isAccepted: isPositive, decision: isPositive ? returnsResult : returnsError };
+  let parts: DecisionParts = {};
+  if (receipt !== null)
+    for (const fact of receipt.after.event.facts)
+      parts = { ...parts, ...partsOfFact(fact, receipt, words) };
+  const isAccepted = parts.isAccepted ?? isPositive;
+  if (isAccepted === undefined) return null;
+  const plain = isAccepted ? accepts : rejects;
+  return receipt?.isBug
+    ? { isAccepted, decision: plain, reason: verdictOf(receipt, words).text }
+    : { ...parts, isAccepted, decision: parts.decision ?? plain };
 }
 
-/** Annotates an event for one of its facts. Its own main fact may be another, such as a deletion or a new term. */
-function withMainFact(event: RunEvent, fact: Fact): RunEvent {
-  if (fact.kind === 'append-accepted')
-    return { ...event, fact, annotations: consistencyCheckAnnotations(fact, event) };
-  if (fact.kind === 'vote-granted' || fact.kind === 'vote-refused')
-    return { ...event, fact, annotations: voteDecisionAnnotations(fact, event) };
-  return { ...event, fact };
+type DecisionParts = {
+  readonly [Part in keyof ReceiverDecision]?: ReceiverDecision[Part] | undefined;
+};
+
+function partsOfFact(fact: Fact, event: RunEvent, words: StripWords): DecisionParts {
+  const { text, compared } = verdictOf(annotateFact(fact, event), words);
+  const verdict = { decision: text, reason: compared };
+  switch (fact.kind) {
+    case 'append-accepted':
+      return {
+        isAccepted: true,
+        ...(fact.entries === 0 ? verdict : { reason: compared, storage: text }),
+      };
+    case 'entries-deleted':
+      return { deletion: text };
+    case 'commit-learned':
+      return { commit: text };
+    case 'vote-granted':
+    case 'pre-vote-granted':
+    case 'snapshot-installed':
+      return { isAccepted: true, ...verdict };
+    case 'append-refused':
+    case 'vote-refused':
+    case 'pre-vote-refused':
+      return { isAccepted: false, ...verdict };
+    case 'snapshot-refused':
+    case 'timeout-now-ignored':
+      return {
+        isAccepted: false,
+        reason: fact.term < fact.currentTerm ? words.strip.termIsOver(fact.leader) : undefined,
+      };
+    case 'snapshot-ignored':
+      return { isAccepted: true, decision: words.strip.needsNoSnapshot };
+    case 'election-started':
+      return { isAccepted: true, decision: words.strip.startsElection };
+    default:
+      return {};
+  }
 }
 
-function verdictTexts(event: RunEvent, table: Verdicts): readonly string[] {
+function conclusionOf(answer: RunEvent, words: StripWords): SenderConclusion | null {
+  const { fact } = answer;
+  const { text, compared } = verdictOf(answer, words);
+  if (text !== undefined) return { conclusion: text, reason: compared };
+  switch (fact.kind) {
+    case 'became-leader':
+      return { conclusion: words.strip.becomesLeader };
+    case 'vote-counted':
+      return fact.old === undefined
+        ? { conclusion: words.strip.countsVotes(fact.votes, fact.needed) }
+        : null;
+    default:
+      return null;
+  }
+}
+
+/** Formats the verdict that the logs give for an event. A violation's verdict would be about two events. */
+function verdictOf(
+  event: RunEvent,
+  { verdicts }: StripWords,
+): Record<'text' | 'compared', string | undefined> {
   const annotations = event.annotations.filter(({ kind }) => kind !== 'contradiction');
-  return verdictsOf(highlightOfEvents({ ...event, annotations })).flatMap(({ phrase, compared }) =>
-    [phrase, ...(compared ? [compared] : [])].map((one) => formatVerdict(table, one)),
-  );
+  const [verdict] = verdictsOf(highlightOfEvents({ ...event, annotations }));
+  return {
+    text: verdict && formatVerdict(verdicts, verdict.phrase),
+    compared: verdict?.compared && formatVerdict(verdicts, verdict.compared),
+  };
 }

@@ -1,45 +1,43 @@
-/* Chooses the message that lies in the strip. */
+/* Follows the subject's main message for the strip. Without a subject, the strip keeps the latest news. */
+import { factPriority } from '../../../core/history/fact-priority.js';
+import { factTrait } from '../../../core/history/fact-traits.js';
+import type { Moment } from '../../../core/history/moment.js';
 import type { RunSource } from '../../../core/history/run-source.js';
-import type { NodeId } from '../../../core/raft/node.js';
-import {
-  isTargetReferencedByText,
-  type AnnotatedEvent,
-} from '../../../teaching/annotations/annotation-types.js';
-import {
-  discussedExchangeOf,
-  findLatestMessageEvent,
-} from '../../../teaching/replication/discussed-exchange.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
+import { recentFacts } from '../../../teaching/explain/recent-facts.js';
+import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import {
   followMessage,
-  isLogExchange,
   type FollowedMessage,
-  type LogExchange,
   type ReplayablePast,
 } from '../../../teaching/replication/followed-message.js';
-import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { findNamedMessages } from '../subject/message-subject.js';
+import { authorsMessageFilter, subjectMessagesOf } from '../subject/message-subject.js';
 
 /** How long a message stays while playback does not pause for the next one, in real ms. */
 const READING_MS = 1500;
+/** How many events are replayed to find a message, both among the news and among the latest events. */
+const MAX_REPLAYS = 20;
 
-interface Choice {
-  /** The event that made it the message under discussion. */
-  readonly event: number;
-  readonly exchange: LogExchange;
+interface ShownMessage {
+  readonly id: number;
+  readonly sinceMs: number;
+  /** The run's facts when the message was last chosen. */
+  readonly feed: Moment['feed'];
+  readonly at: (moment: Moment) => FollowedMessage;
 }
 
 /**
  * Returns a function that gives the strip's message for a state, at a real time in ms. While paused, the result depends
- * only on the state. During playback, a message stays until there is later news and it could be read.
+ * only on the state. During playback, a message stays until there is a new subject, or until it could be read.
  */
 export function createStripMessageFinder(
   sourceOf: () => RunSource,
 ): (state: AppState, nowMs?: number) => FollowedMessage | null {
   let last: { readonly state: AppState; readonly source: RunSource } | undefined;
-  let shown: { event: number; sinceMs: number; at: ReturnType<typeof followMessage> } | null = null;
+  let shown: ShownMessage | null = null;
   return (state, nowMs = performance.now()) => {
-    const { moment, branch, playing, isAtStop, isAnimatingHighlight } = state;
+    const { moment, branch, playing, isAtStop } = state;
     const source = sourceOf();
     const isPlayingOn =
       playing &&
@@ -50,12 +48,21 @@ export function createStripMessageFinder(
       last.state.moment.world.servers.length === moment.world.servers.length;
     last = { state, source };
     if (!isPlayingOn) shown = null;
-    if (shown === null || isAnimatingHighlight || nowMs - shown.sinceMs >= READING_MS) {
-      const past = pastOf(source, branch.id);
-      const choice = chooseMessage(state, past, shown?.event ?? 0);
-      if (choice)
-        shown = { event: choice.event, sinceMs: nowMs, at: followMessage(past, choice.exchange) };
-    }
+    const past = pastOf(source, branch.id);
+    const isDue =
+      shown === null || (shown.feed !== moment.feed && nowMs - shown.sinceMs >= READING_MS);
+    const exchange =
+      subjectMessagesOf(state)[0] ?? (isDue ? findEarlierMessage(state, past) : undefined);
+    if (exchange !== undefined)
+      shown =
+        shown?.id === exchange.id
+          ? { ...shown, feed: moment.feed }
+          : {
+              id: exchange.id,
+              sinceMs: nowMs,
+              feed: moment.feed,
+              at: followMessage(past, exchange),
+            };
     return shown?.at(moment) ?? null;
   };
 }
@@ -66,38 +73,35 @@ const pastOf = (source: RunSource, branch: number): ReplayablePast => ({
   peek: (moment) => source.next(branch, moment),
 });
 
-/** Chooses a message that the user or the text has named, or else that of the latest news after an event. */
-function chooseMessage(state: AppState, past: ReplayablePast, afterEvent: number): Choice | null {
-  const { moment, selection, playing, isAtStop } = state;
-  const selected = moment.world.exchanges.filter(
-    ({ id }) => selection?.kind === 'message' && selection.exchange.id === id,
-  );
-  const named = [...(findNamedMessages(state) ?? []), ...selected].find(isLogExchange);
-  if (named !== undefined && (!playing || isAtStop))
-    return { event: moment.world.events, exchange: named };
-
-  const highlight = visibleHighlight(state);
-  // Playback pauses only for the first of several equal decisions.
-  const marked =
-    playing && !isAtStop && !state.isAnimatingHighlight ? highlight?.events[0] : highlight?.latest;
-  const isNamed = marked !== undefined && isTargetReferencedByText(marked.fact);
-  const ofHighlight = marked && !isNamed ? discussedExchangeOf(marked.before, marked.after) : null;
-  const event =
-    marked && ofHighlight
-      ? marked.after.events
-      : findLatestMessageEvent(moment, isNamed ? serversOf(marked) : []);
-  if (event === null || event <= afterEvent) return null;
-  const exchange = ofHighlight ?? exchangeOfPastEvent(past, event);
-  return exchange && { event, exchange };
+/** Finds the latest message that brought news, or else any recent one. It prefers those that an author wants. */
+function findEarlierMessage(state: AppState, past: ReplayablePast): Exchange | undefined {
+  const isWanted = authorsMessageFilter(state);
+  let other: Exchange | undefined;
+  for (const event of candidateEvents(state.moment)) {
+    const before = past.at(event - 1);
+    // The history of a real cluster may no longer reach back that far.
+    if (before.world.events >= event) continue;
+    const { world } = past.peek(before);
+    const messages = discussedExchangesOf(before.world, world);
+    other ??= messages[0];
+    if (messages.some(isWanted)) return messages.find(isWanted);
+  }
+  return other;
 }
 
-const serversOf = ({ highlightedServers, annotations }: AnnotatedEvent): readonly NodeId[] =>
-  highlightedServers.length > 0 ? highlightedServers : annotations.map(({ node }) => node);
-
-/** Returns null if a real cluster's history no longer reaches back that far. */
-function exchangeOfPastEvent(past: ReplayablePast, event: number): LogExchange | null {
-  const before = past.at(event - 1);
-  return before.world.events < event
-    ? discussedExchangeOf(before.world, past.peek(before).world)
-    : null;
+/** Lists the numbers of the current cluster's latest events with news, and then of its latest events of any kind. */
+function* candidateEvents(moment: Moment): Generator<number> {
+  if (moment.world.servers.length < 2) return;
+  const news = new Set<number>();
+  let start = 0;
+  for (const { fact, event } of recentFacts(moment)) {
+    if (fact.kind === 'cluster-begun') start = event;
+    const isSilent = fact.kind === 'entry-stored' && fact.sent === 0;
+    const isNews = factPriority(fact) > 0 && factTrait(fact, 'topic') !== 'faults' && !isSilent;
+    if (!isNews || news.has(event) || news.size === MAX_REPLAYS) continue;
+    news.add(event);
+    yield event;
+  }
+  const { events } = moment.world;
+  for (let event = events; event > Math.max(start, events - MAX_REPLAYS); event--) yield event;
 }

@@ -31,15 +31,23 @@ interface Props {
 export function TrackMessages({ server, owner, discussed }: Props): Markup {
   const { raftarium, frames } = useApp();
   const isTooFast = useAppState((state) => state.playing && !pausesForAnimations(state));
+  const readExchanges = () =>
+    isTooFast ? NO_EXCHANGES : raftarium.visiblePlayhead().moment.world.exchanges;
   const exchanges = useSyncExternalStore(
     useCallback((onChange: () => void) => frames.add(onChange), [frames]),
-    () => (isTooFast ? NO_EXCHANGES : raftarium.visiblePlayhead().moment.world.exchanges),
+    readExchanges,
+    readExchanges,
   );
   const rankOf = (one: Exchange) =>
     (one.id === discussed ? 4 : 0) + (one.lost ? 0 : 2) + (isHeartbeat(one) ? 0 : 1);
   const shown = exchanges
     .filter((one) => one.to === server && one.from !== CLIENT_SENDER_ID && !isConnectionError(one))
-    .filter((one) => isInFlight(one) || one.held || (one.id === discussed && one.lost !== null))
+    // A message that the user has dropped stays only while it is discussed.
+    .filter((one) =>
+      one.id === discussed
+        ? one.phase !== 'served'
+        : one.lost !== 'dropped' && (isInFlight(one) || one.held),
+    )
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .slice(-MAX_MESSAGES);
   return shown.map((exchange, i) => (

@@ -1,12 +1,15 @@
 import { useMemo } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { labelVocabularyOf } from '../stage/messages/label-vocabulary.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import {
   createMessageRoleLookup,
+  findStepTriggerMessage,
   findWorldsAroundStep,
   formatCauseLabelWithRoute,
 } from '../stage/messages/step-messages.js';
-import type { StepMessageHighlights } from './element-placement.js';
+import { subjectMessagesOf } from '../subject/message-subject.js';
+import { NO_STEP, type StepMessageHighlights } from './element-placement.js';
 
 /** Returns how each message relates to the current step, and the label of the message that caused the step. */
 export function useStepMessageHighlights(): StepMessageHighlights {
@@ -14,11 +17,17 @@ export function useStepMessageHighlights(): StepMessageHighlights {
   const words = useWords();
   const vocabulary = useAppState(labelVocabularyOf);
   const step = useAppState((state) => findWorldsAroundStep(state, raftarium.playhead()));
-  return useMemo(
-    () => ({
-      partOf: createMessageRoleLookup(step),
-      causeLabel: step === null ? '' : formatCauseLabelWithRoute(step, words, vocabulary),
-    }),
-    [vocabulary, step, words],
+  const ofSubject = useAppState(
+    (state) => (step === null ? [] : subjectMessagesOf(state)),
+    shallow,
   );
+  return useMemo(() => {
+    if (step === null || (ofSubject.length === 0 && findStepTriggerMessage(step) === null))
+      return NO_STEP;
+    const partOf = createMessageRoleLookup(step, ofSubject);
+    return {
+      partOf: (message) => partOf(message) ?? 'unrelated',
+      causeLabel: formatCauseLabelWithRoute(step, words, vocabulary),
+    };
+  }, [vocabulary, step, ofSubject, words]);
 }

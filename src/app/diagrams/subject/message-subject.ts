@@ -1,59 +1,85 @@
+/* Decides which messages the screen is about. Cluster, Space-time and Replication all emphasise these. */
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
-import type { World } from '../../../core/simulation/world.js';
-import type { MessageId } from '../../../teaching/annotations/annotation-types.js';
+import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
-import type { MessageRoute } from '../../../teaching/scenarios/picture-needs.js';
+import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
+import { currentStop, explainsLatestMove } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
-import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
+import { lessonToolOf, predictionStateOf, type AppState } from '../../store/state/app-state.js';
 import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
 
+/** The animation loop asks on every frame. */
+const cache = new WeakMap<AppState, readonly Exchange[]>();
+
 /**
- * Returns the messages that the text is about: the one in an open question, those that the author has named, a quoted
- * one, or the highlighted ones.
+ * Lists the messages that the screen is about, each as it was when it became the subject. The first is the main one. A
+ * message that the user has just selected comes before those of the text.
  */
-export function subjectMessagesOf(state: AppState): readonly MessageId[] {
-  const named = findNamedMessages(state);
-  if (named !== undefined) return named.map(idOf);
-  if (isAboutViolation(state)) return [];
-  return withoutCopiesLostAtCut(visibleHighlight(state)?.messages ?? [], state.moment.world);
+export function subjectMessagesOf(state: AppState): readonly Exchange[] {
+  const { selection } = state;
+  const messages = cache.get(state) ?? [
+    ...(selection?.kind === 'message' && !selection.hasRunMoved ? [selection.exchange] : []),
+    ...messagesOfText(state),
+  ];
+  cache.set(state, messages);
+  return messages;
 }
 
-/** Returns the messages in flight that a question or an author refers to, or undefined if the highlight decides. */
-export function findNamedMessages(state: AppState): readonly Exchange[] | undefined {
-  const asked = findMessageInQuestion(state);
-  if (asked !== undefined) return [asked];
-  const routes = pictureNeedsOf(state).messages;
-  if (routes !== undefined) return findMessagesOn(routes, state.moment.world);
+/** Lists the message of an open question, those that the author has named, or those of the explained events. */
+function messagesOfText(state: AppState): readonly Exchange[] {
+  const { tool, moment } = state;
+  const pending = predictionStateOf(tool)?.pending;
+  if (pending?.moment === moment && pending.question.exchange) return [pending.question.exchange];
+  const isWanted = authorsMessageFilter(state);
+  if (pictureNeedsOf(state).messages !== undefined)
+    return moment.world.exchanges.filter((one) => isInFlight(one) && isWanted(one));
   const quoted = findQuotedRequest(state);
-  return quoted && [quoted];
+  const others = highlightedMessagesOf(state).filter(isWanted);
+  if (quoted === undefined) return others;
+  return [moment.world.exchanges.find(({ id }) => id === quoted.id) ?? quoted, ...others];
 }
 
-const idOf = ({ id, phase }: Exchange): MessageId => ({
-  exchange: id,
-  leg: phase === 'reply' ? 'reply' : 'request',
-});
+const messagesOfEvent = ({ before, after }: AnnotatedEvent): readonly Exchange[] =>
+  discussedExchangesOf(before, after);
 
-function findMessagesOn(routes: readonly MessageRoute[], world: World): readonly Exchange[] {
-  return world.exchanges.filter((exchange) => {
-    const [sender, receiver] = senderAndReceiver(exchange);
-    return (
-      isInFlight(exchange) &&
-      routes.some(({ from = sender, to = receiver }) => from === sender && to === receiver)
+/** Lists the messages of the events that the headline explains, or those between the servers that a text names. */
+function highlightedMessagesOf(state: AppState): readonly Exchange[] {
+  const { span, isAtStop, moment } = state;
+  const highlight = visibleHighlight(state);
+  // Several messages that brought no news have a headline, but no highlight.
+  if (highlight === null)
+    return span?.mainEvents.length === 0 ? span.events.flatMap(messagesOfEvent).slice(-1) : [];
+  const { latest, events, highlightedServers: servers } = highlight;
+  if (latest.fact.kind === 'servers-named') {
+    const { event, exchanges } = moment.world;
+    const lost = event.kind === 'message' && event.exchange.lost !== null ? [event.exchange] : [];
+    return [...lost, ...exchanges.filter(isInFlight)].filter(
+      ({ from, to }) => servers.includes(from) && servers.includes(to),
     );
-  });
+  }
+  if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
+  // Playback pauses only for the first of several equal decisions.
+  const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
+  const main = isAtStop || explainsLatestMove(state) ? latest : first;
+  return [...new Set([main, ...events.toReversed()])].flatMap(messagesOfEvent);
 }
 
-/** Of several messages, a text is about those that arrive. It is about the lost ones only if none gets past a cut. */
-function withoutCopiesLostAtCut(
-  messages: readonly MessageId[],
-  { exchanges }: World,
-): readonly MessageId[] {
-  const others = messages.filter(
-    ({ exchange }) => !exchanges.some(({ id, lost }) => id === exchange && lost === 'cut'),
-  );
-  return others.length > 0 ? others : messages;
+/** Returns a test for the messages that the author of a step or stop wants: by their routes, or else by their servers. */
+export function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean {
+  const routes = pictureNeedsOf(state).messages;
+  if (routes !== undefined)
+    return (exchange) => {
+      const [sender, receiver] = senderAndReceiver(exchange);
+      return routes.some(({ from = sender, to = receiver }) => from === sender && to === receiver);
+    };
+  const about =
+    state.tool?.highlightTargetAt?.(state.moment) ??
+    (currentLessonStep(state) ?? currentStop(state))?.about;
+  const servers =
+    about === undefined || 'event' in about ? [] : 'on' in about ? [about.on] : about.servers;
+  return ({ from, to }) => servers.includes(to) || servers.every((id) => id === from);
 }
 
 /** The text about a violation names two conflicting actions, and not the message that revealed the conflict. */
@@ -62,19 +88,15 @@ export function isAboutViolation(state: AppState): boolean {
   return event !== undefined && contradictionOf(event) !== undefined;
 }
 
-function findMessageInQuestion({ tool, moment }: AppState): Exchange | undefined {
-  const pending = predictionStateOf(tool)?.pending;
-  return pending?.moment === moment ? (pending.question.exchange ?? undefined) : undefined;
-}
-
 /**
  * Finds the request that a lesson's step quotes. If the step is about one index in the logs of two servers, that is the
- * AppendEntries request between them that checks this index.
+ * AppendEntries request between them that checks this index. It stays the subject until the step ends.
  */
 export function findQuotedRequest(state: AppState): Exchange | undefined {
   const about = currentLessonStep(state)?.about;
   if (about === undefined || !('servers' in about) || about.servers.length !== 2) return undefined;
-  return state.moment.world.exchanges.find(
+  const atStart = lessonToolOf(state.tool)?.worldAtStepStart?.().exchanges ?? [];
+  return [...atStart, ...state.moment.world.exchanges].find(
     (exchange) =>
       exchange.path === '/append_entries' &&
       exchange.phase === 'request' &&

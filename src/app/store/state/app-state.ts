@@ -28,6 +28,7 @@ import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { LogSheet } from '../../../teaching/log-questions/log-sheet.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
@@ -47,7 +48,13 @@ export type DiagramSelection =
   | { readonly kind: 'clients'; readonly node: NodeId }
   /** The link between two nodes, in both directions. `from` is the first of the two. */
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
-  | { readonly kind: 'message'; readonly exchange: Exchange; readonly hasEnded: boolean };
+  /** Once the run has moved, the message is no longer what the diagrams are about. */
+  | {
+      readonly kind: 'message';
+      readonly exchange: Exchange;
+      readonly hasEnded: boolean;
+      readonly hasRunMoved?: true;
+    };
 
 /** The user's last request and its result. */
 export interface ClientRequestStatus {
@@ -79,6 +86,7 @@ export interface LessonTool extends ToolHandlers {
    * function, because a built-in lesson's own text describes what its steps play.
    */
   readonly isStepPlaying?: (state: AppState) => boolean;
+  readonly worldAtStepStart?: () => World;
   /** Returns the action that the step waits for. Returns null if there is none, and while Experiment is open. */
   readonly awaitedAction?: (state: AppState) => AwaitedAction | null;
   /** Set while the learner tries the lesson's goal, whose run then replaces the lesson's. */

@@ -30,15 +30,14 @@ function updateClientRequest(
 
 type MessageSelection = Extract<DiagramSelection, { kind: 'message' }>;
 
-/** Updates a selected message for a moment. It sets `hasEnded` once the message is no longer in flight. */
+/** Updates a selected message after the run has moved. It sets `hasEnded` once the message is no longer in flight. */
 export function messageSelectionAt(
   { world }: Moment,
   selection: MessageSelection,
 ): MessageSelection {
   const current = world.exchanges.find(({ id }) => id === selection.exchange.id);
-  if (current === undefined)
-    return selection.hasEnded ? selection : { ...selection, hasEnded: true };
-  return current === selection.exchange && !selection.hasEnded
+  const [exchange, hasEnded] = [current ?? selection.exchange, current === undefined];
+  return selection.hasRunMoved && exchange === selection.exchange && hasEnded === selection.hasEnded
     ? selection
-    : { ...selection, exchange: current, hasEnded: false };
+    : { ...selection, exchange, hasEnded, hasRunMoved: true };
 }

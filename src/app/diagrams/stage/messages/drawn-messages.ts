@@ -4,7 +4,7 @@ import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js'
 import { MAX_CAPTIONED_SERVERS, type StageGeometry } from '../geometry.js';
 import { mergeAlikeMessages } from './message-merging.js';
 import {
-  isMessageWithId,
+  isSameMessage,
   stageMessagesOf,
   withLostMessages,
   type StageMessage,
@@ -17,7 +17,6 @@ import {
 import {
   createMessageRoleLookup,
   findStepTriggerMessage,
-  isSameMessage,
   type WorldsAroundStep,
 } from './step-messages.js';
 import {
@@ -41,10 +40,10 @@ export function listDrawnMessages(
   filter: MessageFilter,
   disks: InitialDisks = [],
 ): readonly StageMessage[] {
-  const { step, ofHighlight, selected, minFlightMs, travelling } = filter;
+  const { step, ofSubject, selected, minFlightMs, travelling } = filter;
   const cause = step && findStepTriggerMessage(step);
   const current = withoutLeftOverMessages(
-    withLostMessages(world.exchanges, ofHighlight),
+    withLostMessages(world.exchanges, ofSubject),
     world.time,
     filter,
   );
@@ -69,16 +68,11 @@ export function listDrawnMessages(
 function withParts(
   messages: readonly StageMessage[],
   world: World,
-  { step, ofHighlight, selected, linesUp }: MessageFilter,
+  { step, ofSubject, selected, linesUp }: MessageFilter,
 ): readonly StageMessage[] {
-  const roleInStep = createMessageRoleLookup(step);
+  const partOf = createMessageRoleLookup(step, ofSubject);
   const isLarge = world.servers.length > MAX_CAPTIONED_SERVERS;
-  function partInSubject({ exchange }: StageMessage): StageMessage['part'] {
-    const role = roleInStep(exchange);
-    if (role === 'cause' || (role === 'effect' && exchange.lost !== 'cut')) return role;
-    return ofHighlight.some((id) => isMessageWithId(exchange, id)) ? 'effect' : null;
-  }
-  const hasSubject = messages.some((message) => partInSubject(message) !== null);
+  const hasSubject = messages.some(({ exchange }) => partOf(exchange) !== null);
   function isPale({ exchange }: StageMessage): boolean {
     // By hand, the user chooses among all messages, so none recedes.
     if (linesUp || exchange.id === selected) return false;
@@ -86,7 +80,7 @@ function withParts(
   }
   return messages.map((message) => ({
     ...message,
-    part: partInSubject(message) ?? (isPale(message) ? 'unrelated' : null),
+    part: partOf(message.exchange) ?? (isPale(message) ? 'unrelated' : null),
   }));
 }
 

@@ -1,8 +1,8 @@
 import { isServerRunning } from '../../../../core/server/raft-server.js';
+import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { findServer, type World } from '../../../../core/simulation/world.js';
 import { messageLabelPhrase } from '../../../../i18n/describe/message-labels.js';
-import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
-import { isMessageWithId, type StageMessage } from './messages-in-flight.js';
+import { isSameMessage, type StageMessage } from './messages-in-flight.js';
 
 /** The ranks of messages, from the most notable. */
 const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
@@ -17,17 +17,15 @@ const MAX_CANDIDATES = 4;
 export function rankMessagesToLabel(
   messages: readonly StageMessage[],
   world: World,
-  ofSubject: readonly MessageId[],
+  ofSubject: readonly Exchange[],
 ): readonly StageMessage[] {
   const candidateOf = (message: StageMessage) => ({ message, rank: rankOf(message, world) });
-  const named = ofSubject.flatMap((id) =>
-    messages.filter(({ exchange }) => isMessageWithId(exchange, id)),
+  const named = ofSubject.flatMap((one) =>
+    messages.filter(({ exchange }) => isSameMessage(exchange, one)),
   );
   const candidates =
     named.length > 0
-      ? named
-          .map(candidateOf)
-          .toSorted((a, b) => Number(a.rank === UNHEARD) - Number(b.rank === UNHEARD))
+      ? named.map(candidateOf)
       : messages
           .map(candidateOf)
           .filter(({ rank }) => rank < ROUTINE)

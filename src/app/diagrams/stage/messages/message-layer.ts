@@ -1,4 +1,5 @@
 import { select } from 'd3';
+import { shallow } from 'zustand/vanilla/shallow';
 import { consistencyCheckPhrase } from '../../../../i18n/describe/message-labels.js';
 import { formatPhrase } from '../../../../i18n/phrases.js';
 import type { Moment } from '../../../../core/history/moment.js';
@@ -8,7 +9,7 @@ import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
-import { drawnScaleOf, isMessageWithId, type StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
@@ -48,8 +49,6 @@ export interface MessageLayerState extends Required<MessageFilter> {
   readonly texts: readonly Box[];
   /** False if messages move too fast for anyone to read a label. */
   readonly labelsMovingMessages: boolean;
-  /** True if an author has listed the messages under discussion. A stopped picture then labels no other effect. */
-  readonly hasListedMessages: boolean;
   /** The ID of the exchange whose request a lesson quotes, or null. */
   readonly quoted: number | null;
   readonly vocabulary: LabelVocabulary;
@@ -121,13 +120,15 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofHighlight, quoted, vocabulary }: MessageLayerState,
+    { ofSubject, quoted, vocabulary }: MessageLayerState,
   ): readonly MessageText[] {
     const known = messages.filter(({ from }) => !isUnknown(from.id));
-    return rankMessagesToLabel(known, world, ofHighlight).map((message) => {
+    return rankMessagesToLabel(known, world, ofSubject).map((message) => {
       const { exchange } = message;
       const text =
-        exchange.id === quoted && exchange.path === '/append_entries'
+        exchange.id === quoted &&
+        exchange.phase === 'request' &&
+        exchange.path === '/append_entries'
           ? formatPhrase(words.messageLabels, consistencyCheckPhrase(exchange))
           : formatMessageLabel(exchange, world, words, vocabulary);
       return { message, text };
@@ -137,17 +138,11 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   /** In a stopped picture, highlights and labels the message that caused the step, and labels one more of the subject. */
   function syncStillPicture(world: World, view: MessageLayerState): void {
     for (const erase of stillErasers) erase();
-    const { step, texts, vocabulary, ofHighlight, hasListedMessages } = view;
+    const { step, texts, vocabulary } = view;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const cause = placed.find(({ message }) => message.part === 'cause');
-    const effects = drawn
-      .map(({ flight }) => flight)
-      .filter(
-        ({ part, exchange }) =>
-          part === 'effect' &&
-          (!hasListedMessages || ofHighlight.some((id) => isMessageWithId(exchange, id))),
-      );
+    const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
     // The number of a cause reaches up to 1 em beyond its server's ring.
     const outerRadius = Math.max(
       geometry.outerRadius,
@@ -224,7 +219,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
 
 function isSameView(a: MessageLayerState, b: MessageLayerState): boolean {
   return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) =>
-    key === 'ofHighlight' ? isDeepEqual(a[key], b[key]) : a[key] === b[key],
+    key === 'ofSubject' ? shallow(a[key], b[key]) : a[key] === b[key],
   );
 }
 

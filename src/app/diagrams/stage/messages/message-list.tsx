@@ -1,7 +1,7 @@
 import type { Exchange } from '../../../../core/simulation/exchange.js';
-import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import { useApp, useScreenReaderState, useWords } from '../../../ui/app-context.js';
 import { describeMessageInFlight } from '../../message-text/message-descriptions.js';
+import { subjectMessagesOf } from '../../subject/message-subject.js';
 import { queueStateAt, withoutLeftOverMessages } from './queued-messages.js';
 
 /** Lists messages in flight for screen readers. It leaves out the same lost messages as the stage. */
@@ -12,7 +12,7 @@ export function MessageList({ exchanges }: { readonly exchanges: readonly Exchan
   const { time } = state.moment.world;
   const listed = withoutLeftOverMessages(exchanges, time, {
     ...queueStateAt(raftarium, raftarium.visiblePlayhead()),
-    ofHighlight: visibleHighlight(state)?.messages ?? [],
+    ofSubject: subjectMessagesOf(state),
     selected: state.selection?.kind === 'message' ? state.selection.exchange.id : null,
   });
   return (

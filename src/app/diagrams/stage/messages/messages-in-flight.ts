@@ -1,6 +1,5 @@
 import { pairs } from 'd3';
 import { isInFlight, type Exchange } from '../../../../core/simulation/exchange.js';
-import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import { findNodePlacement, type StageGeometry, type NodePlacement } from '../geometry.js';
 import { GLYPH_BASE_TEXT_SIZE_PX, messageGlyphOf, type MessageGlyph } from './message-glyphs.js';
 import { laneBetween, laneLength, type MessageLane } from './message-lanes.js';
@@ -60,21 +59,18 @@ export function isConnectionError({ phase, reply }: Exchange): boolean {
 /** Returns the factor by which a message is drawn smaller than its `size`. */
 export const drawnScaleOf = ({ part }: StageMessage): number => (part === 'unrelated' ? 0.6 : 1);
 
-export const isMessageWithId = ({ id, phase }: Exchange, { exchange, leg }: MessageId): boolean =>
-  id === exchange && phase === leg;
+export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
+  a.id === b.id && a.phase === b.phase;
 
-/** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is highlighted. */
+/** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is the subject. */
 export function withLostMessages(
   exchanges: readonly Exchange[],
-  ofHighlight: readonly MessageId[],
+  ofSubject: readonly Exchange[],
 ): readonly Exchange[] {
   return exchanges.map((exchange) => {
     if (exchange.phase !== 'silent' || exchange.lost === null) return exchange;
-    const lostLeg = exchange.reply === null ? 'request' : 'reply';
-    const isOfHighlight = ofHighlight.some(
-      ({ exchange: id, leg }) => id === exchange.id && leg === lostLeg,
-    );
-    return isOfHighlight ? { ...exchange, phase: lostLeg } : exchange;
+    const lost: Exchange = { ...exchange, phase: exchange.reply === null ? 'request' : 'reply' };
+    return ofSubject.some((one) => isSameMessage(one, lost)) ? lost : exchange;
   });
 }
 

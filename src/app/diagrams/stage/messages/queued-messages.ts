@@ -1,7 +1,6 @@
 import { findActionAfter } from '../../../../core/history/mutable-branch.js';
 import { axisOf } from '../../../../core/history/run-axis.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
-import type { MessageId } from '../../../../teaching/annotations/annotation-types.js';
 import { currentFlightOf } from '../../../../teaching/explain/message-flights.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { Raftarium } from '../../../store/store.js';
@@ -18,7 +17,7 @@ export interface QueueState {
 
 /** The messages that the page draws attention to. */
 export interface MarkedMessages {
-  readonly ofHighlight: readonly MessageId[];
+  readonly ofSubject: readonly Exchange[];
   readonly selected: number | null;
 }
 
@@ -55,11 +54,9 @@ export function withoutLeftOverMessages(
   time: number,
   view: QueueState & MarkedMessages,
 ): readonly Exchange[] {
-  const { ofHighlight, selected, linesUp = false, travelling } = view;
+  const { ofSubject, selected, linesUp = false, travelling } = view;
   const isMarked = ({ id }: Exchange): boolean =>
-    id === travelling ||
-    id === selected ||
-    (!linesUp && ofHighlight.some(({ exchange }) => exchange === id));
+    id === travelling || id === selected || (!linesUp && ofSubject.some((one) => one.id === id));
   return exchanges.filter(
     (one) => one.lost === null || isMarked(one) || !isQueued(currentFlightOf(one), time, view),
   );

@@ -1,7 +1,6 @@
 import {
   arrivalTimeOf,
   CLIENT_SENDER_ID,
-  isInFlight,
   type Exchange,
 } from '../../../../core/simulation/exchange.js';
 import type { World } from '../../../../core/simulation/world.js';
@@ -12,10 +11,7 @@ import {
 import type { Words } from '../../../../i18n/en/words.js';
 import { formatPhrase } from '../../../../i18n/phrases.js';
 import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
-import {
-  findExchangeOfEvent,
-  findSentExchanges,
-} from '../../../../teaching/explain/find-exchange-of-event.js';
+import { findExchangeOfEvent } from '../../../../teaching/explain/find-exchange-of-event.js';
 import {
   isTargetReferencedByText,
   type WorldsAroundEvent,
@@ -25,7 +21,7 @@ import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
-import { isConnectionError, type MessageRoleInStep } from './messages-in-flight.js';
+import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
 /** The worlds before and after the event that the user has stepped to. */
 export type WorldsAroundStep = Pick<WorldsAroundEvent, 'before' | 'after'>;
@@ -74,26 +70,18 @@ function failureOf(exchange: Exchange, time: number): StepTriggerMessage['failur
   return exchange.reply?.failure === 'connection-refused' ? 'refused' : 'reset';
 }
 
-export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
-  a.id === b.id && a.phase === b.phase;
-
 /**
- * Returns a function that classifies a message as a step's cause, its effect, or unrelated. That function returns null
- * if the step involves no message.
+ * Returns a function that tells whether a message has caused the step, or else is part of the subject. That function
+ * returns null for any other message.
  */
 export function createMessageRoleLookup(
   step: WorldsAroundStep | null,
+  ofSubject: readonly Exchange[],
 ): (message: Exchange) => MessageRoleInStep | null {
-  if (step === null) return () => null;
-  const cause = findStepTriggerMessage(step);
-  const sent = findSentExchanges(step.before, step.after).filter(
-    (exchange) =>
-      isInFlight(exchange) && exchange.from !== CLIENT_SENDER_ID && !isConnectionError(exchange),
-  );
-  if (cause === null && sent.length === 0) return () => null;
+  const cause = step && findStepTriggerMessage(step);
   return (message) => {
     if (cause !== null && isSameMessage(cause.exchange, message)) return 'cause';
-    return sent.some((exchange) => isSameMessage(exchange, message)) ? 'effect' : 'unrelated';
+    return ofSubject.some((one) => isSameMessage(one, message)) ? 'effect' : null;
   };
 }
 

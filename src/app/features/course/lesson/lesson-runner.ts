@@ -7,7 +7,7 @@
  * these and the playhead (`lessonStepPhase`).
  */
 import { axisOf } from '../../../../core/history/run-axis.js';
-import { findServer } from '../../../../core/simulation/world.js';
+import { findServer, type World } from '../../../../core/simulation/world.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { documentForLesson } from '../../../../teaching/scenarios/scenario-document.js';
 import {
@@ -316,6 +316,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
   const isByTeacher = description !== null && customLessonOf(description)?.test === false;
   const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
   const getCurrent = () => activeStepAtPlayhead(raftarium);
+  const begins = (lesson && locateLessonStep(lesson, progress.step)?.range.begins) ?? 0;
+  let worldAtStart: World | undefined;
   let cachedAction: AwaitedAction | null | undefined;
   function actionAwaitedBy(current: ActiveLessonStep | null): AwaitedAction | null {
     if (current?.phase !== 'awaiting-action' || current.range.acts === null) return null;
@@ -331,6 +333,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const { say, ask, seen } = current.step;
       return current.phase === 'complete' ? [say, ask, seen] : [say, ask];
     },
+    worldAtStepStart: () => (worldAtStart ??= raftarium.run().at(progress.path, begins).world),
     ...(isByTeacher && {
       isStepPlaying: (state: AppState) => hasEventsToPlay(activeLessonStep(state)),
     }),
