@@ -34,7 +34,6 @@ const BREAKPOINTS: Readonly<Record<string, string>> = {
   '--narrow-for-playback': 'width < 34rem',
   '--narrow-for-safety-line': 'width < 41rem',
   '--one-column-sheet': 'width < 50rem',
-  '--narrow-replication': 'width < 51rem',
   '--narrow-for-navigation': '(width < 52rem) or (--sideways-phone)',
   '--narrow-for-legend': 'width < 60rem',
   '--narrow-for-undo-labels': 'width < 64rem',

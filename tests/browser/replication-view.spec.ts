@@ -35,8 +35,9 @@ test('By hand, the leader’s records change only when the reply is delivered', 
   await expect(strip(page)).toContainText(/S2 accepts.*S1 has not got the reply yet/);
   await expect(records).toHaveText(['1', '0']);
   await message.click();
-  await expect(strip(page)).toContainText('S1 got the reply');
+  await expect(strip(page)).toContainText('S1 commits');
   await expect(records).toHaveText(['2', /^1/]);
+  await expect(app.logRow('S2')).toContainText('S1’s records for S2: nextIndex 2, matchIndex 1');
 });
 
 test('A message, a link and a server have their menus, also by keyboard', async ({ app, page }) => {
@@ -93,4 +94,51 @@ test('An embed with parts keeps its diagrams in a scenario that chooses Replicat
   await expect(app.cluster).toBeVisible();
   await expect(app.log).toBeVisible();
   await expect(strip(page)).toHaveCount(0);
+});
+
+test.describe('With normal motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+  test('a copy leaves the leader’s cell, and moves from its track into the follower’s slot', async ({
+    app,
+    page,
+  }) => {
+    await page.clock.install();
+    await app.openEmptyRun();
+    await page.evaluate("raftarium.dispatch({ do: 'time-out', node: 'S1' })");
+    await app.advance(90);
+    await app.showView('replication');
+    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1000));
+    await page.evaluate(
+      "raftarium.play(); raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET y = 2' })",
+    );
+    const frames: Record<'source' | 'copy' | 'slot', DOMRect | undefined>[] = [];
+    for (let frame = 0; frame < 30; frame++) {
+      await page.clock.runFor(150);
+      frames.push(
+        await page.evaluate(() => {
+          const [source, copy, slot] = [
+            '.leader .cell',
+            '.track-message:has(code)',
+            '.follower .cell',
+          ].map(
+            (selector) =>
+              [...document.querySelectorAll(selector)]
+                .find((one) => one.checkVisibility({ opacityProperty: true }))
+                ?.getBoundingClientRect()
+                .toJSON() as DOMRect | undefined,
+          );
+          return { source, copy, slot };
+        }),
+      );
+    }
+    const { source, copy } = frames.find((one) => one.copy)!;
+    expect(copy!.left).toBeLessThan(source!.right);
+    expect(Math.abs(copy!.top + copy!.height / 2 - source!.top - source!.height / 2)).toBeLessThan(
+      2,
+    );
+    const slotLefts = frames.flatMap(({ slot }) => slot?.left ?? []);
+    expect(slotLefts[0]).toBeGreaterThan(source!.left + source!.width / 2);
+    expect(slotLefts.at(-1)).toBeCloseTo(source!.left, 0);
+  });
 });

@@ -22,6 +22,8 @@ export const enReplication = {
   check: 'check',
   lastEntry: 'last entry',
   carries: (from: Shown, to: Shown) => `${range(from, to)} to store`,
+  range,
+  checkedTerm: (term: number) => `term ${term}?`,
   noEntries: 'no entries',
   snapshot: (to: Shown) => `snapshot of ${range(1, to)}`,
   /** These replace the paper's names in a lesson that has not taught them. */
@@ -63,6 +65,10 @@ export const enReplication = {
     unknown: (from) => `It is not known whether ${from} got the reply.`,
   } satisfies Sentences<ReplyProgress>,
   records: (leader: string) => `${leader}’s records`,
+  recordsInWords: (leader: string, follower: string, values: readonly string[]) =>
+    `${leader}’s records for ${follower}: ${values.join(', ')}`,
+  voteInWords: (candidate: string, voter: string, vote: string) =>
+    `${candidate} has counted ${voter}’s vote: ${vote}`,
   votesOf: (candidate: string) => `${candidate}’s count`,
   noLeader: 'No leader',
   vote: 'vote',
@@ -70,7 +76,7 @@ export const enReplication = {
   no: 'no',
   timeLeft: 'ms left',
   ownLog: 'own',
-  trail: (name: string, follower: string) => `${name} for ${follower}`,
+  trail: (name: string, follower: string) => `${follower}’s ${name}`,
   trailInWords: (indexes: readonly number[]) => `went back from ${indexes.join(' to ')}`,
   link: (a: string, b: string) => `Link between ${a} and ${b}`,
   cut: 'cut',

@@ -11,6 +11,8 @@ export const zhReplication: ReplicationWords = {
   check: '核对',
   lastEntry: '最后的条目',
   carries: (from, to) => `存储条目 ${from === to ? to : `${from}–${to}`}`,
+  range: (from, to) => `条目 ${from === to ? to : `${from}–${to}`}`,
+  checkedTerm: (term) => `任期 ${term}？`,
   noEntries: '不带条目',
   snapshot: (to) => `条目 ${to} 及之前的快照`,
   plain: { request: '请求', index: '索引', term: '任期', nextIndex: '起点', matchIndex: '匹配' },
@@ -43,6 +45,9 @@ export const zhReplication: ReplicationWords = {
     unknown: (from) => `无法得知 ${from} 是否收到了应答。`,
   },
   records: (leader) => `${leader} 的记录`,
+  recordsInWords: (leader, follower, values) =>
+    `${leader} 对 ${follower} 的记录：${values.join('，')}`,
+  voteInWords: (candidate, voter, vote) => `${candidate} 已计入 ${voter} 的选票：${vote}`,
   votesOf: (candidate) => `${candidate} 的计票`,
   noLeader: '没有领导者',
   vote: '选票',

@@ -1,6 +1,6 @@
 import { useWords } from '../../ui/app-context.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import type { CheckSymbolBadge, PlacedHighlight } from './annotation-geometry.js';
 
 type EventAnnotations = PlacedHighlight['events'][number];
@@ -75,7 +75,7 @@ const SLOT_WORD_EM = 4;
 function EventBadges({ badges, frames, emptySlots, isLatest }: EventAnnotations) {
   const ref = useHighlightAnimation<SVGGElement>(isLatest);
   const { noEntry } = useWords().log;
-  const em = useRootFontSizePx();
+  const em = useLogEm();
   return (
     <g className="phase badges" ref={ref}>
       {emptySlots.map(({ x, y, width, height }) => (

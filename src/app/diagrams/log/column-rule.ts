@@ -43,6 +43,8 @@ const FULL_COLUMNS = { min: 3, max: 7 } as const;
 const ROOM_EM = { digit: 0.53, snapshot: 3.5, fold: 1.75, padding: 0.8 } as const;
 /** Beside commands, a term's column grows to this share of their width. */
 const TERM_SHARE = 0.45;
+/** The share of a row that stays free on request, as long as the columns have this average width in em. */
+const FREE_ROOM = { share: 0.3, columnEm: 2.6 } as const;
 const GROWTH_STEPS = 1000;
 
 /** Applies the rule. Its cost depends on the room, not on the length of the logs. */
@@ -146,15 +148,19 @@ function leastWidthEm(
 export function sizeColumns(
   choice: ColumnChoice,
   needs: ColumnNeeds,
-  width: number,
-  em: number,
+  {
+    width,
+    em,
+    leavesRoom = false,
+  }: { readonly width: number; readonly em: number; readonly leavesRoom?: boolean },
 ): LogColumns {
   const { commandsFrom } = choice;
   const roomEm = Math.max(1, width / em);
   const ranges = rangesOf(choice, needs);
-  const fullEm =
-    roomEm /
-    Math.max(FULL_COLUMNS.min, Math.min(FULL_COLUMNS.max, Math.ceil(roomEm / CELL_WIDTH_EM.max)));
+  const count = Math.max(FULL_COLUMNS.min, Math.ceil(roomEm / CELL_WIDTH_EM.max));
+  const fullEm = roomEm / (leavesRoom ? count : Math.min(FULL_COLUMNS.max, count));
+  const spareEm = Math.min(FREE_ROOM.share * roomEm, roomEm - ranges.length * FREE_ROOM.columnEm);
+  const freeEm = leavesRoom ? Math.max(0, spareEm) : 0;
   function widthEm(column: IndexRange, step: number): number {
     const growth = step / GROWTH_STEPS;
     const leastEm = leastWidthEm(column, ranges.length, choice, needs);
@@ -164,9 +170,11 @@ export function sizeColumns(
     return Math.max(leastEm + (leastEm > fullEm ? growth * ROOM_EM.padding : 0), growth * fullEm);
   }
   const totalEm = (step: number) => sum(ranges, (column) => widthEm(column, step));
-  const step = binarySearch(1, GROWTH_STEPS + 1, (one) => totalEm(one) > roomEm) - 1;
+  const step = binarySearch(1, GROWTH_STEPS + 1, (one) => totalEm(one) > roomEm - freeEm) - 1;
   const restEm = roomEm - totalEm(step);
-  const empty = range(Math.round(restEm / fullEm)).map((i) => singleIndex(needs.slots + 1 + i));
+  const empty = range(Math.max(Math.round(restEm / fullEm), freeEm > 0 && restEm > 0 ? 1 : 0)).map(
+    (i) => singleIndex(needs.slots + 1 + i),
+  );
   return placeColumns(
     [...ranges, ...empty],
     (column) => (column.from > needs.slots ? restEm / empty.length : widthEm(column, step)),

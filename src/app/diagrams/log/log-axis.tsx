@@ -1,7 +1,7 @@
 import type { Ref } from 'react';
 import { showsFigure2Names } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { LessonAids } from './lesson-aids.js';
 import { indexRangePixelBounds, type LogColumns } from './log-columns.js';
@@ -31,7 +31,7 @@ export function LogAxis({
   const { log } = useWords();
   const hasFigure2Names = useAppState(showsFigure2Names);
   const headings = hasFigure2Names ? FIGURE_2_HEADINGS : log;
-  const em = useRootFontSizePx();
+  const em = useLogEm();
   return (
     <div className={hasFigure2Names ? 'log-axis figure-2-names' : 'log-axis'} aria-hidden="true">
       <span />

@@ -9,7 +9,7 @@ import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
 import { usePointedName, type PointedName } from '../../ui/use-pointed-name.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import { createEntryAppearanceLookup } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangePixelBounds, type IndexRange, type LogColumns } from './log-columns.js';
@@ -45,7 +45,7 @@ export function LogEntries(props: Props) {
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const em = useRootFontSizePx();
+  const em = useLogEm();
   const { id } = server;
   const { moment, runDescription } = raftarium.store.getState();
   const isLesson = runDescription?.lesson !== undefined;
@@ -109,16 +109,20 @@ export function LogEntries(props: Props) {
         (annotation): annotation is RangeAnnotation =>
           annotation.kind === kind && annotation.from <= to && to <= annotation.to,
       );
-    const fill = annotationOfKind('fill');
+    const [fill, land] = [annotationOfKind('fill'), annotationOfKind('land')];
     const classes = [
-      annotationOfKind('land') && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
+      land && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
       widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM && 'wide',
       (isPointed || (!isFold && isEntryNamed(log.at(to), pointed))) && 'pointed',
     ];
     return (
       <span
         key={column.from}
-        style={{ ...box, '--width': `${box.width}px` }}
+        style={{
+          ...box,
+          '--width': `${box.width}px`,
+          ...(land && { '--landing-left': `${columns.x(land.from - 1)}px` }),
+        }}
         className={classes.filter(Boolean).join(' ') || undefined}
       >
         {renderAs(stateAt(to))}

@@ -11,7 +11,7 @@ import { roleNameOf, termColorClass } from '../../ui/formatting.js';
 import { RoleIcon } from '../../ui/icons.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import { useDiagramLayers } from '../diagram-layers.js';
@@ -34,6 +34,8 @@ interface Props extends LogRowProps, LessonAids {
   readonly memoryOnly?: MemoryOnlyState | null | undefined;
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
+  /** A text for screen readers at the end of the row. */
+  readonly note?: string | undefined;
   readonly isCutOff?: boolean;
   readonly isSpotted?: boolean;
   /** The event being animated, if it moves something in this row. */
@@ -73,7 +75,7 @@ export const LogRow = memo(function LogRow(props: Props) {
     (isSpotted || (pointed?.kind === 'server' && pointed.id === id)) && 'spotted',
   ];
   const knownCommitIndex = unrecorded.has('commitIndex') ? '?' : commitIndex;
-  const em = useRootFontSizePx();
+  const em = useLogEm();
   const disks = useInitialDisks();
   const struck = strike
     ? layOutStruckOutEntries(strike, log, { columns, maxLines, em, disks })
@@ -145,6 +147,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       {isServerRunning(server) && knownCommitIndex !== '?' && (
         <span className="log-label log-commit">{words.log.committedUpTo(commitIndex)}</span>
       )}
+      {props.note && <span className="log-label">{props.note}</span>}
     </li>
   );
 }, areRowsEqual);

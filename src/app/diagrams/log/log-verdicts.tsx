@@ -10,20 +10,23 @@ import type { CaptionGroup } from './caption-entries.js';
 import { indexVariableLabels } from './index-values.js';
 import type { VerdictBelowRows, VerdictInRow, VerdictText } from './verdict-layout.js';
 
-export function useVerdictTexts(): readonly VerdictText[] {
+/** Returns the verdicts that pass a test. The labels of variables are tested without an event. */
+export function useVerdictTexts(isWanted: (verdict?: Verdict) => boolean): readonly VerdictText[] {
   const { verdicts } = useWords();
   const textsOf = ({ phrase, compared }: Verdict, servers: number) => ({
     text: formatVerdict(verdicts, phrase, servers),
     compared: compared === undefined ? '' : formatVerdict(verdicts, compared, servers),
   });
   return useDeepEqualSlice((state) => [
-    ...visibleVerdicts(state).map((verdict) => ({
-      node: verdict.node,
-      tone: verdict.tone,
-      ...textsOf(verdict, 1),
-      plural: textsOf(verdict, 2),
-    })),
-    ...indexVariableLabels(state),
+    ...visibleVerdicts(state)
+      .filter(isWanted)
+      .map((verdict) => ({
+        node: verdict.node,
+        tone: verdict.tone,
+        ...textsOf(verdict, 1),
+        plural: textsOf(verdict, 2),
+      })),
+    ...(isWanted() ? indexVariableLabels(state) : []),
   ]);
 }
 

@@ -36,11 +36,15 @@ export interface LogPanelSpace extends CellHeight {
   /** The width of a row's cells, in px. */
   readonly width: number;
   readonly em: number;
+  /** True if the columns leave room after the last entry, as far as they can. */
+  readonly leavesRoom?: boolean;
 }
 
 export interface PanelColumns extends LogColumns {
   /** The last index in use. Later columns only fill the row. */
   readonly slots: number;
+  /** The number of entries in the longest log, without those in a snapshot. */
+  readonly entries: number;
   /** True if long commands need more room: those of a short log, or the two newest. */
   readonly isCrowded: boolean;
 }
@@ -77,7 +81,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
   const fixed = scripted.length > 0 ? chooseWholeColumns(ofScenario, roomEm) : undefined;
   const needs = fixed ? ofScenario : current;
   const choice = fixed ?? chooseColumns(current, roomEm);
-  const columns = sizeColumns(choice, needs, space.width, space.em);
+  const columns = sizeColumns(choice, needs, space);
 
   const { length, compacted } = landmarks;
   const textsAt = (index: number) => labelsAt(index).map(({ text }) => text);
@@ -93,6 +97,7 @@ export function layOutPanelColumns(content: LogPanelContent, space: LogPanelSpac
     key: `${columns.key} ${JSON.stringify(rivals)}`,
     rivals: new Map(rivals),
     slots: needs.slots,
+    entries: length - compacted,
     isCrowded:
       needs.widthsAt !== null &&
       (choice.commandsFrom > wantedFrom || choice.detail !== 'entry') &&

@@ -3,7 +3,7 @@ import { useWords } from '../../ui/app-context.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import { findColumn, indexRangePixelBounds, type LogColumns } from './log-columns.js';
 import type { IndexMarks } from './log-row-props.js';
 
@@ -28,7 +28,7 @@ export function MissingEntriesLabel({
   const text = useWords().log.behind(behind);
   const from = (findColumn(columns, length)?.to ?? 0) + 1;
   const box = indexRangePixelBounds(columns, { from, to: Math.max(from - 1, length + behind) });
-  const fits = box.width >= BEHIND_WORDS_EM * useRootFontSizePx();
+  const fits = box.width >= BEHIND_WORDS_EM * useLogEm();
   return (
     <p className="log-behind line" style={box} title={text}>
       <i />
@@ -58,7 +58,7 @@ export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
   const { marks, namesMarks, follower, columns, length, slidesFrom } = props;
   const { leader, match, next } = marks;
   const words = useWords().log;
-  const em = useRootFontSizePx();
+  const em = useLogEm();
   const pointed = usePointedName();
   const isPointed = (kind: 'nextIndex' | 'matchIndex'): boolean =>
     pointed?.kind === kind && pointed.leader === leader && pointed.follower === follower;

@@ -6,7 +6,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useShownValues } from '../../ui/use-shown-values.js';
 import { useLocalizedCatalog } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
-import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { useLogEm } from './use-log-em.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 
 interface Props {
@@ -24,7 +24,7 @@ const [ICON_WIDTH_EM, GAP_EM] = [2.3, 0.4];
 /** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. Its values get room first, if all of them fit. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
   const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const blockEm = x(start) / useRootFontSizePx();
+  const blockEm = x(start) / useLogEm();
   const values = useShownValues(stateInSnapshot(snapshot).machine)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ');

@@ -9,7 +9,7 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import type { LogGeometry } from '../log/annotation-geometry.js';
 import { findColumn } from '../log/log-columns.js';
 import { StripCells } from './strip-cells.js';
-import { stripResultOf, type StripRequest } from './strip-content.js';
+import { stripResultOf, type ReceiverDecision, type StripRequest } from './strip-content.js';
 import { usePlainNames, useReplicationWords } from './words.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { linesInCell } from '../log/row-layout.js';
@@ -43,7 +43,7 @@ export function MessageStrip({ message, request, attempt, geometry, isOver }: Pr
         <b>{path === '/request' ? words.forwarded : (plain?.request ?? RPC_NAMES[path])}</b>{' '}
         <span>
           <b translate="no">{`${from} → ${to}`}</b>
-          {` · ${isOver ? words.sentAt(formatMs(sentAt)) : attempt > 0 ? words.attempt(attempt) : which}`}
+          <span>{` · ${isOver ? words.sentAt(formatMs(sentAt)) : attempt > 0 ? words.attempt(attempt) : which}`}</span>
         </span>
       </p>
       <div className="log-cells strip-cells" aria-hidden="true" ref={cells}>
@@ -54,11 +54,6 @@ export function MessageStrip({ message, request, attempt, geometry, isOver }: Pr
         />
       </div>
       <StripFields request={request} geometry={geometry} />
-      {request.leaderCommit !== null && plain === null && (
-        <p className="strip-commit">
-          <Field name="leaderCommit" value={request.leaderCommit} />
-        </p>
-      )}
       <div className="strip-result">{!hidesResult && <StripResult message={message} />}</div>
     </>
   );
@@ -74,7 +69,7 @@ function Field({ name, value }: { readonly name: string; readonly value: number 
 
 /** Names the request's parts. The two labels meet under the right edge of the checked entry, if there is room. */
 function StripFields({
-  request: { checked, entries },
+  request: { checked, entries, leaderCommit },
   geometry: { columns },
 }: Pick<Props, 'request' | 'geometry'>): Markup {
   const words = useReplicationWords();
@@ -102,9 +97,25 @@ function StripFields({
         <span className="strip-entries">
           {entries.length === 0 ? words.noEntries : words.carries(at(1), at(entries.length))}
         </span>
+      )}{' '}
+      {leaderCommit !== null && plain === null && (
+        <span className="strip-commit">
+          <Field name="leaderCommit" value={leaderCommit} />
+        </span>
       )}
     </p>
   );
+}
+
+/** Lists what the receiver did. The reason is left out of a long list, because the outlined cells show it. */
+function detailsOf({
+  reason,
+  deletion,
+  storage,
+  commit,
+}: ReceiverDecision): readonly (string | undefined)[] {
+  const actions = [deletion, storage, commit].filter((action) => action !== undefined);
+  return actions.length > 1 ? actions : [reason, ...actions];
 }
 
 function StripResult({ message }: Pick<Props, 'message'>): Markup {
@@ -124,7 +135,7 @@ function StripResult({ message }: Pick<Props, 'message'>): Markup {
       ) : (
         <p className="at-receiver" data-accepted={atReceiver.isAccepted}>
           <b>{`${atReceiver.isAccepted ? '✓' : '✗'} ${to} ${atReceiver.decision}`}</b>{' '}
-          {details(atReceiver.reason, atReceiver.deletion, atReceiver.storage, atReceiver.commit)}
+          {details(...detailsOf(atReceiver))}
         </p>
       )}
       {typeof atSender === 'string' ? (

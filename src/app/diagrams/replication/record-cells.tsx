@@ -22,11 +22,19 @@ export function RecordsHeading({ owner, names }: ShownRecords): Markup {
   const words = useReplicationWords();
   const plain = usePlainNames();
   const isLeader = owner?.node.leadership != null;
-  if (isLeader && names.length === 0) return null;
   const titleOf = isLeader ? words.records : words.votesOf;
   return (
-    <div className={`records-heading ${termHueClass(owner?.node.currentTerm ?? 0)}`}>
-      <b>{owner === null ? words.noLeader : titleOf(owner.id)}</b>
+    <div
+      className={`records-heading ${termHueClass(owner?.node.currentTerm ?? 0)}`}
+      data-owned={owner !== null || undefined}
+    >
+      <b>
+        {owner === null
+          ? words.noLeader
+          : isLeader && names.length === 0
+            ? owner.id
+            : titleOf(owner.id)}
+      </b>
       {isLeader ? (
         RECORD_NAMES.map((name) => (
           <span key={name} aria-hidden="true">
@@ -48,6 +56,31 @@ export function RecordsHeading({ owner, names }: ShownRecords): Markup {
   );
 }
 
+/** Returns a function that says in words what the records hold for a server, and whose they are. */
+export function useRecordDescriptions({
+  owner,
+  names,
+  unknown,
+}: ShownRecords): (server: RaftServer) => string {
+  const words = useReplicationWords();
+  const plain = usePlainNames();
+  return ({ id }) => {
+    if (owner === null || owner.id === id) return '';
+    const { leadership, candidacy } = owner.node;
+    if (leadership === null) {
+      const vote = candidacy?.granted.includes(id) ? words.yes : words.no;
+      const isCounted = [...(candidacy?.granted ?? []), ...(candidacy?.refused ?? [])].includes(id);
+      return isCounted ? words.voteInWords(owner.id, id, vote) : '';
+    }
+    const values = names.map(
+      (name) => `${plain?.[name] ?? name} ${unknown.includes(name) ? '?' : leadership[name][id]}`,
+    );
+    return values.length > 0 && id in leadership.nextIndex
+      ? words.recordsInWords(owner.id, id, values)
+      : '';
+  };
+}
+
 /** The two cells beside a server's log: the leader's records or, in an election, its counted vote and its time left. */
 export function RecordCells({
   server,
@@ -56,14 +89,13 @@ export function RecordCells({
   unknown,
 }: ShownRecords & { readonly server: RaftServer }): Markup {
   const words = useReplicationWords();
-  const plain = usePlainNames();
   const highlight = useHighlight();
   if (owner?.node.leadership == null) return <ElectionCells server={server} candidate={owner} />;
   const isOwn = server.id === owner.id;
   return RECORD_NAMES.map((name) => {
     const { value, mark } = recordOf(owner, server.id, name, highlight);
     const isShown = names.includes(isOwn ? 'matchIndex' : name) && !(isOwn && unknown.length > 0);
-    if (!isShown) return <span key={name} className={names.length > 0 ? 'record' : undefined} />;
+    if (!isShown) return <span key={name} className="record" />;
     if (isOwn && name === 'nextIndex')
       return (
         <span key={name} className="record">
@@ -73,7 +105,6 @@ export function RecordCells({
     const isKnown = !unknown.includes(name);
     return (
       <span key={name} className="record">
-        {!isOwn && <span className="log-label">{plain?.[name] ?? name} </span>}
         <b data-mark={isKnown ? mark : null}>
           {isKnown ? (value ?? '–') : '?'}
           {isKnown && mark === 'counted' && ' ✓'}
@@ -114,7 +145,6 @@ function ElectionCells({
         )}
       </span>
       <span className="record">
-        <span className="log-label">{words.timeLeft} </span>
         <small>
           <PlayheadText text={timeLeft} />
         </small>

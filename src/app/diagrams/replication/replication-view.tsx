@@ -1,5 +1,5 @@
 import { PanelRight } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { memo, useLayoutEffect, useMemo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
 import { repairTrailOf } from '../../../teaching/replication/repair-trail.js';
@@ -16,21 +16,26 @@ import {
 } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { ToggleSwitch } from '../../ui/toggle-switch.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
+import { LogScaleContext } from '../log/use-log-em.js';
 import { LogPanel, type LogPanelLayers } from '../log/log-panel.js';
 import { CaptionEntries } from '../log/log-verdicts.js';
 import { StageScreenReaderLists } from '../stage/screen-reader-lists.js';
 import { subjectMessagesOf } from '../subject/message-subject.js';
 import { LatestClient } from './latest-client.js';
 import { MessageStrip } from './message-strip.js';
-import { RecordsHeading, type ShownRecords } from './record-cells.js';
+import { RecordsHeading, useRecordDescriptions, type ShownRecords } from './record-cells.js';
 import { findRecordOwner, RECORD_NAMES, visibleRecordNames } from './records.js';
 import { ServerRows } from './server-rows.js';
 import { stripRequestOf } from './strip-content.js';
 import { createStripMessageFinder } from './strip-message.js';
 import { TrailLane } from './trail-lane.js';
+import { layOutView, viewCssVariables } from './view-layout.js';
 import { useReplicationWords } from './words.js';
 import './replication-view.css';
 import './server-rows.css';
+import './track-messages.css';
 import './message-strip.css';
 
 /** The logs at full width, with the message under discussion and the leader's records. */
@@ -39,13 +44,44 @@ export function ReplicationView({ isPicture = false }: { readonly isPicture?: bo
   const message = useStripMessage();
   // One server's view must not show the messages and records of the others.
   const isServerView = useAppState(({ viewpoint }) => viewpoint !== null);
+  const [room, { width, height }] = useElementSize<HTMLDivElement>();
+  const rem = useRootFontSizePx();
+  const servers = useAppState(({ moment }) => moment.world.servers.length);
+  const layout = layOutView(width / rem, height / rem, servers);
+  useFallbackToCluster(layout.form.name === 'logs-alone' && !isPicture);
   return (
-    <section className="replication" aria-label={names.replication}>
+    <section
+      className="replication"
+      aria-label={names.replication}
+      data-form={layout.form.name}
+      data-narrow={layout.isNarrow || undefined}
+      style={viewCssVariables(layout, servers)}
+    >
+      <div className="replication-room" ref={room} />
       {!isPicture && <ViewControls />}
-      {isServerView ? <LogPanel /> : <LayeredLogs message={message} />}
+      <LogScaleContext value={layout.scale}>
+        {isServerView ? <LogPanel /> : <LayeredLogs message={message} />}
+      </LogScaleContext>
       {!isServerView && !isPicture && <StageScreenReaderLists groups={[]} />}
     </section>
   );
+}
+
+/** Tells the store that the strip has no room, so that a built-in scenario shows Cluster. A larger window tries again. */
+function useFallbackToCluster(lacksRoom: boolean): void {
+  const {
+    raftarium: { store },
+    root,
+  } = useApp();
+  const runDescription = useAppState((state) => state.runDescription);
+  useLayoutEffect(() => {
+    // Ignore the lecturer's window, because the audience sees the projector.
+    if (!lacksRoom || runDescription === null || root.ownerDocument !== document) return;
+    store.setState({ tooLargeForReplication: runDescription });
+    window.addEventListener('resize', () => store.setState({ tooLargeForReplication: null }), {
+      once: true,
+    });
+  }, [store, root, lacksRoom, runDescription]);
 }
 
 const MESSAGE_FIELDS = [
@@ -88,6 +124,7 @@ const LayeredLogs = memo(function LayeredLogs({
     () => (hasTrail && exchange ? repairTrailOf({ world, feed }, exchange) : []),
     [hasTrail, exchange, world, feed],
   );
+  const describeRow = useRecordDescriptions(records);
   const isObserved = useShowsRealServers();
   const request = message && stripRequestOf(message, isObserved);
   const checked = request?.checked?.index ?? 0;
@@ -96,7 +133,9 @@ const LayeredLogs = memo(function LayeredLogs({
   const renderBelow: LogPanelLayers['renderBelow'] = (geometry, entries) => {
     return (
       <div className="below-rows" style={{ '--cells-left': `${geometry.spans.cells.left}px` }}>
-        {exchange && trail.length > 0 ? (
+        {entries.length > 0 ? (
+          <CaptionEntries groups={entries} />
+        ) : exchange && trail.length > 0 ? (
           <TrailLane
             {...{ trail, geometry }}
             follower={exchange.to}
@@ -105,7 +144,6 @@ const LayeredLogs = memo(function LayeredLogs({
         ) : (
           <LatestClient />
         )}
-        {entries.length > 0 && <CaptionEntries groups={entries} />}
         <div className="strip" role="group" aria-label={words.strip}>
           {message && request ? (
             <MessageStrip
@@ -125,9 +163,10 @@ const LayeredLogs = memo(function LayeredLogs({
       layers={{
         mentioned: request ? [checked, checked + 1] : [],
         heading: <RecordsHeading {...records} />,
-        overRows: (
+        describeRow,
+        renderOverRows: (geometry, usedWidth) => (
           <ServerRows
-            records={records}
+            {...{ records, geometry, usedWidth }}
             discussed={message?.hasEnded && !isSubject ? undefined : exchange}
           />
         ),

@@ -1,34 +1,46 @@
 import { useEffect, useRef } from 'react';
-import { hasFixedMembers } from '../../../core/raft/node.js';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import { linkName, type World } from '../../../core/simulation/world.js';
-import type { ReplicationWords } from '../../../i18n/en/replication.js';
-import type { Words } from '../../../i18n/en/words.js';
-import { findCutOffServers } from '../../../teaching/annotations/cut-off-servers.js';
-import {
-  displayedConfiguration,
-  membershipRoleOf,
-} from '../../../teaching/explain/members/displayed-configuration.js';
-import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
-import { nodeAriaLabel } from '../../ui/formatting.js';
+import { nodeAriaLabel, termHueClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import { useElementSize } from '../../ui/use-element-size.js';
+import { useHighlight, useIsPausedForAnimation } from '../../ui/use-highlight.js';
+import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
+import type { LogGeometry } from '../log/annotation-geometry.js';
+import { useVerdictTexts } from '../log/log-verdicts.js';
+import type { VerdictText } from '../log/verdict-layout.js';
+import { TrackLine, useLinkNote, type TrackProps } from './track-line.js';
 import { RecordCells, type ShownRecords } from './record-cells.js';
-import { TrackMessages } from './track-messages.js';
-import { useReplicationWords } from './words.js';
+import { TrackMessages, type TrackGeometry } from './track-messages.js';
 
 interface Props {
   readonly records: ShownRecords;
   readonly discussed: Exchange | undefined;
+  readonly geometry: LogGeometry;
+  /** The width of the longest log, in px. The tracks begin there. */
+  readonly usedWidth: number;
 }
 
+/** In em: the gap before a track, the most height of a message, and the least room that a verdict leaves for them. */
+const TRACK_EM = { gap: 0.3, maxMessage: 2, besideVerdict: 2 } as const;
+
+/** On a long track in a high row, messages have text as large as the cells'. */
+const LARGE_MESSAGES = { minTrackEm: 16, factor: 1.25 } as const;
+/** The share of its lines that a wrapped text fills at least. */
+const WRAPPED_SHARE = 0.75;
+
 /** The layer over the logs' rows. It makes each name a button, and adds the tracks and the records. */
-export function ServerRows({ records, discussed }: Props): Markup {
+export function ServerRows(props: Props): Markup {
+  const { records, discussed, geometry, usedWidth } = props;
   const world = useWorldIgnoringTimers();
-  // The tracks then name each server's group.
-  const isPartitioning = useAppState(({ tool }) => tool?.name === 'partition');
+  const highlight = useHighlight();
+  const beat = useIsPausedForAnimation() ? highlight?.latest : undefined;
+  // The strip has what a message brought.
+  const verdicts = useVerdictTexts(
+    (one) => one?.event.exchange == null || one.tone === 'violation',
+  );
   const layer = useRef<HTMLDivElement>(null);
   const discussedRow = world.servers.findIndex(({ id }) => id === discussed?.to);
   // Many rows scroll on a low screen. `scrollIntoView` would also scroll the page around an embed.
@@ -41,26 +53,107 @@ export function ServerRows({ records, discussed }: Props): Markup {
       Math.max(list.scrollTop, top + 1.5 * row.clientHeight - list.clientHeight),
     );
   }, [discussedRow]);
+  const { owner } = records;
+  const left = geometry.spans.cells.left + usedWidth + TRACK_EM.gap * geometry.em;
   return (
-    <div className="server-rows" ref={layer}>
+    <div
+      className={`server-rows ${termHueClass(owner?.node.currentTerm ?? 0)}`}
+      style={{ '--track-left': `${left}px` }}
+      data-owned={owner !== null || undefined}
+      ref={layer}
+    >
       {world.servers.map((server) => (
-        <div key={server.id} className="server-row">
+        <div
+          key={server.id}
+          className="server-row"
+          data-owner={server.id === owner?.id || undefined}
+        >
+          {server.id === owner?.id && <i className="owner-band" />}
           <ServerButton server={server} />
-          <div className="message-track">
-            <TrackLine world={world} server={server} owner={records.owner} />
-            {!isPartitioning && (
-              <TrackMessages
-                server={server.id}
-                owner={records.owner?.id}
-                discussed={discussed?.id}
-              />
-            )}
+          <Track
+            {...props}
+            {...{ world, server, beat }}
+            verdict={verdicts.find(({ node }) => node === server.id)}
+          />
+          <div className="records" aria-hidden="true">
+            <RecordCells server={server} {...records} />
           </div>
-          <RecordCells server={server} {...records} />
         </div>
       ))}
     </div>
   );
+}
+
+/** The part of a row between the logs and the records: a verdict if there is one, the link, and its messages. */
+function Track({
+  world,
+  server,
+  beat,
+  verdict,
+  records: { owner },
+  discussed,
+  geometry,
+  usedWidth,
+}: Props &
+  Pick<TrackProps, 'world' | 'server'> & {
+    readonly beat: AnnotatedEvent | undefined;
+    readonly verdict: VerdictText | undefined;
+  }): Markup {
+  // The tracks then name each server's group.
+  const isPartitioning = useAppState(({ tool }) => tool?.name === 'partition');
+  const [whole, { width }] = useElementSize<HTMLDivElement>();
+  const link = useLinkNote({ world, server, owner });
+  const { em, rows, columns, logs } = geometry;
+  const noteEm =
+    link.note === null ? 0 : textWidth(link.note, SMALL_TEXT_EM, 'bold') + TRACK_EM.gap;
+  const lines = rows.maxLines > 1 ? 2 : 1;
+  const roomEm = width / em - noteEm - TRACK_EM.besideVerdict;
+  const verdictEm = widthOfVerdict(verdict?.text ?? '', roomEm, lines);
+  const rowOf = (id: string | undefined): number => logs.findIndex(({ node }) => node === id);
+  const takenEm = noteEm + verdictEm;
+  const messageEm =
+    em * (rows.maxLines > 1 && width / em > LARGE_MESSAGES.minTrackEm ? LARGE_MESSAGES.factor : 1);
+  const track: TrackGeometry = {
+    em: messageEm,
+    widthEm: (width - takenEm * em) / messageEm,
+    heightEm: Math.min(TRACK_EM.maxMessage, Math.max(rows.cell, rows.row - 2) / messageEm),
+    offsetOfEntry: (index) => ({
+      x: columns.x(index - 1) - usedWidth - (TRACK_EM.gap + takenEm) * em,
+      y: (rowOf(owner?.id) - rowOf(server.id)) * rows.row,
+    }),
+  };
+  return (
+    <div className="message-track" ref={whole}>
+      {verdict && verdictEm > 0 && (
+        <p
+          className={`log-verdict ${verdict.tone}`}
+          style={{ width: verdictEm * em }}
+          role="note"
+          aria-label={server.id}
+        >
+          <b>{verdict.text}</b>
+        </p>
+      )}
+      <div style={{ '--note-width': `${noteEm * em}px` }}>
+        <TrackLine {...{ world, server, owner }} {...link} />
+        {!isPartitioning && (
+          <TrackMessages
+            server={server.id}
+            owner={owner?.id}
+            discussed={discussed?.id}
+            {...{ beat, track }}
+          />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Returns the width in em of a verdict on some lines, or 0 if it does not fit. The headline has it in any case. */
+function widthOfVerdict(text: string, roomEm: number, lines: number): number {
+  const wholeEm = text === '' ? 0 : textWidth(text, 1, 'serif') + 2 * TRACK_EM.gap;
+  if (wholeEm <= roomEm) return wholeEm;
+  return wholeEm <= roomEm * WRAPPED_SHARE * lines ? roomEm : 0;
 }
 
 function ServerButton({ server }: { readonly server: RaftServer }): Markup {
@@ -83,77 +176,4 @@ function ServerButton({ server }: { readonly server: RaftServer }): Markup {
       onClick={press}
     />
   );
-}
-
-interface TrackProps {
-  readonly world: World;
-  readonly server: RaftServer;
-  readonly owner: RaftServer | null;
-}
-
-/** The link between a server and the owner of the records, with a word for anything unusual. */
-function TrackLine({ world, server, owner }: TrackProps): Markup {
-  const { raftarium } = useApp();
-  const words = useReplicationWords();
-  const pageWords = useWords();
-  const { id } = server;
-  const group = useAppState(({ tool }) =>
-    plannedPartitionGroupsOf(tool)?.findIndex((one) => one.includes(id)),
-  );
-  const ignoresLinks = useAppState(({ tool }) => tool?.ignoresLinks === true);
-  const isSelected = useAppState(
-    ({ selection }) =>
-      selection?.kind === 'link' && id !== owner?.id && [selection.from, selection.to].includes(id),
-  );
-  const cut = describeCut({ world, server, owner }, words, pageWords);
-  const note =
-    group === undefined
-      ? (cut ?? describeStatus(world, server, pageWords))
-      : words.group(group + 1);
-  const [from, to] = world.servers
-    .map((one) => one.id)
-    .filter((one) => one === id || one === owner?.id);
-  const content = note && <small>{note}</small>;
-  const shared = {
-    className: 'track-line',
-    'data-linked': to && '',
-    'data-cut': cut ?? undefined,
-    'data-menu-anchor': isSelected || undefined,
-  };
-  if (from === undefined || to === undefined || ignoresLinks)
-    return <span {...shared}>{content}</span>;
-  return (
-    <button
-      type="button"
-      {...shared}
-      aria-label={[words.link(from, to), note ?? []].flat().join(words.separator)}
-      onClick={() => raftarium.select({ kind: 'link', from, to })}
-    >
-      {content}
-    </button>
-  );
-}
-
-function describeCut(
-  { world, server: { id }, owner }: TrackProps,
-  words: ReplicationWords,
-  { log }: Words,
-): string | null {
-  if (owner === null) return findCutOffServers(world).includes(id) ? log.cutOff : null;
-  const [requests, replies] = [linkName(owner.id, id), linkName(id, owner.id)].map((link) =>
-    world.cuts.includes(link),
-  );
-  if (requests) return replies ? words.cut : `← ${words.cut}`;
-  return replies ? `${words.cut} →` : null;
-}
-
-function describeStatus(
-  world: World,
-  { id, status }: RaftServer,
-  { stage, language }: Words,
-): string | null {
-  if (status === 'paused') return stage.events.frozen;
-  if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
-  const role = membershipRoleOf(displayedConfiguration(world), id);
-  return role === 'voter' ? null : votesAndLogAnnotationsWords[language].parts[role];
 }

@@ -2,6 +2,7 @@ import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { textWidth } from '../../ui/text-width.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
 import type { LogGeometry } from '../log/annotation-geometry.js';
 import { layOutCellInColumn } from '../log/cell-layout.js';
@@ -12,7 +13,10 @@ import type { StripRequest } from './strip-content.js';
 import { useReplicationWords } from './words.js';
 
 /** The narrowest cell in which the checked term has its letter and a question mark, and a snapshot its name, in em. */
-const ROOM_EM = { letter: 1.5, question: 2.2, snapshot: 11 } as const;
+const ROOM_EM = { letter: 1.5, question: 2.2, snapshot: 11, padding: 0.7 } as const;
+
+/** The largest font size of the checked term, as in `message-strip.css`. */
+const CHECKED_TEXT_EM = 1.05;
 
 /** Draws a request in the columns of the logs: the entry to compare, and the entries to store. */
 export function StripCells({
@@ -57,7 +61,11 @@ export function StripCells({
     );
     const isQuestion = widthEm >= ROOM_EM.question && checked.field === 'prevLog';
     const question = `${widthEm < ROOM_EM.letter ? '' : 't'}${term}${isQuestion ? '?' : ''}`;
-    const symbol = term < 0 ? '?' : isChecked ? question : from < to && '···';
+    const inWords = words.checkedTerm(term);
+    const fitsWords =
+      isQuestion && textWidth(inWords, CHECKED_TEXT_EM, 'bold') + ROOM_EM.padding <= widthEm;
+    const symbol =
+      term < 0 ? '?' : isChecked ? (fitsWords ? inWords : question) : from < to && '···';
     return (
       <span key={from} style={{ ...box, '--width': `${box.width}px` }}>
         {symbol === false ? (

@@ -1,22 +1,50 @@
-import { useCallback, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
+import {
+  useCallback,
+  useLayoutEffect,
+  useSyncExternalStore,
+  type CSSProperties,
+  type ReactNode,
+} from 'react';
+import { shownExchangeOf } from '../../../core/history/placeholder-command.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { CLIENT_SENDER_ID, isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import { currentFlightOf } from '../../../teaching/explain/message-flights.js';
+import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { termHueClass } from '../../ui/formatting.js';
 import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
+import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { messageVerbPhrase } from '../message-text/message-descriptions.js';
-import { isHeartbeat } from '../stage/messages/message-glyphs.js';
 import { hasPositiveReply, senderAndReceiver } from '../message-text/message-labels.js';
+import { labelVocabularyOf } from '../stage/messages/label-vocabulary.js';
+import { isHeartbeat } from '../stage/messages/message-glyphs.js';
 import { isConnectionError } from '../stage/messages/messages-in-flight.js';
 import { isQueued, queueStateAt } from '../stage/messages/queued-messages.js';
+import { formatMessageLabel } from '../stage/messages/step-messages.js';
+import { Envelope } from './envelope.js';
+import { messageFormsOf, type MessageForm } from './message-forms.js';
+import { chooseMessageForms, spreadMessages } from './track-layout.js';
+import { useReplicationWords } from './words.js';
 
 const NO_EXCHANGES: readonly Exchange[] = [];
-/** A track has room for this many messages. By hand lists all of them. */
-const MAX_MESSAGES = 3;
+/** A track shows this many messages at most. By hand lists all of them. */
+const MAX_MESSAGES = 6;
+/** The room for the name of a sender whose records are not shown, in em. */
+const SENDER_EM = textWidth('S0', SMALL_TEXT_EM) + 0.1;
+
+export interface TrackGeometry {
+  readonly em: number;
+  readonly widthEm: number;
+  /** The height of a message with words. */
+  readonly heightEm: number;
+  /** Returns the position of the owner's entry in px, from the track's left end. */
+  readonly offsetOfEntry: (index: number) => { readonly x: number; readonly y: number };
+}
 
 interface Props {
   /** The server in whose row the track is. It has the requests to that server, and their replies. */
@@ -25,22 +53,18 @@ interface Props {
   readonly owner: NodeId | undefined;
   /** The exchange in the strip. */
   readonly discussed: number | undefined;
+  /** The event that playback is animating. */
+  readonly beat: AnnotatedEvent | undefined;
+  readonly track: TrackGeometry;
 }
 
 /** The messages on a track. They follow the frame loop, because the store is not told of every heartbeat. */
-export function TrackMessages({ server, owner, discussed }: Props): Markup {
+export function TrackMessages({ server, owner, discussed, beat, track }: Props): Markup {
   const { raftarium, frames } = useApp();
-  const isTooFast = useAppState((state) => state.playing && !pausesForAnimations(state));
-  const readExchanges = () =>
-    isTooFast ? NO_EXCHANGES : raftarium.visiblePlayhead().moment.world.exchanges;
-  const exchanges = useSyncExternalStore(
-    useCallback((onChange: () => void) => frames.add(onChange), [frames]),
-    readExchanges,
-    readExchanges,
-  );
+  const formsOf = useMessageForms();
   const rankOf = (one: Exchange) =>
     (one.id === discussed ? 4 : 0) + (one.lost ? 0 : 2) + (isHeartbeat(one) ? 0 : 1);
-  const shown = exchanges
+  const candidates = useExchanges()
     .filter((one) => one.to === server && one.from !== CLIENT_SENDER_ID && !isConnectionError(one))
     // A message that the user has dropped stays only while it is discussed.
     .filter((one) =>
@@ -48,55 +72,184 @@ export function TrackMessages({ server, owner, discussed }: Props): Markup {
         ? one.phase !== 'served'
         : one.lost !== 'dropped' && (isInFlight(one) || one.held),
     )
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .slice(-MAX_MESSAGES);
-  return shown.map((exchange, i) => (
-    <TrackMessage
-      key={exchange.id}
-      exchange={exchange}
-      waitsAt={shown.length === 1 ? 0.5 : i / (shown.length - 1)}
-      isDiscussed={exchange.id === discussed}
-      namesCaller={exchange.from !== owner}
-    />
-  ));
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || b.id - a.id)
+    .slice(0, MAX_MESSAGES)
+    .map((exchange) => ({
+      exchange,
+      forms: formsOf(exchange),
+      senderEm: exchange.from === owner ? 0 : SENDER_EM,
+    }));
+  const choices = chooseMessageForms(
+    candidates.map(({ forms, senderEm }) => forms.map(({ widthEm }) => widthEm + senderEm)),
+    track.widthEm,
+  );
+  // Their order in the page must not depend on their rank, because a moved element loses the focus.
+  const shown = candidates
+    .flatMap(({ exchange, forms, senderEm }, i) => {
+      const form = forms[choices[i] ?? -1];
+      return form ? [{ exchange, form, width: form.widthEm + senderEm }] : [];
+    })
+    .toSorted((a, b) => a.exchange.id - b.exchange.id);
+
+  const root = useHighlightAnimation<HTMLDivElement>(beat !== undefined);
+  useLayoutEffect(() => {
+    if (shown.length === 0) return undefined;
+    const movers = shown.map((_, i) => {
+      const { style } = root.current?.children[i] as HTMLElement;
+      return skipUnchangedWrites((left: number) => style.setProperty('translate', `${left}px`));
+    });
+    return frames.add((playhead) => {
+      const queue = queueStateAt(raftarium, playhead);
+      const places = shown.map(({ exchange, width }, i) => ({
+        width,
+        place: isQueued(currentFlightOf(exchange), playhead.time, queue)
+          ? (i + 1) / (shown.length + 1)
+          : placeOf(exchange, playhead.time),
+      }));
+      for (const [i, left] of spreadMessages(places, track.widthEm).entries())
+        movers[i]?.(Math.round(left * track.em));
+    });
+  });
+
+  const arrived =
+    beat?.exchange?.phase === 'request' && beat.exchange.to === server ? beat.exchange : null;
+  const arrivedForms = arrived ? formsOf(arrived) : [];
+  const [arrivedChoice = -1] = arrived
+    ? chooseMessageForms([arrivedForms.map(({ widthEm }) => widthEm)], track.widthEm)
+    : [];
+  const arrivedForm = arrivedForms[arrivedChoice];
+  return (
+    <div className="track-messages" style={{ '--unit': `${track.em}px` }} ref={root}>
+      {shown.map(({ exchange, form, width }) => (
+        <span key={exchange.id} className="track-mover" style={{ width: width * track.em }}>
+          <BeatMotion {...{ exchange, beat, track, width }} isFromOwner={exchange.from === owner}>
+            <TrackMessage {...{ exchange, form, track }} isDiscussed={exchange.id === discussed} />
+            {exchange.from !== owner && <small translate="no">{exchange.from}</small>}
+          </BeatMotion>
+        </span>
+      ))}
+      {arrived && arrivedForm && (
+        <span className="track-mover arrived phase" aria-hidden="true">
+          <span {...envelopeProps(arrived, arrivedForm, track, true)}>
+            <Envelope form={arrivedForm} heightEm={track.heightEm} isReply={false} isLost={false} />
+          </span>
+        </span>
+      )}
+    </div>
+  );
 }
 
-interface MessageProps {
-  readonly exchange: Exchange;
-  /** Its place while the clock stands still, from 0 at the row to 1 at the records. */
-  readonly waitsAt: number;
-  readonly isDiscussed: boolean;
-  readonly namesCaller: boolean;
-}
-
-function TrackMessage({ exchange, waitsAt, isDiscussed, namesCaller }: MessageProps): Markup {
+function useExchanges(): readonly Exchange[] {
   const { raftarium, frames } = useApp();
+  const isTooFast = useAppState((state) => state.playing && !pausesForAnimations(state));
+  const read = () =>
+    isTooFast ? NO_EXCHANGES : raftarium.visiblePlayhead().moment.world.exchanges;
+  return useSyncExternalStore(
+    useCallback((onChange: () => void) => frames.add(onChange), [frames]),
+    read,
+    read,
+  );
+}
+
+function useMessageForms(): (exchange: Exchange) => readonly MessageForm[] {
+  const { raftarium } = useApp();
+  const words = useWords();
+  const { range } = useReplicationWords();
+  const vocabulary = useAppState(labelVocabularyOf);
+  const isTermsAlone = useAppState(showsTermsAlone);
+  return (exchange) => {
+    const { world, initialDisks } = raftarium.visiblePlayhead().moment;
+    // The slash says that a message is lost, so its words still say what it carries.
+    const drawn = { ...asInFlight(shownExchangeOf(exchange, initialDisks)), lost: null };
+    const label = formatMessageLabel(drawn, world, words, vocabulary);
+    return messageFormsOf(drawn, { label, range, showsTermsAlone: isTermsAlone });
+  };
+}
+
+const asInFlight = (exchange: Exchange): Exchange => ({
+  ...exchange,
+  phase: exchange.reply === null ? 'request' : 'reply',
+});
+
+/** Returns a message's place at a time in ms, from 0 at the log to 1 at the records. */
+function placeOf(exchange: Exchange, time: number): number {
+  const { sentAt, arrivesAt, lost } = currentFlightOf(exchange);
+  // A lost message gets no further than the middle.
+  const travelled = Math.min(
+    lost ? 0.5 : 1,
+    Math.max(0, time - sentAt) / Math.max(1, arrivesAt - sentAt),
+  );
+  return exchange.reply === null ? 1 - travelled : travelled;
+}
+
+/**
+ * Moves a message that the animated event has sent. A copy of the leader's entries leaves their cell, follows the
+ * leader's row, and turns into its track. Any other message appears at the end of the beat.
+ */
+function BeatMotion({
+  exchange: { request, reply, sentInEvent },
+  beat,
+  track,
+  width,
+  isFromOwner,
+  children,
+}: Pick<Props, 'beat' | 'track'> & {
+  readonly exchange: Exchange;
+  readonly width: number;
+  readonly isFromOwner: boolean;
+  readonly children: ReactNode;
+}): Markup {
+  const isNew = beat !== undefined && sentInEvent === beat.after.events;
+  const isCopy =
+    isNew && isFromOwner && reply === null && 'entries' in request && request.entries.length > 0;
+  const from = isCopy ? track.offsetOfEntry(request.prevLogIndex + 1) : null;
+  const style: CSSProperties | undefined = from
+    ? { '--from-x': `${from.x - (track.widthEm - width) * track.em}px`, '--from-y': `${from.y}px` }
+    : undefined;
+  return (
+    <span
+      className={from ? 'along-row phase' : isNew ? 'appearing phase' : undefined}
+      style={style}
+    >
+      <span className={from ? 'into-track phase' : undefined}>{children}</span>
+    </span>
+  );
+}
+
+function envelopeProps(
+  exchange: Exchange,
+  form: MessageForm,
+  track: TrackGeometry,
+  isDiscussed: boolean,
+) {
+  const { request, reply, lost } = exchange;
+  return {
+    className: `track-message ${termHueClass('term' in request ? request.term : 0)}`,
+    style: { width: form.widthEm * track.em, '--height': `${track.heightEm * track.em}px` },
+    'data-heartbeat': (isHeartbeat(exchange) && !isDiscussed && form.kind === 'icon') || undefined,
+    'data-leg': reply === null ? 'request' : hasPositiveReply(exchange) ? 'yes' : 'no',
+    'data-discussed': isDiscussed || undefined,
+    'data-lost': lost ?? undefined,
+  };
+}
+
+function TrackMessage({
+  exchange,
+  form,
+  track,
+  isDiscussed,
+}: {
+  readonly exchange: Exchange;
+  readonly form: MessageForm;
+  readonly track: TrackGeometry;
+  readonly isDiscussed: boolean;
+}): Markup {
+  const { raftarium } = useApp();
   const words = useWords();
   const isSelected = useAppState(
     ({ selection }) => selection?.kind === 'message' && selection.exchange.id === exchange.id,
   );
-  const isReply = exchange.reply !== null;
-  const mover = useRef<HTMLSpanElement>(null);
-  useLayoutEffect(() => {
-    const flight = currentFlightOf(exchange);
-    const move = skipUnchangedWrites((percent: string) =>
-      mover.current?.style.setProperty('translate', percent),
-    );
-    return frames.add((playhead) => {
-      const { time } = playhead;
-      // A lost message gets no further than the middle.
-      const travelled = Math.min(
-        flight.lost ? 0.5 : 1,
-        Math.max(0, time - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt),
-      );
-      const moving = isReply ? travelled : 1 - travelled;
-      const place = isQueued(flight, time, queueStateAt(raftarium, playhead)) ? waitsAt : moving;
-      move(`${Math.round(100 * place)}%`);
-    });
-  }, [frames, raftarium, exchange, isReply, waitsAt]);
-
-  const hasEnded = exchange.phase === 'silent';
-  const selection = { kind: 'message', exchange, hasEnded } as const;
+  const selection = { kind: 'message', exchange, hasEnded: exchange.phase === 'silent' } as const;
   function press(): void {
     const { tool } = raftarium.store.getState();
     // Only a message in flight has a menu.
@@ -104,48 +257,25 @@ function TrackMessage({ exchange, waitsAt, isDiscussed, namesCaller }: MessagePr
     else if (tool?.onMessagePress) tool.onMessagePress(exchange);
     else raftarium.select(selection);
   }
-  const drawn: Exchange = { ...exchange, phase: isReply ? 'reply' : 'request' };
+  const drawn = asInFlight(exchange);
   const meaning = [messageVerbPhrase(drawn, words), exchange.lost ? words.messages.lost : []];
   const label = words.messages.withRoute(...senderAndReceiver(drawn), meaning.flat().join(' · '));
-  const sign = signOf(exchange);
   return (
-    <span className="track-mover" ref={mover}>
-      <button
-        type="button"
-        className={`track-message ${termHueClass('term' in exchange.request ? exchange.request.term : 0)}`}
-        aria-label={label}
-        title={label}
-        data-sign={sign}
-        data-discussed={isDiscussed || undefined}
-        data-lost={exchange.lost ?? undefined}
-        data-menu-anchor={isSelected || undefined}
-        onClick={press}
-        {...rightClickProps(() => raftarium.select(selection))}
-      >
-        <svg viewBox="-14 -10 28 20" aria-hidden="true">
-          <path
-            className="track-envelope"
-            d={isReply ? 'M-11,-8H5L13,0L5,8H-11Z' : 'M11,-8H-5L-13,0L-5,8H11Z'}
-          />
-          <path d={SIGN_PATHS[sign]} />
-          {exchange.lost !== null && <path className="track-loss" d="M-13,9L13,-9" />}
-        </svg>
-        {namesCaller && <small translate="no">{exchange.from}</small>}
-      </button>
-    </span>
+    <button
+      type="button"
+      {...envelopeProps(exchange, form, track, isDiscussed)}
+      aria-label={label}
+      title={label}
+      data-menu-anchor={isSelected || undefined}
+      onClick={press}
+      {...rightClickProps(() => raftarium.select(selection))}
+    >
+      <Envelope
+        form={form}
+        heightEm={track.heightEm}
+        isReply={exchange.reply !== null}
+        isLost={exchange.lost !== null}
+      />
+    </button>
   );
-}
-
-const SIGN_PATHS = {
-  tick: 'M-6,0L-3,3.5L3.5,-3.5',
-  cross: 'M-5,-3.5L2,3.5M2,-3.5L-5,3.5',
-  heartbeat: 'M1,0h0.1',
-  content: 'M-3,-4V4M1.5,-4V4M6,-4V4',
-  question: 'M-1,-2.5C-1,-6 4.5,-6 4.5,-2.7C4.5,-0.5 1.7,-0.8 1.7,1.5M1.7,4.6v0.1',
-} as const;
-
-function signOf(exchange: Exchange): keyof typeof SIGN_PATHS {
-  if (exchange.reply !== null) return hasPositiveReply(exchange) ? 'tick' : 'cross';
-  if ('candidateId' in exchange.request) return 'question';
-  return isHeartbeat(exchange) ? 'heartbeat' : 'content';
 }

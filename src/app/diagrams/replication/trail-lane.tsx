@@ -1,6 +1,7 @@
 import { groups, pairs } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { TextWithStyledNames } from '../../ui/named-text.js';
 import type { LogGeometry } from '../log/annotation-geometry.js';
 import { findColumn } from '../log/log-columns.js';
 import { usePlainNames, useReplicationWords } from './words.js';
@@ -37,7 +38,7 @@ export function TrailLane({
   return (
     <div className="repair-trail">
       <p>
-        {words.trail(name, follower)}{' '}
+        <TextWithStyledNames text={words.trail(name, follower)} />{' '}
         <span className="log-label">{words.trailInWords(stops.map(({ index }) => index))}</span>
       </p>
       <svg aria-hidden="true">

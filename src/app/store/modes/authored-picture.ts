@@ -40,11 +40,15 @@ const isDiagram = (view: StopView | undefined): view is MainViewName =>
 export const showsTextAlone = ({ lastStop, isAtStop, tool, embedding }: AppState): boolean =>
   isAtStop && lastStop?.picture?.view === 'text' && tool === null && embedding !== 'parts';
 
-/** Returns the view that is shown: the user's choice, or else the author's. An embed with `parts` ignores the author's. */
+/**
+ * Returns the view that is shown: the user's choice, or else the author's. An embed with `parts` ignores the author's,
+ * and so does a built-in scenario that has no room for Replication.
+ */
 export function mainViewOf(state: AppState): MainViewName {
-  const { chosenView, embedding, logView } = state;
+  const { chosenView, embedding, logView, runDescription, tooLargeForReplication } = state;
+  const isCramped = runDescription?.name !== undefined && runDescription === tooLargeForReplication;
   const ofAuthor =
-    embedding === 'parts'
+    embedding === 'parts' || isCramped
       ? undefined
       : picturesSoFar(state)
           .map(({ view }) => view)

@@ -431,6 +431,8 @@ export interface AppState extends RunState {
   readonly logView: LogViewName;
   /** True if the logs' cells are wide enough for the newest command. This is only known after rendering. */
   readonly cellsShowCommands: boolean;
+  /** The description of a run whose logs and strip did not fit in Replication. This too is only known after rendering. */
+  readonly tooLargeForReplication: RunDescription | null;
   readonly playing: boolean;
   /** True while the first-visit introduction is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;

@@ -24,6 +24,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     chosenView: null,
     logView: 'logs',
     cellsShowCommands: true,
+    tooLargeForReplication: null,
     playing: false,
     showsGreeting: false,
     offersFirstLesson: false,

@@ -1,0 +1,125 @@
+/*
+ * Divides the view's height. The logs come first: the key and the strip shrink until the rows have their room, and
+ * everything grows if there is room to spare. The result does not depend on the run, so the rows never move.
+ */
+import type { CSSProperties } from 'react';
+
+/** The heights of the parts other than the rows, in em. A hidden part has none. */
+interface PartHeights {
+  /** The line above the headings. In a wide view, the key shares the line of the tabs instead. */
+  readonly key: number;
+  readonly axis: number;
+  /** The line under the rows, for the trail or the client. */
+  readonly lane: number;
+  /** The strip's own line for its title. Otherwise the title is beside the cells. */
+  readonly title: number;
+  readonly cells: number;
+  readonly fields: number;
+  readonly result: number;
+}
+
+interface Form extends PartHeights {
+  readonly name: 'full' | 'compact' | 'minimal' | 'logs-alone';
+  /** The lowest row with which this form is used. */
+  readonly minRow: number;
+}
+
+const NO_STRIP = { key: 0, axis: 1.1, lane: 0, title: 0, cells: 0, fields: 0, result: 0 };
+const LOGS_ALONE: Form = { ...NO_STRIP, name: 'logs-alone', minRow: 0 };
+const MINIMAL: Form = { ...NO_STRIP, name: 'minimal', minRow: 1.1, cells: 1.5, result: 1.25 };
+
+const WIDE_FORMS: readonly Form[] = [
+  {
+    ...NO_STRIP,
+    name: 'full',
+    minRow: 1.7,
+    axis: 1.5,
+    lane: 1.7,
+    cells: 2.2,
+    fields: 1.25,
+    result: 2.8,
+  },
+  {
+    ...NO_STRIP,
+    name: 'compact',
+    minRow: 1.1,
+    axis: 1.2,
+    lane: 1.6,
+    cells: 1.5,
+    fields: 1.15,
+    result: 1.25,
+  },
+  MINIMAL,
+];
+
+const NARROW_FORMS: readonly Form[] = [
+  {
+    name: 'full',
+    minRow: 1.9,
+    key: 1.3,
+    axis: 1.4,
+    lane: 1.7,
+    title: 1.3,
+    cells: 2.3,
+    fields: 1.25,
+    result: 4.5,
+  },
+  {
+    name: 'compact',
+    minRow: 1.45,
+    key: 1.3,
+    axis: 1.2,
+    lane: 1.6,
+    title: 1.2,
+    cells: 1.5,
+    fields: 0,
+    result: 2.4,
+  },
+  { ...MINIMAL, title: 1.1 },
+];
+
+/** Below this width in rem, the view uses its narrow forms. */
+const NARROW_REM = 51;
+/** The view grows only while it keeps a projector's width in em, and rows of this height. */
+const GROWTH = { max: 1.6, minWidthEm: 58, rowEm: 3.3 } as const;
+/** Higher rows would only move the logs apart. */
+const MAX_ROW_EM = 4.2;
+/** The room under the last row for its triangle, in em. */
+const FOOT_EM = 0.1;
+
+export interface ViewLayout {
+  readonly form: Form;
+  readonly isNarrow: boolean;
+  readonly scale: number;
+}
+
+const heightOf = (parts: PartHeights, servers: number, row: number): number =>
+  parts.key +
+  parts.axis +
+  servers * row +
+  FOOT_EM +
+  parts.lane +
+  parts.title +
+  parts.cells +
+  parts.fields +
+  parts.result;
+
+/** Lays out the part of the view below its tabs. Its size is in rem, and is 0 before it has been measured. */
+export function layOutView(width: number, height: number, servers: number): ViewLayout {
+  const isNarrow = width > 0 && width < NARROW_REM;
+  const form =
+    (isNarrow ? NARROW_FORMS : WIDE_FORMS).find(
+      (one) => width === 0 || heightOf(one, servers, one.minRow) <= height,
+    ) ?? LOGS_ALONE;
+  const room = Math.min(width / GROWTH.minWidthEm, height / heightOf(form, servers, GROWTH.rowEm));
+  return { form, isNarrow, scale: Math.max(1, Math.min(GROWTH.max, Math.floor(room * 20) / 20)) };
+}
+
+export function viewCssVariables({ form, scale }: ViewLayout, servers: number): CSSProperties {
+  const { name: _, minRow: __, ...parts } = form;
+  const heights = Object.entries({ ...parts, rows: servers * MAX_ROW_EM + FOOT_EM });
+  return {
+    '--scale': scale,
+    ...Object.fromEntries(heights.map(([part, em]) => [`--${part}-height`, `${em * scale}rem`])),
+  };
+}

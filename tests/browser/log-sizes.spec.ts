@@ -1,0 +1,143 @@
+/* Tries the logs in random windows. `SOAK=0` tries many more. */
+import type { Frame, Page } from '@playwright/test';
+import { randomLcg, range } from 'd3';
+import { measureDiagrams } from './support/diagram-parts.js';
+import { expect, test } from './support/fixtures.js';
+import { IS_SOAK } from './support/soak.js';
+import { findCoveredText } from './support/stage-overlap.js';
+
+const TRIES = IS_SOAK ? 40 : 8;
+const COMMANDS = ['x = 1', 'stock = 40', 'owner = bob', 'y = 2', 'seat = 12A'];
+const MODES = { 'a page': '', 'a presentation': '&present=yes', 'an embed': '' };
+
+type Mode = keyof typeof MODES;
+
+async function open(page: Page, mode: Mode, path = '/'): Promise<Frame> {
+  const address = `${path}?play=no${MODES[mode]}`;
+  await page.route('/host', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: `<body style="margin:0"><iframe src="${address}" style="display:block;border:0;width:100vw;height:100vh"></iframe>`,
+    }),
+  );
+  await page.goto(mode === 'an embed' ? '/host' : address);
+  const frame = page.frames().at(-1)!;
+  await frame.waitForFunction(() => 'raftarium' in window);
+  return frame;
+}
+
+/** Returns a random case. Small windows are as likely as large ones, and an embed may be as low as its guide allows. */
+function randomCase(random: () => number, mode: Mode) {
+  const between = (least: number, most: number) => Math.round(least * (most / least) ** random());
+  const width = between(320, 2560);
+  const servers = 3 + Math.floor(5 * random());
+  const isLow = mode === 'an embed' && width >= 480 && servers <= 5;
+  const height = between(isLow ? 360 : 620, 1300);
+  return { width, height, servers, entries: 1 + Math.floor(12 * random()), ms: between(2, 30) };
+}
+
+/** Starts a cluster in which S2 has missed entries and is back, and the last write is on its way. */
+function scriptOf({ servers, entries, ms }: ReturnType<typeof randomCase>): string {
+  const writes = range(entries).flatMap((i) => [
+    ...(i === 1 ? [{ do: 'kill', node: 'S2' }] : []),
+    ...(i === entries - 1 && i > 0 ? [{ do: 'restart', node: 'S2' }] : []),
+    { do: 'request', to: 'leader', command: `SET ${COMMANDS[i % COMMANDS.length]}` },
+    i === entries - 1 ? ms : 60,
+  ]);
+  return [
+    { do: 'cluster', nodes: servers, preset: 'figure-2' },
+    { do: 'time-out', node: 'S1' },
+    90,
+    ...writes,
+  ]
+    .map(
+      (one) =>
+        `await raftarium.${typeof one === 'number' ? 'advance' : 'dispatch'}(${JSON.stringify(one)});`,
+    )
+    .join('');
+}
+
+/** Lists rows that are not whole, a gap under the headings, and messages that hide each other. */
+const findLayoutFaults = (frame: Frame): Promise<string[]> =>
+  frame.evaluate(() => {
+    const boxes = (selector: string) =>
+      [...document.querySelectorAll(selector)]
+        .filter((one) => one.checkVisibility())
+        .map((one) => one.getBoundingClientRect());
+    const [[axis], [list], rows] = [boxes('.log-axis'), boxes('.log-rows'), boxes('.log-row')];
+    if (!axis || !list) return ['there are no logs'];
+    const view = boxes('.replication')[0];
+    const bottom = Math.min(list.bottom, innerHeight, view?.bottom ?? Infinity);
+    const messages = boxes('.track-message');
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      a !== b && Math.abs(a.top - b.top) < 1 && a.left <= b.left && b.left < a.right - 1;
+    return [
+      ...rows.flatMap((row, i) =>
+        row.top < list.top - 1 || row.bottom > bottom + 1 ? `S${i + 1} is cut off` : [],
+      ),
+      ...(Math.abs(rows[0]!.top - axis.bottom) > 2 ? ['the headings do not touch the rows'] : []),
+      ...(messages.some((a) => messages.some((b) => overlap(a, b)))
+        ? ['a message hides another']
+        : []),
+      ...boxes('.strip p').flatMap((line) =>
+        line.bottom > view!.bottom + 2 ? 'the strip is cut off' : [],
+      ),
+    ];
+  });
+
+async function findFaults(frame: Frame): Promise<string[]> {
+  await frame.evaluate(
+    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+  );
+  const { parts } = await measureDiagrams(frame);
+  return [
+    ...(await findLayoutFaults(frame)),
+    ...findCoveredText(parts.filter(({ place }) => place === 'logs')),
+  ];
+}
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+for (const view of ['replication', 'cluster']) {
+  for (const [seed, mode] of (Object.keys(MODES) as Mode[]).entries()) {
+    test(`The logs are whole and readable in ${view}, as ${mode} of any size`, async ({ page }) => {
+      const random = randomLcg((seed + 1) / 7);
+      const frame = await open(page, mode);
+      const faults: string[] = [];
+      await frame.locator(`.tab-${view}`).dispatchEvent('click');
+      await frame.locator(view === 'cluster' ? '.stage' : '.replication').waitFor();
+      const smallest = [
+        { width: 320, height: 620 },
+        ...(mode === 'an embed' ? [{ width: 480, height: 360 }] : []),
+      ];
+      for (const i of range(TRIES)) {
+        const one = {
+          ...randomCase(random, mode),
+          ...(smallest[i] && { ...smallest[i], servers: 5 }),
+        };
+        await page.setViewportSize(one);
+        await frame.evaluate(`(async () => {${scriptOf(one)}})()`);
+        faults.push(
+          ...(await findFaults(frame)).map((fault) => `${JSON.stringify(one)}: ${fault}`),
+        );
+      }
+      await expect(frame.locator('.main-view')).toHaveAttribute('data-shows', view);
+      expect(faults).toEqual([]);
+    });
+  }
+}
+
+test('An embed of Figure 7 shows all seven logs, in Cluster if Replication has no room', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 700, height: 507 });
+  const frame = await open(page, 'an embed', '/scenario/figure-7/');
+  await frame.evaluate('raftarium.seek(105)');
+  await expect(frame.locator('.strip')).toBeVisible();
+  expect(await findFaults(frame)).toEqual([]);
+  await page.setViewportSize({ width: 700, height: 400 });
+  await expect(frame.locator('.stage')).toBeVisible();
+  expect(await findLayoutFaults(frame)).toEqual([]);
+  await page.setViewportSize({ width: 700, height: 507 });
+  await expect(frame.locator('.strip')).toBeVisible();
+});
