@@ -13,6 +13,7 @@ import { binarySearch } from '../../../core/util/binary-search.js';
 import { CELL_WIDTH_EM, type CellWidths } from './cell-layout.js';
 import { placeColumns, singleIndex, type IndexRange, type LogColumns } from './log-columns.js';
 import type { LogLandmarks } from './log-landmarks.js';
+import type { CellHeight } from './row-layout.js';
 
 export interface ColumnNeeds extends LogLandmarks {
   /** The last index that needs a column. It exceeds `length` if entries were just deleted. */
@@ -32,6 +33,14 @@ export interface ColumnChoice {
   readonly detail: keyof CellWidths;
 }
 
+export interface LogPanelSpace extends CellHeight {
+  /** The width of a row's cells, in px. */
+  readonly width: number;
+  readonly em: number;
+  /** True if the columns leave room after the last entry, as far as they can. */
+  readonly leavesRoom?: boolean;
+}
+
 const NEWEST_COMMANDS = 2;
 /** Up to this many commands are all shown if they fit without their terms, which the colours still give. */
 export const SHORT_LOG_LENGTH = 6;
@@ -43,8 +52,11 @@ const FULL_COLUMNS = { min: 3, max: 7 } as const;
 const ROOM_EM = { digit: 0.53, snapshot: 3.5, fold: 1.75, padding: 0.8 } as const;
 /** Beside commands, a term's column grows to this share of their width. */
 const TERM_SHARE = 0.45;
-/** The share of a row that stays free on request, as long as the columns have this average width in em. */
-const FREE_ROOM = { share: 0.3, columnEm: 2.6 } as const;
+/**
+ * If a row must leave room, this share stays free, as long as the columns keep the given average width in em. No column
+ * then grows beyond `maxEm`.
+ */
+const FREE_ROOM = { share: 0.3, termEm: 2.6, oneLineEm: 5.1, twoLinesEm: 4.3, maxEm: 7.5 } as const;
 const GROWTH_STEPS = 1000;
 
 /** Applies the rule. Its cost depends on the room, not on the length of the logs. */
@@ -148,18 +160,18 @@ function leastWidthEm(
 export function sizeColumns(
   choice: ColumnChoice,
   needs: ColumnNeeds,
-  {
-    width,
-    em,
-    leavesRoom = false,
-  }: { readonly width: number; readonly em: number; readonly leavesRoom?: boolean },
+  { width, em, maxLines, leavesRoom = false }: LogPanelSpace,
 ): LogColumns {
   const { commandsFrom } = choice;
   const roomEm = Math.max(1, width / em);
   const ranges = rangesOf(choice, needs);
-  const count = Math.max(FULL_COLUMNS.min, Math.ceil(roomEm / CELL_WIDTH_EM.max));
-  const fullEm = roomEm / (leavesRoom ? count : Math.min(FULL_COLUMNS.max, count));
-  const spareEm = Math.min(FREE_ROOM.share * roomEm, roomEm - ranges.length * FREE_ROOM.columnEm);
+  const count = leavesRoom
+    ? Math.ceil(roomEm / FREE_ROOM.maxEm)
+    : Math.min(FULL_COLUMNS.max, Math.ceil(roomEm / CELL_WIDTH_EM.max));
+  const fullEm = roomEm / Math.max(FULL_COLUMNS.min, count);
+  const commandEm = maxLines > 1 ? FREE_ROOM.twoLinesEm : FREE_ROOM.oneLineEm;
+  const averageEm = commandsFrom === Infinity ? FREE_ROOM.termEm : commandEm;
+  const spareEm = Math.min(FREE_ROOM.share * roomEm, roomEm - ranges.length * averageEm);
   const freeEm = leavesRoom ? Math.max(0, spareEm) : 0;
   function widthEm(column: IndexRange, step: number): number {
     const growth = step / GROWTH_STEPS;

@@ -9,6 +9,7 @@ import {
   SHORT_LOG_LENGTH,
   sizeColumns,
   type ColumnNeeds,
+  type LogPanelSpace,
 } from './column-rule.js';
 import type { LogColumns } from './log-columns.js';
 import { findLogLandmarks } from './log-landmarks.js';
@@ -30,14 +31,6 @@ export interface LogPanelContent {
   /** The first index of the fold that the user has opened. */
   readonly opened?: number | null;
   readonly showsTermsAlone?: boolean;
-}
-
-export interface LogPanelSpace extends CellHeight {
-  /** The width of a row's cells, in px. */
-  readonly width: number;
-  readonly em: number;
-  /** True if the columns leave room after the last entry, as far as they can. */
-  readonly leavesRoom?: boolean;
 }
 
 export interface PanelColumns extends LogColumns {

@@ -47,7 +47,8 @@ export const linesInCell = (cellEm: number): number =>
 export const heightOfRows = ({ row, isTall }: RowLayout, em: number, servers: number): number =>
   row * servers + (isTall ? GAP_EM.foot * em : 0);
 
-export const rowCssVariables = ({ row, cell }: RowLayout): CSSProperties => ({
+export const rowCssVariables = ({ row, cell, maxLines }: RowLayout): CSSProperties => ({
   '--row': `${row}px`,
   '--cell': `${cell}px`,
+  '--lines': maxLines,
 });

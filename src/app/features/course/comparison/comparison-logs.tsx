@@ -36,7 +36,7 @@ export function ComparisonLogs({ layout: { middles, pitch, em }, columns }: Prop
     widthsAt: null,
   };
   const scale = {
-    ...sizeColumns(chooseColumns(needs, width / em), needs, { width, em }),
+    ...sizeColumns(chooseColumns(needs, width / em), needs, { width, em, maxLines: 1 }),
     commandsFrom: 1,
   };
   const cell = Math.min(1.6 * em, pitch - 1);
