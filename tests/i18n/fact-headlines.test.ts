@@ -222,6 +222,7 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
   'next-index-lowered': [
     { rule: 'leaders-3', node: 'S1', follower: 'S2', nextIndex: 4, before: 5 },
   ],
+  'rejection-ignored': [{ rule: 'leaders-3', node: 'S1', follower: 'S2', prevLogIndex: 4 }],
   committed: (
     [
       { to: 5, copies: 3 },

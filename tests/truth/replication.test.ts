@@ -5,7 +5,11 @@
  */
 import { expect, it } from 'vitest';
 import { findRecordOwner, recordOf } from '../../src/app/diagrams/replication/records.js';
-import { stripRequestOf, stripResultOf } from '../../src/app/diagrams/replication/strip-content.js';
+import {
+  stripRequestOf,
+  stripResultOf,
+  type SenderConclusion,
+} from '../../src/app/diagrams/replication/strip-content.js';
 import {
   firstMomentOfWorld,
   momentFromNextWorld,
@@ -143,14 +147,27 @@ function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[
     if (arrival > 0 && !hasBugs(worlds[arrival]!))
       checkReasons(Object.values(parts).join(), last, worlds[arrival - 1]!, worlds[arrival]!);
   }
-  if (typeof atSender !== 'string') checkConclusion(atSender.conclusion, from, worlds, id);
+  if (typeof atSender !== 'string') checkConclusion(atSender, last, worlds);
   return [`request ${requestFate}`, `reply ${replyFate}`];
 }
 
 /** Checks the sender's conclusions that are not verdicts of the logs. */
-function checkConclusion(text: string, from: string, worlds: readonly World[], id: number): void {
+function checkConclusion(
+  { conclusion: text, reason = '' }: SenderConclusion,
+  { from, to, id }: Exchange,
+  worlds: readonly World[],
+): void {
   const at = worlds.findIndex((world, i) => i > 0 && deliversReply(worlds[i - 1]!, world, id));
   const { leadership, candidacy } = nodeIn(worlds[at]!, from);
+  const { log, currentTerm, commitIndex } = nodeIn(worlds[at]!, from);
+  const earlier = nodeIn(worlds[at - 1]!, from).leadership;
+  const [confirmed, older] = [/already confirmed entry (\d+)/, /entry (\d+) is from an older/].map(
+    (pattern) => Number(pattern.exec(reason)?.[1]),
+  );
+  if (text === words.ignoresReply) expect(leadership?.matchIndex).toEqual(earlier?.matchIndex);
+  if (reason === words.earlierAttempt) expect(leadership?.nextIndex).toEqual(earlier?.nextIndex);
+  if (confirmed) expect(earlier?.matchIndex[to]).toBe(confirmed);
+  if (older) expect(log.at(older).term < currentTerm && commitIndex < older).toBe(true);
   const votes = /has (\d+) of the (\d+) votes/.exec(text);
   if (text === words.becomesLeader)
     expect([nodeIn(worlds[at - 1]!, from).leadership, leadership !== null]).toEqual([null, true]);
@@ -166,6 +183,7 @@ function checkReasons(text: string, { to, request }: Exchange, before: World, af
   const [{ log }, now] = [nodeIn(before, to), nodeIn(after, to)];
   const fields = request as unknown as Record<string, number>;
   const previous = fields['prevLogIndex']!;
+  const end = previous + ('entries' in request ? request.entries.length : 0);
   const termAt = (index: number) =>
     index === log.start ? (log.snapshot?.lastIncludedTerm ?? 0) : log.at(index).term;
   const claims: readonly (readonly [RegExp, (...numbers: number[]) => boolean])[] = [
@@ -181,6 +199,20 @@ function checkReasons(text: string, { to, request }: Exchange, before: World, af
     [/deletes entries (\d+)–(\d+)/, (first, last) => first > previous && last === log.length],
     [/stores entr\w+ (?:\d+–)?(\d+)/, (last) => last === now.log.length && now.log !== log],
     [/(\d+) (?:is|are) committed/, (index) => index === now.commitIndex],
+    [
+      /commits less than (\d+)/,
+      (sent) => sent === fields['leaderCommit'] && now.commitIndex < sent,
+    ],
+    [/proven only up to (\d+)/, (index) => index === end && index === now.commitIndex],
+    [/no match is proven/, () => end === 0],
+    [
+      /keeps entr\w+ (\d+)/,
+      (first) => first === end + 1 && now.log.length === log.length && first <= log.length,
+    ],
+    [
+      /commitIndex stays at (\d+)/,
+      (index) => index === now.commitIndex && index === nodeIn(before, to).commitIndex,
+    ],
     [/term is over/, () => fields['term']! < now.currentTerm],
     [
       /does not need the snapshot/,

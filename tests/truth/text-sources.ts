@@ -46,6 +46,7 @@ import { networkClaims } from './events/network.js';
 import { processClaims } from './events/processes.js';
 import { replicationClaims } from './events/replication.js';
 import { snapshotClaims } from './events/snapshots.js';
+import { restraintClaims } from './events/restraints.js';
 import { wholeEventClaims } from './events/whole-events.js';
 import { serverStateChangePhrases } from '../../src/i18n/describe/event-changes.js';
 import { latestReadPhrases } from '../../src/i18n/describe/read-results.js';
@@ -123,6 +124,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
       ...snapshotClaims,
       ...membershipClaims,
       ...wholeEventClaims,
+      ...restraintClaims,
     ],
     texts: enHeadlines,
     textsOf: (scene) =>

@@ -360,6 +360,13 @@ const TRAITS = {
     priority: 4,
     does: ['reacts', 'uses reply', 'sends /append_entries', 'sets nextIndex', 'recurs'],
   },
+  'rejection-ignored': {
+    ...log,
+    story: null,
+    episode: null,
+    priority: 3,
+    does: ['reacts', 'passes', 'recurs'],
+  },
   committed: {
     ...log,
     story: 'commit',

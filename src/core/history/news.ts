@@ -26,6 +26,7 @@ export const FAILED_ELECTIONS_SHOWN = 2;
 const ATTEMPTS: ReadonlySet<Fact['kind']> = new Set([
   'append-refused',
   'next-index-lowered',
+  'rejection-ignored',
   'commit-withheld',
   'snapshot-sent',
   'snapshot-refused',
@@ -63,8 +64,11 @@ export function rememberFact(known: Repetitions, fact: Fact): Repetitions {
     case 'append-acknowledged':
       return known;
     case 'append-accepted':
-    case 'became-leader':
-      return known.elections[fact.node] ? withElections(known, fact.node, 0) : known;
+    case 'became-leader': {
+      const settled = known.elections[fact.node] ? withElections(known, fact.node, 0) : known;
+      // A late request is news once, although it changes nothing.
+      return 'kept' in fact ? withAttempt(settled, fact) : settled;
+    }
     case 'election-started':
     case 'pre-vote-started':
     case 'term-adopted':
@@ -74,13 +78,16 @@ export function rememberFact(known: Repetitions, fact: Fact): Repetitions {
     default:
       break;
   }
-  if (ATTEMPTS.has(fact.kind)) {
-    const [key, json] = [attemptKeyOf(fact), JSON.stringify({ ...fact, currentTerm: null })];
-    if (known.attempts[key] === json) return known;
-    return { ...known, attempts: { ...known.attempts, [key]: json } };
-  }
+  if (ATTEMPTS.has(fact.kind)) return withAttempt(known, fact);
   const isAction = factTrait(fact, 'episode') === 'action' && fact.kind !== 'client-asked';
   return isAction ? NO_REPETITIONS : known;
+}
+
+function withAttempt(known: Repetitions, fact: Fact): Repetitions {
+  const [key, json] = [attemptKeyOf(fact), JSON.stringify({ ...fact, currentTerm: null })];
+  return known.attempts[key] === json
+    ? known
+    : { ...known, attempts: { ...known.attempts, [key]: json } };
 }
 
 const withElections = (known: Repetitions, id: NodeId, count: number): Repetitions => ({

@@ -182,6 +182,10 @@ export type RaftFact =
       readonly from: number;
       /** The node's lastIncludedIndex, if the snapshot has replaced the entry at prevLogIndex. */
       readonly snapshot?: number;
+      /** The last index of its log, if the request has entries, ends before that index and changes nothing. */
+      readonly kept?: number;
+      /** The request's leaderCommit, if correct Raft ends up with another commitIndex. */
+      readonly leaderCommit?: number;
       /** Set for the heartbeat of another system, which has no prevLogIndex to compare. */
       readonly uncompared?: true;
       /** With a buggy rule: the log did not match at prevLogIndex, or already contained the entries. */
@@ -205,6 +209,8 @@ export type RaftFact =
       readonly follower: NodeId;
       readonly matchIndex: number;
       readonly before: number;
+      /** The last index that the reply confirms, if that is below matchIndex. */
+      readonly confirmed?: number;
       /** With a buggy rule: the reply was a rejection or from an earlier term, or it only confirms this index. */
       readonly despite?: 'refused' | 'older-term' | { readonly vouched: number };
     })
@@ -271,6 +277,12 @@ export type RaftFact =
       readonly from: NodeId;
       readonly requestTerm: number;
       readonly currentTerm: number;
+    })
+  | (RuleFactFields<'leaders-3'> & {
+      /** A rejection from the current term belongs to an earlier attempt than the leader's current one. */
+      readonly kind: 'rejection-ignored';
+      readonly follower: NodeId;
+      readonly prevLogIndex: number;
     })
   | (RuleFactFields<'client-to-leader'> & {
       readonly kind: 'not-leader';

@@ -3,7 +3,11 @@ import { updateFollowerLastContact } from './follower-contact.js';
 import type { ReplyInput } from './messages.js';
 import type { LeaderVolatileState } from './node.js';
 import { reportIfCommitWithheld } from './reports/commit.js';
-import { reportAppendAcknowledged, reportNextIndexLowered } from './reports/leader.js';
+import {
+  reportAppendAcknowledged,
+  reportNextIndexLowered,
+  reportRejectionIgnored,
+} from './reports/leader.js';
 import { advanceFollowerProgress, lowerNextIndex, sendEntries } from './send-entries.js';
 import { sendSnapshotIfNeeded } from './snapshots.js';
 import type { StepContext } from './step-context.js';
@@ -79,7 +83,8 @@ function handleRejection(
 
   // Ignore a late or duplicated rejection, which is not about the entries that were sent last.
   const since = leadership.sent[follower]?.since ?? -Infinity;
-  if (rules.isLateRejection(request, sentAt, oldNextIndex, since)) return;
+  if (rules.isLateRejection(request, sentAt, oldNextIndex, since))
+    return reportRejectionIgnored(ctx, follower, request.prevLogIndex);
 
   // Leaders 3, on failure: lower nextIndex and try again (§5.3).
   const nextIndex = rules.nextIndexAfterRejection(request, body, node.log);

@@ -155,6 +155,8 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
   }),
   'append-accepted': factSchema({
     uncompared: v.optional(v.literal(true)),
+    kept: v.optional(naturalNumberSchema),
+    leaderCommit: v.optional(naturalNumberSchema),
     rule: v.picklist(['append-entries-2', 'append-entries-4']),
     leader: v.string(),
     term: naturalNumberSchema,
@@ -180,6 +182,7 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
     follower: v.string(),
     matchIndex: naturalNumberSchema,
     before: naturalNumberSchema,
+    confirmed: v.optional(naturalNumberSchema),
     despite: v.optional(v.union([v.picklist(['refused', 'older-term']), vouchedSchema])),
   }),
   'commit-withheld': factSchema({
@@ -200,6 +203,11 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
     snapshot: v.optional(naturalNumberSchema),
     hint: v.optional(v.picklist(['length', 'shared-term', 'missing-term'])),
     conflictTerm: v.optional(naturalNumberSchema),
+  }),
+  'rejection-ignored': factSchema({
+    rule: v.literal('leaders-3'),
+    follower: v.string(),
+    prevLogIndex: naturalNumberSchema,
   }),
   committed: factSchema({
     ...JOINT_QUORUM_FIELD_SCHEMAS,

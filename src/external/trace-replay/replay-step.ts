@@ -107,13 +107,13 @@ function runNodeStep(
 }
 
 /**
- * False for snapshot facts that a replay cannot establish. Only the recording shows that a snapshot was sent, and a
- * seemingly ignored snapshot may be installed later.
+ * False for facts that a replay cannot establish. Only the recording shows that a snapshot was sent, a seemingly ignored
+ * snapshot may be installed later, and other systems have their own rules for late rejections.
  */
 function isCertain(fact: RaftFact): boolean {
   if (fact.kind === 'next-index-lowered') return fact.snapshot === undefined;
   if (fact.kind === 'snapshot-ignored') return fact.lastIncludedIndex <= fact.commitIndex;
-  return fact.kind !== 'snapshot-sent';
+  return fact.kind !== 'snapshot-sent' && fact.kind !== 'rejection-ignored';
 }
 
 /** Removes the reason for a new nextIndex, because a recording does not show how the server used a follower's hint. */

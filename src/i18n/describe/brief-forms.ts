@@ -65,6 +65,7 @@ const BRIEF_FORMS = {
   'from-earlier-term': ['own-term-rule'],
   'leader-commit': [],
   'applies-up-to': ['apply-rule'],
+  'applies-only-up-to': [],
 
   // Snapshots
   'snapshot-holds': ['snapshot-rule'],

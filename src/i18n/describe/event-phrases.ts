@@ -5,6 +5,7 @@ import type { EventSummary } from '../../teaching/explain/event-summary.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { nodeProcessPhrases } from './node-processes.js';
 import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
+import { restraintPhrases } from './restraints.js';
 
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
@@ -143,6 +144,7 @@ export const eventPhrases = {
     ...laterTermPhrases(event),
     ...skippedTimePhrases(event),
     ...causePhrases(event),
+    ...restraintPhrases(event.restraints),
   ],
   lastReasons({
     mainFact,

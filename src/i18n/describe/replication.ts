@@ -150,6 +150,10 @@ export const replicationPhrases = {
       ? [title, phrase('refused-from', fact), phrase('gets-from', fact)]
       : [title, hint];
   },
+  'rejection-ignored': (fact: FactOfKind<'rejection-ignored'>) => [
+    phrase('ignores-rejection', fact),
+    phrase('rejection-is-old', fact),
+  ],
   committed: (fact: FactOfKind<'committed'>) => {
     const title = commitTitle(fact);
     if (fact.old !== undefined && fact.despite !== 'earlier-term')
@@ -175,8 +179,9 @@ export const replicationPhrases = {
       count: fact.to - fact.from,
       range: entryRangePhrase(fact.from + 1, fact.to),
     });
+    const applies = fact.to === fact.leaderCommit ? 'applies-up-to' : 'applies-only-up-to';
     return fact.despite === undefined
-      ? [title, phrase('leader-commit', fact), phrase('applies-up-to', fact)]
+      ? [title, phrase('leader-commit', fact), phrase(applies, fact)]
       : [title, phrase('commits-beyond-wrong', { ...fact, vouched: fact.despite.vouched })];
   },
   applied: (fact: FactOfKind<'applied'>) => [

@@ -42,6 +42,17 @@ export const enReplication = {
   termIsOver: (sender: string) => `${sender}’s term is over`,
   needsNoSnapshot: 'does not need the snapshot',
   startsElection: 'starts an election',
+  ignoresReply: 'ignores the late reply',
+  earlierAttempt: 'it answers an earlier attempt',
+  restraints: {
+    commitLimited: (leaderCommit: number, end: number) =>
+      `commits less than ${leaderCommit}: ${end === 0 ? 'no match is proven' : `the match is proven only up to ${end}`}`,
+    entriesKept: (first: number, last: number) => `keeps ${range(first, last)}: no conflict`,
+    commitKept: (commitIndex: number) => `commitIndex stays at ${commitIndex}`,
+    matchKept: (follower: string, index: number) =>
+      `${follower} has already confirmed entry ${index}`,
+    olderTerm: (index: number) => `no commit: entry ${index} is from an older term`,
+  },
   becomesLeader: 'becomes the leader',
   countsVotes: (votes: number, needed: number) => `has ${votes} of the ${needed} votes it needs`,
   /** What has become of the request, as long as the receiver has not decided. */

@@ -24,6 +24,17 @@ export const zhReplication: ReplicationWords = {
   termIsOver: (sender) => `${sender} 的任期已过期`,
   needsNoSnapshot: '不需要这份快照',
   startsElection: '发起选举',
+  ignoresReply: '忽略迟到的应答',
+  earlierAttempt: '它属于较早的一次尝试',
+  restraints: {
+    commitLimited: (leaderCommit, end) =>
+      `不提交到 ${leaderCommit}，因为${end === 0 ? '没有条目被证明匹配' : `只证明了匹配到 ${end}`}`,
+    entriesKept: (first, last) =>
+      `没有冲突，保留条目 ${first === last ? last : `${first}–${last}`}`,
+    commitKept: (commitIndex) => `commitIndex 仍是 ${commitIndex}`,
+    matchKept: (follower, index) => `${follower} 已确认过条目 ${index}`,
+    olderTerm: (index) => `条目 ${index} 来自更早的任期，不提交`,
+  },
   becomesLeader: '成为领导者',
   countsVotes: (votes, needed) => `已得 ${votes} 票，当选需要 ${needed} 票`,
   request: {

@@ -6,6 +6,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
+import { findRestraints } from '../explain/restraints.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { contradictionAnnotations } from './contradiction-annotations.js';
 import {
@@ -20,6 +21,8 @@ import {
   consistencyCheckAnnotations,
   countedCopiesAnnotations,
   deletionAnnotations,
+  restraintAnnotations,
+  spotsOn,
 } from './log-annotations.js';
 import type {
   Annotation,
@@ -56,6 +59,7 @@ export function annotateEvent(before: World, moment: Moment): RunEvent | null {
   const annotations = [
     ...reasonAnnotations(fact, change, moment),
     ...after.event.facts.flatMap((item) => effectAnnotations(item, change, moment)),
+    ...findRestraints(after).flatMap((restraint) => restraintAnnotations(restraint, after)),
     ...contradictions,
   ];
   const highlightedServers = after.event.facts.flatMap((item) =>
@@ -95,6 +99,7 @@ export function annotateFact(fact: Fact, event: RunEvent): RunEvent {
 
 function isBackgroundFact(fact: Fact): boolean {
   if (fact.kind === 'reply-ignored') return fact.reason !== 'older-term';
+  if (fact.kind === 'rejection-ignored') return true;
   if (fact.kind === 'call-refused' || fact.kind === 'message-held') return true;
   return factPriority(fact) === 0 && !updatesVoteCount(fact) && !isHeartbeat(fact);
 }
@@ -146,6 +151,8 @@ function reasonAnnotations(
       return acknowledgedCopiesAnnotations(fact, change);
     case 'read-confirmed':
       return readQuorumAnnotations(fact, change);
+    case 'rejection-ignored':
+      return spotsOn(after, fact.follower, fact.prevLogIndex);
     case 'next-index-lowered':
       return [
         { kind: 'next-index', node: fact.follower, before: fact.before, index: fact.nextIndex },
@@ -222,7 +229,7 @@ function highlightMsOf(fact: Fact, annotations: readonly Annotation[], { event }
 /**
  * True if a fact repeats an ongoing failure, such as yet another election by a candidate that cannot reach a majority.
  */
-function isRepeat(fact: Fact, before: World, { feed }: Moment): boolean {
+export function isRepeat(fact: Fact, before: World, { feed }: Moment): boolean {
   if (startsElection(fact)) {
     const wasCandidate = findServer(before, fact.node)?.node.candidacy != null;
     return wasCandidate && !isConnectedToMajority(before, fact.node);

@@ -1,8 +1,10 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { nodesWithEntry, voterSetsOf } from '../../core/raft/quorum.js';
-import { findServer } from '../../core/simulation/world.js';
+import type { NodeId } from '../../core/raft/node.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import { holdersOf, isEntryCommitted } from '../explain/entry-status.js';
+import type { Restraint } from '../explain/restraints.js';
 import { annotateTermMismatch, hasEntry } from './election-annotations.js';
 import type { Annotation, WorldsAroundEvent } from './annotation-types.js';
 
@@ -49,6 +51,38 @@ export function acknowledgedCopiesAnnotations(
   const voters = voterSetsOf(leader).flat();
   const counted = nodesWithEntry(leader, column).filter((id) => voters.includes(id));
   return [{ kind: 'count', node, column, counted, isEnough: column <= leader.commitIndex }];
+}
+
+/** More spots than this would not be read as single entries. */
+const MAX_SPOTS = 12;
+
+/** Marks the entries that a restraint is about. Counted copies have their own marks. */
+export function restraintAnnotations(restraint: Restraint, world: World): readonly Annotation[] {
+  switch (restraint.kind) {
+    case 'commit-limited':
+      return spotsOn(world, restraint.node, restraint.end + 1, restraint.end + restraint.unproven);
+    case 'entries-kept':
+      return spotsOn(world, restraint.node, restraint.first, restraint.last);
+    case 'commit-kept':
+      return spotsOn(world, restraint.node, restraint.commitIndex);
+    case 'match-kept':
+      return spotsOn(world, restraint.follower, restraint.matchIndex);
+    case 'older-term':
+      return [];
+  }
+}
+
+/** Marks those of some entries that a server has in its log. */
+export function spotsOn(
+  world: World,
+  node: NodeId,
+  first: number,
+  last: number = first,
+): readonly Annotation[] {
+  const log = findServer(world, node)?.node.log;
+  return Array.from({ length: Math.min(MAX_SPOTS, last - first + 1) }, (_, i) => first + i)
+    .filter((column) => log?.has(column))
+    .map((column) => ({ kind: 'spot', node, column }));
 }
 
 export function deletionAnnotations(

@@ -8,6 +8,7 @@ import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
 import { findLastFact } from './recent-facts.js';
+import { findRestraints, type Restraint } from './restraints.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
 export interface EventSummary extends EventDetails {
@@ -17,6 +18,7 @@ export interface EventSummary extends EventDetails {
   readonly isWithheldCommitted: boolean;
   /** The cluster's leftover entries after a follower has accepted a request. */
   readonly leftovers: LeftoverEntries | null;
+  readonly restraints: readonly Restraint[];
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
   /** True if the event is a forced timer that moves its server's own clock forward. */
@@ -41,6 +43,7 @@ export function summarizeEvent(
     ...(isLatest && findEventDetails(mainFact, moment.world)),
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     leftovers: isLatest && mainFact.kind === 'append-accepted' ? findLeftoverEntries(moment) : null,
+    restraints: isLatest ? findRestraints(moment.world) : [],
     withoutLeader: knowsNoLeader ? refusal.node : null,
     setTimerMs: isLatest ? findSetTimerMs(mainFact, moment) : null,
     skipsClock:

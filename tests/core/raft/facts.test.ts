@@ -401,6 +401,16 @@ const casesByKind: Record<Exclude<SingleStepKind, ServerFactKind>, readonly Case
       { rule: 'leaders-3', node: 'S1', follower: 'S2', nextIndex: 3, before: 4 },
     ],
   ],
+  'rejection-ignored': [
+    [
+      'a rejection is about an earlier attempt',
+      stepNode(
+        leaderWith({ currentTerm: 3, log }),
+        appendReply('S2', { term: 3, success: false }, { prevLogIndex: 2 }),
+      ),
+      { rule: 'leaders-3', node: 'S1', follower: 'S2', prevLogIndex: 2 },
+    ],
+  ],
   committed: [
     [
       'a majority holds an entry of the leader’s term',

@@ -170,7 +170,7 @@ export const briefClaims: readonly Claim[] = [
   ),
   claim(
     'apply-rule',
-    (scene, { node, to }) => append(scene).leaderCommit >= to && scene.is(node).lastApplied === to,
+    (scene, { node, to }) => append(scene).leaderCommit === to && scene.is(node).lastApplied === to,
   ),
 
   claim(

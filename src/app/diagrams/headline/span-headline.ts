@@ -7,6 +7,7 @@ import {
   noNewsPhrases,
   rejectionPhrases,
 } from '../../../i18n/describe/spans.js';
+import { restraintPhrases } from '../../../i18n/describe/restraints.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { factHeadlinePhrases } from '../../../i18n/format-headlines.js';
 import {
@@ -19,6 +20,7 @@ import {
 } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
+import { findRestraints } from '../../../teaching/explain/restraints.js';
 import type { SpanChange } from '../../../teaching/spans/span-changes.js';
 import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
@@ -62,6 +64,7 @@ export function spanHeadline(
     why: joinSentences(words.facts, [
       ...new Set([
         ...format(rejectionPhrases(inTitle)),
+        ...format(restraintPhrases(findRestraints(main.after).slice(0, 1))),
         ...format(events.flatMap(({ moment }) => lateWinPhrasesAt(moment))),
         ...format(events.flatMap(({ moment }) => timerRacePhrasesAt(moment))),
         ...format(

@@ -107,15 +107,16 @@ function StripFields({
   );
 }
 
-/** Lists what the receiver did. The reason is left out of a long list, because the outlined cells show it. */
+/** Lists what the receiver did, and why no more. The reason is left out of a long list, because the cells show it. */
 function detailsOf({
   reason,
   deletion,
   storage,
   commit,
+  restraint,
 }: ReceiverDecision): readonly (string | undefined)[] {
-  const actions = [deletion, storage, commit].filter((action) => action !== undefined);
-  return actions.length > 1 ? actions : [reason, ...actions];
+  const actions = [deletion, storage, commit, restraint].filter((action) => action !== undefined);
+  return actions.length > 1 || restraint !== undefined ? actions : [reason, ...actions];
 }
 
 function StripResult({ message }: Pick<Props, 'message'>): Markup {

@@ -8,6 +8,7 @@ import { formatVerdict } from '../../../i18n/format-verdict.js';
 import { annotateFact } from '../../../teaching/annotations/annotate-event.js';
 import type { LogEnd, RunEvent } from '../../../teaching/annotations/annotation-types.js';
 import { highlightOfEvents } from '../../../teaching/annotations/highlight.js';
+import { findRestraints } from '../../../teaching/explain/restraints.js';
 import {
   replyProgressOf,
   requestProgressOf,
@@ -59,6 +60,8 @@ export interface ReceiverDecision {
   readonly deletion?: string | undefined;
   readonly storage?: string | undefined;
   readonly commit?: string | undefined;
+  /** Why it did no more. */
+  readonly restraint?: string | undefined;
 }
 
 /** What the sender made of the reply. */
@@ -108,7 +111,12 @@ function decisionOf(
   const plain = isAccepted ? accepts : rejects;
   return receipt?.isBug
     ? { isAccepted, decision: plain, reason: verdictOf(receipt, words).text }
-    : { ...parts, isAccepted, decision: parts.decision ?? plain };
+    : {
+        ...parts,
+        isAccepted,
+        decision: parts.decision ?? plain,
+        restraint: restraintOf(receipt, words),
+      };
 }
 
 type DecisionParts = {
@@ -154,8 +162,15 @@ function partsOfFact(fact: Fact, event: RunEvent, words: StripWords): DecisionPa
 function conclusionOf(answer: RunEvent, words: StripWords): SenderConclusion | null {
   const { fact } = answer;
   const { text, compared } = verdictOf(answer, words);
-  if (text !== undefined) return { conclusion: text, reason: compared };
+  const restraint = answer.isBug ? undefined : restraintOf(answer, words);
+  if (text !== undefined) return { conclusion: text, reason: restraint ?? compared };
   switch (fact.kind) {
+    case 'rejection-ignored':
+      return { conclusion: words.strip.ignoresReply, reason: words.strip.earlierAttempt };
+    case 'append-acknowledged':
+      return restraint === undefined
+        ? null
+        : { conclusion: words.strip.ignoresReply, reason: restraint };
     case 'became-leader':
       return { conclusion: words.strip.becomesLeader };
     case 'vote-counted':
@@ -165,6 +180,25 @@ function conclusionOf(answer: RunEvent, words: StripWords): SenderConclusion | n
     default:
       return null;
   }
+}
+
+/** Says why the server of an event held back, if it did. */
+function restraintOf(event: RunEvent | null, { strip }: StripWords): string | undefined {
+  const texts = (event ? findRestraints(event.after) : []).map((restraint) => {
+    switch (restraint.kind) {
+      case 'commit-limited':
+        return strip.restraints.commitLimited(restraint.leaderCommit, restraint.end);
+      case 'entries-kept':
+        return strip.restraints.entriesKept(restraint.first, restraint.last);
+      case 'commit-kept':
+        return strip.restraints.commitKept(restraint.commitIndex);
+      case 'match-kept':
+        return strip.restraints.matchKept(restraint.follower, restraint.matchIndex);
+      case 'older-term':
+        return strip.restraints.olderTerm(restraint.index);
+    }
+  });
+  return texts.length === 0 ? undefined : texts.join(strip.separator);
 }
 
 /** Formats the verdict that the logs give for an event. A violation's verdict would be about two events. */

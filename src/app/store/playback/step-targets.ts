@@ -1,7 +1,7 @@
 /*
  * Defines where Step forward and Step back stop. A step is one of these:
  *
- * 1. A significant event, which makes a decision or changes a variable.
+ * 1. A significant event, which makes a decision or changes a variable. Holding back is a decision too.
  * 2. An event that sends a message which leads to a significant event.
  * 3. A round of heartbeats, if no news is coming.
  * 4. A scenario's stop.
@@ -19,12 +19,16 @@ import {
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
-import { isInFlight } from '../../../core/simulation/exchange.js';
+import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import type { World } from '../../../core/simulation/world.js';
-import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
+import { findRestraints } from '../../../teaching/explain/restraints.js';
+import {
+  findReceivedExchange,
+  findSentExchanges,
+} from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
-import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
+import { isRepeat, updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
 import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
@@ -63,13 +67,41 @@ const changesVariable = (before: World, after: World): boolean =>
   !areWorldsEqualIgnoringTimers(before, after) &&
   variableRowsOf(before, after).some(hasChangedCell);
 
+/** True if a server holds back where a reader would expect it to act, unless it has just done the same. */
+function holdsBack(before: World, moment: Moment): boolean {
+  const { world } = moment;
+  const exchange = findReceivedExchange(before, world);
+  if (exchange?.path !== '/append_entries') return false;
+  const ignored = world.event.facts.find(
+    ({ kind }) => kind === 'rejection-ignored' || kind === 'reply-ignored',
+  );
+  if (ignored !== undefined)
+    return (
+      findServer(world, exchange.from)?.node.leadership != null &&
+      !isRepeat(ignored, before, moment)
+    );
+  const { id, to, request } = exchange;
+  // A heartbeat and its reply are often overtaken, and nobody expects them to change anything.
+  const isSurprising = findRestraints(world).some((one) =>
+    one.kind === 'commit-limited' ? one.unproven > 0 : request.entries.length > 0,
+  );
+  // The reply to an equal request is still on its way, or was lost.
+  const isAgain = (other: Exchange): boolean =>
+    other.id !== id &&
+    other.to === to &&
+    other.reply !== null &&
+    JSON.stringify(other.request) === JSON.stringify(request);
+  return isSurprising && !before.exchanges.some(isAgain);
+}
+
 /** True if an event makes a decision or changes a variable. A duplicated message counts, to show that it has no effect. */
 export const isSignificantEvent = (before: World, moment: Moment): boolean =>
   moment.world.event.facts.some(isDecision) ||
   moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
   moment.safety.violations.at(-1)?.event === moment.world.events ||
-  changesVariable(before, moment.world);
+  changesVariable(before, moment.world) ||
+  holdsBack(before, moment);
 
 const isHeartbeatRound = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');

@@ -84,7 +84,10 @@ export function reportAppendAccepted(
   log: Log,
   change: LogChange | null,
 ): void {
-  const { term, leaderId: leader, prevLogIndex, entries } = request;
+  const { term, leaderId: leader, prevLogIndex, entries, leaderCommit } = request;
+  const commitIndex = FIGURE_2_RULES.followerCommit(ctx.node.commitIndex, request, log);
+  const isShorter =
+    change === null && entries.length > 0 && prevLogIndex + entries.length < log.length;
   const { from, stored } = change ?? { from: prevLogIndex + 1, stored: 0 };
   const fact = {
     kind: 'append-accepted',
@@ -97,6 +100,8 @@ export function reportAppendAccepted(
     from,
     stored,
     ...(log.start > 0 && prevLogIndex <= log.start && { snapshot: log.start }),
+    ...(isShorter && { kept: log.length }),
+    ...(commitIndex !== leaderCommit && { leaderCommit }),
   } as const;
   if (!FIGURE_2_RULES.logMatches(log, trimmed.prevLogIndex, trimmed.prevLogTerm)) {
     ctx.emit({ ...fact, despite: 'no-match' });

@@ -67,6 +67,7 @@ export function reportAppendAcknowledged(
     follower: reply.from,
     matchIndex,
     before,
+    ...(confirmed < before && { confirmed }),
   } as const;
   const despite = whyNotAcknowledgement(node, reply, confirmed);
   ctx.emit(despite === null ? fact : { ...fact, despite });
@@ -84,6 +85,20 @@ function whyNotAcknowledgement(
   if (request.term !== currentTerm) return 'older-term';
   const vouched = FIGURE_2_RULES.matchAfter(request);
   return vouched === confirmed ? null : { vouched };
+}
+
+export function reportRejectionIgnored(
+  ctx: StepContext,
+  follower: NodeId,
+  prevLogIndex: number,
+): void {
+  ctx.emit({
+    kind: 'rejection-ignored',
+    rule: 'leaders-3',
+    node: ctx.node.id,
+    follower,
+    prevLogIndex,
+  });
 }
 
 export function reportNextIndexLowered(

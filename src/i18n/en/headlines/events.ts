@@ -36,6 +36,19 @@ export const enEventHeadlines = {
     '{node} sends heartbeats to tell {followers} that it has committed entry {index}.',
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
   'keeps-surplus': 'It keeps its extra {range}, because the message contains no conflicting entry.',
+  'proves-match-up-to':
+    'The message has leaderCommit {leaderCommit}, but proves that {node}’s log matches only up to entry {end}.',
+  'proves-no-match':
+    'The message has leaderCommit {leaderCommit}, but does not prove that any of {node}’s entries match.',
+  'later-entries-unproven': '{node}’s later entries could be wrong.',
+  'keeps-later-entries':
+    'The request ends earlier, but nothing in it conflicts, so {node} keeps {range}.',
+  'commit-index-stays':
+    '{node}’s commitIndex stays at {commitIndex}, because a request never lowers it.',
+  'reply-confirms-less':
+    'The reply is out of date: {node} has already recorded that {follower} has entry {matchIndex}.',
+  'copies-of-older-term':
+    'Counting copies does not commit entry {index}, because it is from term {term}, not {currentTerm}.',
   'write-removes-surplus':
     'Heartbeats do not remove {count|it|them}, but {leader}’s next write will.',
   'counts-copy':

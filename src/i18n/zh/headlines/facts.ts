@@ -89,6 +89,9 @@ export const zhFactHeadlines = {
   'match-is-set': '领导者根据自己发出的内容计算 matchIndex，所以重复的应答不会使它增加。',
   'match-grows': '{node} 确认 {follower} 已有索引 {matchIndex} 及之前的全部条目',
   'follower-said-so': '{follower} 发来了确认，{node} 据此统计各条目的副本数。',
+  'ignores-rejection': '{node} 忽略 {follower} 的拒绝：这条应答已过期',
+  'rejection-is-old':
+    '这条应答属于较早的一次尝试，那次核对的是条目 {prevLogIndex}。只有当前的尝试失败，{node} 才会回退。',
   'next-index-lowered': '{node} 把 nextIndex[{follower}] 从 {before} 减小到 {nextIndex}',
   'refused-from': '{follower} 拒绝了从索引 {before} 开始的条目，',
   'gets-from': '所以领导者改发从索引 {nextIndex} 开始的条目。',
@@ -109,6 +112,7 @@ export const zhFactHeadlines = {
   'learns-commit': '{node} 得知{range} 已提交',
   'marks-committed': '{node} 把{range} 标记为已提交',
   'leader-commit': '领导者的 commitIndex 是 {leaderCommit}，',
+  'applies-only-up-to': '但请求只到索引 {to}，所以 {node} 只把日志应用到这里。',
   'applies-up-to': '所以 {node} 应用日志，到索引 {to} 为止。',
   applies: '{node} 应用{range}',
 

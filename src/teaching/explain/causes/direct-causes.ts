@@ -83,6 +83,7 @@ const CAUSE_FINDERS: {
   'append-accepted': (f, search) => [findAppendedEntriesCause(f, search)],
   'append-acknowledged': (f, search) => [findHeldEntriesCause(f, search)],
   'next-index-lowered': null,
+  'rejection-ignored': null,
   'heartbeat-sent': (f, search) => [findSenderLeadershipCause(f.node, f.term, search)],
   'entry-stored': (f, search) => [
     search.causeInSameEvent('act', 'client-asked') ??

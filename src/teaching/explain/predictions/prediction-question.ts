@@ -181,6 +181,7 @@ function decisionOnReply(
         return { decision: HIGHER_TERM_DECISIONS[exchange.path], outcome: 'steps-down', fact };
       }
       case 'reply-ignored':
+      case 'rejection-ignored':
       case 'pre-vote-counted':
       case 'timeout-now-sent':
       case 'read-confirmed':
