@@ -9,6 +9,7 @@
  */
 import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
+import { withoutCommentMarks } from './log-comments.js';
 import { givesOnlyCommitIndex } from './log-commit-index.js';
 import {
   findDifferentCommands,
@@ -57,7 +58,7 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const parsed = checkGuessedLeader(readText(text));
+  const parsed = checkGuessedLeader(readTextOrComment(text));
   // The reader rewrites lines, but a message quotes only what the user typed.
   const typedLines = text.split(LINE_BREAK).map((line) => line.trim());
   const asTyped = (note: LogParseNote): LogParseNote => {
@@ -70,6 +71,13 @@ export function parseLogs(text: string): ParsedLogs {
   const typed = typedLines[line - 1];
   if (!typed || typed.includes(quoted) || QUOTES_ONE_PART.test(kind)) return parsed;
   return { problem: { ...parsed.problem, text: typed } };
+}
+
+/** Reads the text as it is, or else as a code comment. That comes second, because `#` also labels rows and `*` is a bullet. */
+function readTextOrComment(text: string): ParsedLogs {
+  const parsed = readText(text);
+  const content = 'problem' in parsed ? withoutCommentMarks(text) : null;
+  return content === null ? parsed : readText(content);
 }
 
 function readText(text: string): ParsedLogs {

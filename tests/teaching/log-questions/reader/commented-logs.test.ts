@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
+
+it.each([
+  '// S1: 1 1 2\n// S2: 1 1\n// S3: 1 3',
+  '\t//\tS1: 1 1 2\r\n\t//\tS2: 1 1\r\n\t//\r\n\t//\tS3: 1 3\r\n',
+  '/// S1: 1 1 2\n/// S2: 1 1\n/// S3: 1 3',
+  '# 1 1 2\n# 1 1\n# 1 3',
+  '/**\n * S1: 1 1 2\n * S2: 1 1\n * S3: 1 3\n */',
+  '/* S1: 1 1 2\n * S2: 1 1\n * S3: 1 3 */',
+])('reads the logs in the comment %j', (text) => {
+  expect(parseLogs(text)).toMatchObject({
+    question: {
+      logs: [
+        [1, 1, 2],
+        [1, 1],
+        [1, 3],
+      ],
+    },
+  });
+});
+
+it.each([
+  ['only some lines have a mark', '// S1: 1 1 2\n// S2: 1 1\nS3: 1 3'],
+  ['the marks may be the numbers of servers', '#1 1 1 2\n#2 2 2\n#3 3 3'],
+])('refuses the text if %s', (_, text) => {
+  expect(parseLogs(text)).toHaveProperty('problem');
+});
+
+it('keeps # as the label of an index row if the text can be read so', () => {
+  const { question } = parseLogs('# 1 2 3 | S1: 1 1 2 | S2: 1 1 | S3: 1') as { question?: object };
+  expect(question).toMatchObject({ logs: [[1, 1, 2], [1, 1], [1]] });
+});
+
+it('quotes the faulty line of a comment', () => {
+  expect(parseLogs('// S1: 1 1\n// nextIndex: 3\n// S2: 1')).toMatchObject({
+    problem: { kind: 'not-a-log', line: 2 },
+  });
+});
