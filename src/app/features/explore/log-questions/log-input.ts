@@ -151,10 +151,24 @@ export function withLineSkipped(
   problem: LogInputProblem,
 ): LogEditorState | null {
   const { text = '', skippedLines = [] } = input;
-  const line = text.split(LINE_BREAK)[(problem.line ?? 0) - 1];
-  if (!line || UNSKIPPABLE_PROBLEMS.has(problem.kind)) return null;
-  const next = withWholeText({ ...input, skippedLines: [...skippedLines, line] }, text);
-  return findInputProblem(next)?.kind === 'no-logs' ? null : next;
+  const line = skippableLineOf(text, problem);
+  if (line === null || !leavesLogs([...skippedLines, line], text)) return null;
+  return withWholeText({ ...input, skippedLines: [...skippedLines, line] }, text);
+}
+
+function skippableLineOf(text: string, { kind, line = 0 }: LogInputProblem): string | null {
+  return UNSKIPPABLE_PROBLEMS.has(kind) ? null : text.split(LINE_BREAK)[line - 1] || null;
+}
+
+/** Returns whether any entries remain without these lines, even if every further faulty line is skipped too. */
+function leavesLogs(skippedLines: readonly string[], text: string): boolean {
+  const parsed = parseWithout(skippedLines, text);
+  if ('question' in parsed) return parsed.question.logs.some((log) => log.length > 0);
+  if (parsed.problem.kind === 'no-logs') return false;
+  const line = skippableLineOf(text, parsed.problem);
+  return (
+    line === null || (!skippedLines.includes(line) && leavesLogs([...skippedLines, line], text))
+  );
 }
 
 export const withEmptyRow = (input: LogEditorState, server: number): LogEditorState =>

@@ -308,6 +308,15 @@ describe('skipping a pasted line', () => {
     expect(findInputProblem(withPaste(input, text, null))?.line).toBe(2);
   });
 
+  it.each([
+    ['an empty log', 'S1: 1 ? 2\nS2:'],
+    ['another faulty line', 'S1: 1 ? 2\nnextIndex: 3'],
+    ['a faulty line of a comment', '// S1: 1 ? 2\n// nextIndex: 3'],
+  ])('is not offered if only %s would remain', (_, text) => {
+    const input = withPaste(empty, text, null);
+    expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
+  });
+
   it('is not offered for the line that has all the logs', () => {
     const input = withPaste(empty, 'S1: 1 | S2: 1 | nextIndex: 3', null);
     expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
