@@ -231,7 +231,8 @@ export const enBugLab: BugLabWords = {
       'The leader starts a change before the previous one is committed. Together, the changes add or remove two servers, so the old and new majorities need not overlap.',
   },
   needs: 'Needs',
-  restarts: 'It needs capabilities that your cluster does not have.',
+  restarts:
+    'It needs capabilities that your cluster does not have. The new cluster replaces your logs with empty ones.',
   startWithIt: 'Start a new cluster with it',
   breaks: (property) => `No. It breaks ${property}.`,
   symptoms: {

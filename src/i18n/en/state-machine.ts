@@ -17,7 +17,8 @@ export const enStateMachine = {
   session: (client: string, sequence: number) => `${client}’s last request: number ${sequence}`,
   snapshotUpTo: (index: number, term: number) => `Snapshot up to entry ${index}, term ${term}`,
   off: 'Snapshots are off.',
-  startsNewCluster: 'Switching them on starts a new cluster, with empty logs.',
+  startsNewCluster:
+    'Switching them on starts a new cluster, and replaces your logs with empty ones.',
   switchOn: 'Switch on snapshots',
   idea: 'A snapshot keeps the values and drops the entries that led to them.',
   take: 'Take a snapshot',

@@ -164,7 +164,7 @@ export const zhBugLab: BugLabWords = {
       '上一次变更还没有提交，领导者就开始下一次。两次变更一共增减了两台服务器，所以最初配置与最终配置的多数派不一定相交。',
   },
   needs: '需要',
-  restarts: '它需要的扩展在当前集群中没有启用。',
+  restarts: '它需要的扩展在当前集群中没有启用。启动新集群后，现有日志会被空日志替换。',
   startWithIt: '用它启动新集群',
   breaks: (property) => `不行。它违反了“${property}”。`,
   symptoms: {

@@ -16,7 +16,7 @@ export const zhStateMachine: StateMachineWords = {
   session: (client, sequence) => `${client} 的最新序列号：${sequence}`,
   snapshotUpTo: (index, term) => `快照，到条目 ${index}，任期 ${term}`,
   off: '快照未开启。',
-  startsNewCluster: '开启后会启动一个新集群，日志从空白开始。',
+  startsNewCluster: '开启后会启动一个新集群，现有日志会被空日志替换。',
   switchOn: '开启快照',
   idea: '快照保留这些值，丢弃产生它们的条目。',
   take: '生成快照',
