@@ -81,3 +81,32 @@ test('Each server lists the last request of each client', async ({ app, page }) 
     values.session(client, sequence),
   );
 });
+
+for (const view of ['cluster', 'replication'] as const) {
+  test(`On a phone, a snapshot from a server’s menu keeps the ${view} view, and its offer can be pressed`, async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await page.evaluate(`(async () => {
+      const { dispatch, advance } = raftarium;
+      dispatch({ do: 'cluster', nodes: 3, preset: 'figure-2', capabilities: ['snapshots'] });
+      dispatch({ do: 'time-out', node: 'S1' });
+      await advance(150);
+      dispatch({ do: 'kill', node: 'S3' });
+      dispatch({ do: 'request', to: 'S1', command: 'SET x = 1' });
+      await advance(300);
+      dispatch({ do: 'beat', node: 'S1' });
+    })()`);
+    await app.showView(view);
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.keyboard.press('1');
+    await page.getByRole('button', { name: words.page.actions.names.takeSnapshot }).click();
+    await expect(app.headlineRegion).toContainText(words.page.headline.bypassesSnapshot(['S3']));
+    await expect(page.locator(`[data-shows='${view}']`)).toBeVisible();
+    const drop = page.getByRole('button', { name: words.page.headline.dropOldEntries });
+    await expect(drop).toBeInViewport({ ratio: 1 });
+    await drop.click();
+    await expect(drop).toBeHidden();
+  });
+}

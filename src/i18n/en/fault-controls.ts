@@ -4,8 +4,9 @@ import { formatMs } from '../format-ms.js';
 export const enFaultControls = {
   gone: 'Select a server or a message.',
   more: {
-    /** The label of a shortcut to the Values tab, where snapshots are taken. */
+    /** The label of a shortcut to the Values tab, where snapshots are switched on. */
     snapshots: 'Snapshots',
+    leaderSnapshot: 'Take a snapshot on the leader',
     startOver: 'Start over',
     stream: 'Automatic requests',
     streamNote: 'A client sends SET x = 1, SET x = 2 and so on.',

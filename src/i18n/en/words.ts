@@ -232,10 +232,13 @@ export const en = {
     ask: 'Why?',
     stillInFlight: (node: string) =>
       `The entries that ${node} has already sent are still on their way.`,
+    bypassesSnapshot: (nodes: readonly string[]) =>
+      `Discarded entries are still on their way to ${nodes.join(', ')}. If ${nodes.length === 1 ? 'it restarts' : 'they restart'} now, ${nodes.length === 1 ? 'it' : 'they'} may catch up without the snapshot.`,
     start: 'the start',
     atTime: (ms: string) => `${ms} ms`,
     watchFromStart: 'Watch from the start',
     cutOff: (node: string) => `Cut off ${node}`,
+    dropOldEntries: 'Drop the old messages',
     dropFrom: (node: string) => `Drop ${node}’s messages`,
   },
 
@@ -435,6 +438,7 @@ export const en = {
       freeze: 'Freeze',
       thaw: 'Thaw',
       wipe: 'Wipe disk',
+      takeSnapshot: 'Take a snapshot',
       makeLeader: 'Make leader',
       remove: 'Remove',
       cut: 'Cut',
@@ -452,6 +456,7 @@ export const en = {
       full: 'The page cannot show any more servers.',
       noTimers: 'No election timer is running.',
       notRunning: 'This server is not running.',
+      nothingApplied: 'This server has no applied entries in its log. Send a request first.',
       isLeader: 'This server is already the leader.',
       notVoter: 'Only a voter can become leader.',
       transferring: 'The leader is already transferring its leadership.',

@@ -5,6 +5,7 @@ export const zhFaultControls: FaultWords = {
   gone: '选择一台服务器或一条消息。',
   more: {
     snapshots: '快照',
+    leaderSnapshot: '让领导者生成快照',
     startOver: '重新开始',
     stream: '自动发送请求',
     streamNote: '客户端依次发送 SET x = 1、SET x = 2……',

@@ -1,22 +1,19 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { findServer } from '../../../core/simulation/world.js';
-import { messagesInFlightFrom } from '../../../teaching/explain/crashed-sender.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { dropOfferOf } from '../../store/playback/drop-offer.js';
 
-/** Drops everything that a server has in flight. A running server would send more, so it is cut off instead. */
+/** Accepts the headline's offer to get rid of a server's messages. */
 export function DropMessagesButton({ sender }: { readonly sender: NodeId }) {
   const { raftarium } = useApp();
-  const { dropFrom, cutOff } = useWords().headline;
-  const isRunning = useAppState(({ moment }) => findServer(moment.world, sender)?.status === 'up');
+  const words = useWords().headline;
+  const label = useAppState(({ moment }) => dropOfferOf(moment.world, sender).label);
   function drop(): void {
-    if (isRunning) return raftarium.dispatch({ do: 'isolate', node: sender });
-    const messages = messagesInFlightFrom(raftarium.playhead().moment.world, sender);
-    raftarium.dispatchAll(messages.map(({ id }) => ({ do: 'drop', exchange: id })));
+    raftarium.dispatchAll(dropOfferOf(raftarium.playhead().moment.world, sender).commands);
   }
   return (
     <div className="headline-actions">
       <button type="button" className="primary" onClick={drop}>
-        {isRunning ? cutOff(sender) : dropFrom(sender)}
+        {label === 'dropOldEntries' ? words[label] : words[label](sender)}
       </button>
     </div>
   );

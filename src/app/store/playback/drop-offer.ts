@@ -1,11 +1,15 @@
 import type { NodeId } from '../../../core/raft/node.js';
+import type { SimulationCommand } from '../../../core/simulation/command.js';
+import type { Exchange } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import type { World } from '../../../core/simulation/world.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 import { findComingReset, type TimerReset } from '../../../teaching/episodes/timer-result.js';
 import {
   crashedSendersOfEntries,
   justCrashedSender,
+  messagesInFlightFrom,
 } from '../../../teaching/explain/crashed-sender.js';
+import { findSnapshotBypass } from '../../../teaching/explain/snapshot-bypass.js';
 import { isByUser } from '../../../teaching/annotations/annotate-event.js';
 import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations } from './visible-highlight.js';
@@ -13,20 +17,47 @@ import { isFollowingScenarioStops } from './scenario-stops.js';
 
 /**
  * Returns the server whose messages the headline offers to drop, or null. During playback, the offer
- * appears only while the clock pauses for a crash that the user caused. There is no offer in lessons, scripted
+ * appears only while the clock pauses for the user's crash or snapshot. There is no offer in lessons, scripted
  * scenarios or manual mode, because those show their own buttons.
  */
 export function senderOfDroppableMessages(state: AppState, isRecorded: boolean): NodeId | null {
   const { world } = state.moment;
   if (!allowsOffers(state, isRecorded)) return null;
   if (state.playing)
-    return pausesForAnimations(state) && isByUser(world.event) ? justCrashedSender(world) : null;
+    return pausesForAnimations(state) && isByUser(world.event)
+      ? senderOfLeftoverEntries(world)
+      : null;
   return (
     timerResetToWarnOf(state, isRecorded)?.leader ??
-    justCrashedSender(world) ??
+    senderOfLeftoverEntries(world) ??
     crashedSendersOfEntries(world)[0] ??
     null
   );
+}
+
+/** Returns a server that has just crashed or discarded entries, and whose entries are still in flight, or null. */
+export const senderOfLeftoverEntries = (world: World): NodeId | null =>
+  justCrashedSender(world) ?? findSnapshotBypass(world)?.leader ?? null;
+
+export interface DropOffer {
+  /** The key of the button's text. */
+  readonly label: 'dropOldEntries' | 'dropFrom' | 'cutOff';
+  readonly commands: readonly SimulationCommand[];
+}
+
+const commandToDrop = ({ id }: Exchange): SimulationCommand => ({ do: 'drop', exchange: id });
+
+/**
+ * Returns what the offer does. After a snapshot, it drops the requests that would bypass the snapshot. Otherwise, it
+ * drops everything that the sender has in flight. A running sender would send more, so it is cut off instead.
+ */
+export function dropOfferOf(world: World, sender: NodeId): DropOffer {
+  const bypass = findSnapshotBypass(world);
+  if (bypass !== null)
+    return { label: 'dropOldEntries', commands: bypass.requests.map(commandToDrop) };
+  return findServer(world, sender)?.status === 'up'
+    ? { label: 'cutOff', commands: [{ do: 'isolate', node: sender }] }
+    : { label: 'dropFrom', commands: messagesInFlightFrom(world, sender).map(commandToDrop) };
 }
 
 function allowsOffers(state: AppState, isRecorded: boolean): boolean {

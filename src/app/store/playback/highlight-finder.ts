@@ -41,9 +41,9 @@ import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { canSteppingStopAt } from './step-targets.js';
-import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
+import { senderOfLeftoverEntries } from './drop-offer.js';
 
-/** How long playback pauses, in real ms, to let the user drop the entries that a crashed server still has in flight. */
+/** How long playback pauses, in real ms, to let the user drop the entries that are still in flight after a crash or a snapshot. */
 const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'> & {
@@ -151,7 +151,7 @@ export class HighlightFinder {
   }
 
   #computeHighlightMs(moment: Moment): number {
-    if (isByUser(moment.world.event) && justCrashedSender(moment.world) !== null)
+    if (isByUser(moment.world.event) && senderOfLeftoverEntries(moment.world) !== null)
       return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
     if (moment.deviations.current && recent.at(-1)?.isDecisive) return HIGHLIGHT_ANIMATION_MS.long;

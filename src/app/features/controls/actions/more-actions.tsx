@@ -1,12 +1,20 @@
 import type { ReactNode } from 'react';
 import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
-import { useApp, useAppState, useIsLive, useWords } from '../../../ui/app-context.js';
+import { findLeader, rulesOf } from '../../../../core/simulation/world.js';
+import {
+  useApp,
+  useAppState,
+  useIsLive,
+  useWords,
+  useWorldIgnoringTimers,
+} from '../../../ui/app-context.js';
 import { ClientRequestForm } from './client-request-form.js';
 import type { ClientRequestDraft } from '../send/use-client-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { AddServerButton, PartitionButton } from './partition-and-add-buttons.js';
+import { takeSnapshotAction } from './selection-actions.js';
 import {
   commandsToTimeOutAll,
   leaderVoteGivesMajority,
@@ -153,9 +161,18 @@ function StartOverButton({ close }: Pick<Props, 'close'>) {
   );
 }
 
+/** Takes a snapshot on the leader, without changing the view. If snapshots are off or nobody leads, it opens Values. */
 function SnapshotsButton({ close }: Pick<Props, 'close'>) {
   const words = useFaultWords().more;
   const { raftarium } = useApp();
+  const world = useWorldIgnoringTimers();
+  const leader = findLeader(world);
+  if (leader !== null && rulesOf(world).compacts())
+    return (
+      <CommandButton className="menu-item" action={takeSnapshotAction(leader)} onDone={close}>
+        {words.leaderSnapshot}
+      </CommandButton>
+    );
   return (
     <button
       type="button"

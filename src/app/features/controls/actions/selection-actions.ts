@@ -74,6 +74,20 @@ function obstacleToElection(
   return node.electionTimer === null ? 'notVoter' : undefined;
 }
 
+/** Returns the action that replaces all of a server's applied entries with a snapshot. */
+export function takeSnapshotAction(server: RaftServer): Action {
+  return {
+    name: 'takeSnapshot',
+    command: { do: 'compact', node: server.id },
+    impossible: obstacleToSnapshot(server),
+  };
+}
+
+function obstacleToSnapshot({ status, node }: RaftServer): ImpossibleReason | undefined {
+  if (status !== 'up') return 'notRunning';
+  return node.lastApplied > node.log.start ? undefined : 'nothingApplied';
+}
+
 export function leadershipTransferAction(world: World, to: NodeId): Action {
   return {
     name: 'makeLeader',

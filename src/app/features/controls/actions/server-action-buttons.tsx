@@ -24,6 +24,7 @@ import {
   serverFaultActions,
   SHORTCUTS,
   leadershipTransferAction,
+  takeSnapshotAction,
 } from './selection-actions.js';
 
 /** A lesson offers only these until it has explained the actions, and beside an action that its step asks for. */
@@ -87,6 +88,9 @@ export function ServerActionButtons({ id, onDone }: Props) {
       </ActionButton>
       <SetTimerButton id={id} />
       <SendToServerButton to={id} onSent={onDone} />
+      {rulesOf(world).compacts() && (
+        <CommandButton className="wide" action={takeSnapshotAction(server)} onDone={onDone} />
+      )}
       {liveSource === null && isRunningCandidate && (
         <CommandButton
           className="wide"

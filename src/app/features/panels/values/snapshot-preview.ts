@@ -1,9 +1,11 @@
-import { termAt } from '../../../../core/raft/node.js';
 import { followersOf } from '../../../../core/raft/quorum.js';
 import type { RaftServer } from '../../../../core/server/raft-server.js';
 import { applyUserCommand } from '../../../../core/simulation/apply-command.js';
-import type { AppendExchange } from '../../../../core/simulation/exchange.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
+import {
+  hasEntryOrSnapshot,
+  requestsReaching,
+} from '../../../../teaching/explain/snapshot-bypass.js';
 
 /** Previews a snapshot by running the real command, so the preview cannot differ from the result. */
 export function worldAfterSnapshot(world: World, { id, node }: RaftServer, index: number): World {
@@ -15,24 +17,15 @@ export function worldAfterSnapshot(world: World, { id, node }: RaftServer, index
  * Returns the index of an entry that a follower can only get through a snapshot, or null. The follower lacks that
  * entry, no message in flight carries it, and the leader has compacted it.
  */
-export function indexNeedingSnapshot(
-  { id, status, node: { log } }: RaftServer,
-  world: World,
-): number | null {
+export function indexNeedingSnapshot(server: RaftServer, world: World): number | null {
+  const { id, status, node } = server;
   const leader = findLeader(world)?.node;
   if (leader?.log.snapshot == null || !followersOf(leader).includes(id)) return null;
   // Make no claim about other Raft implementations, which are recognized by their estimated timers. They may keep
   // entries that a snapshot covers. For example, etcd keeps 5,000.
   if (leader.leadership?.heartbeatTimer.unsure !== undefined) return null;
   const { lastIncludedIndex: last, lastIncludedTerm } = leader.log.snapshot;
-  const hasEntry = (index: number, term: number) =>
-    index <= log.start || (log.has(index) && termAt(log, index) === term);
-  const bringsLastEntry = ({ prevLogIndex, prevLogTerm, entries }: AppendExchange['request']) =>
-    hasEntry(prevLogIndex, prevLogTerm) && prevLogIndex + entries.length >= last;
-  const isInFlight = world.exchanges.some((exchange) => {
-    if (exchange.path !== '/append_entries' || exchange.to !== id) return false;
-    const willArrive = exchange.reply === null && exchange.lost === null && status !== 'down';
-    return willArrive && bringsLastEntry(exchange.request);
-  });
-  return hasEntry(last, lastIncludedTerm) || isInFlight ? null : Math.min(log.length + 1, last);
+  const isInFlight = status !== 'down' && requestsReaching(world, server, last).length > 0;
+  const hasEntry = hasEntryOrSnapshot(node, last, lastIncludedTerm);
+  return hasEntry || isInFlight ? null : Math.min(node.log.length + 1, last);
 }
