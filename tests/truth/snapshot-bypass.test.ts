@@ -53,7 +53,7 @@ it('names a crashed server exactly when only the messages in flight spare it the
       const toServer = world.exchanges.filter(({ to, phase }) => to === id && phase === 'request');
       const isSpared = !isSentSnapshot(world, id) && isSentSnapshot(without(toServer), id);
       expect(receivers.includes(id), `seed ${seed}, ${id}`).toBe(isSpared);
-      if (isSpared) expect(isSentSnapshot(without(requests), id), `seed ${seed}`).toBe(true);
+      expect(!isSpared || isSentSnapshot(without(requests), id), `seed ${seed}`).toBe(true);
       counts[isSpared ? 'named' : 'unnamed']++;
     }
   }
