@@ -4,6 +4,7 @@ import { findServer, type World } from '../../core/simulation/world.js';
 import { findHeartbeatsWithNews } from '../explain/event-details.js';
 import { findExchangeOfEvent, findSentExchanges } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
+import { findSnapshotBypass } from '../explain/snapshot-bypass.js';
 
 /** Facts whose text is about the requests that their event sends, and not about the message that caused the event. */
 const SENDING_FACTS: ReadonlySet<Fact['kind'] | undefined> = new Set([
@@ -17,6 +18,8 @@ const SENDING_FACTS: ReadonlySet<Fact['kind'] | undefined> = new Set([
 
 /** Lists the messages between servers that an event's text is about. The first is the main one. */
 export function discussedExchangesOf(before: World, after: World): readonly Exchange[] {
+  const bypass = findSnapshotBypass(after);
+  if (bypass !== null) return bypass.requests;
   const fact = mainFactOf(after.event.facts);
   const handled =
     findExchangeOfEvent(before, after) ??

@@ -73,11 +73,17 @@ export function parseLogs(text: string): ParsedLogs {
   return { problem: { ...parsed.problem, text: typed } };
 }
 
-/** Reads the text as it is, or else as a code comment. That comes second, because `#` also labels rows and `*` is a bullet. */
+const countLogs = (parsed: ParsedLogs): number =>
+  'problem' in parsed ? 0 : parsed.question.logs.filter((log) => log.length > 0).length;
+
+/**
+ * Reads the text as it is, because `#` also labels rows and `*` is a bullet. It is a code comment only if that reading
+ * fails or loses a log.
+ */
 function readTextOrComment(text: string): ParsedLogs {
-  const parsed = readText(text);
-  const content = 'problem' in parsed ? withoutCommentMarks(text) : null;
-  return content === null ? parsed : readText(content);
+  const [parsed, content] = [readText(text), withoutCommentMarks(text)];
+  const ofComment = content === null ? parsed : readText(content);
+  return 'problem' in parsed || countLogs(ofComment) > countLogs(parsed) ? ofComment : parsed;
 }
 
 function readText(text: string): ParsedLogs {

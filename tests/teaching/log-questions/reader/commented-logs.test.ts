@@ -37,3 +37,9 @@ it('quotes the faulty line of a comment', () => {
     problem: { kind: 'not-a-log', line: 2 },
   });
 });
+
+it('keeps a commented leader, whose line would otherwise be skipped as a title', () => {
+  expect(parseLogs('# Leader: 1 1 2\n# S2: 1 1\n# S3: 1')).toEqual(
+    parseLogs('Leader: 1 1 2\nS2: 1 1\nS3: 1'),
+  );
+});
