@@ -215,7 +215,6 @@ async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
   const capabilities = requestedCapabilities.length === 0 ? undefined : requestedCapabilities;
   const met: Record<ByHandLimit, number> = {
     'broken-lease': 0,
-    'old-rejection': 0,
   };
   let [events, replies] = [0, 0];
   for (let count = 1; count <= numRuns; count++) {
@@ -237,7 +236,7 @@ async function soakByHand(numRuns: number, firstSeed: number): Promise<void> {
   }
   printLine('Every check passed.');
   printLine(
-    `Known limits (tests/README.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale, and in ${met['old-rejection']} an old rejection made a leader send entries again.`,
+    `Known limit (tests/README.md): in ${met['broken-lease']} runs a forced election timer made a lease read stale.`,
   );
 }
 

@@ -112,7 +112,7 @@ export const COMMAND_CODECS: Readonly<Record<SimulationCommand['do'], LetterAndF
   drop: ['d', { exchange: asIs }],
   delay: ['l', { exchange: asIs, by: asIs }],
   duplicate: ['b', { exchange: asIs }],
-  deliver: ['n', { exchange: asIs }],
+  deliver: ['n', { exchange: asIs, usesSendOrder: asIs }],
   cluster: [
     'N',
     {

@@ -28,15 +28,6 @@ export class InvariantChecker {
   /** The leader's voters before and after the latest commit. */
   #committedBy: readonly VoterSets[] = [];
   readonly #expandedLogs = new WeakMap<Log, Log>();
-  readonly #isClockStill: boolean;
-
-  /**
-   * While the clock is still, a leader cannot tell an old rejection from a current one. It may then lower nextIndex to
-   * entries that the follower already has, as Figure 2 allows.
-   */
-  constructor({ isClockStill = false } = {}) {
-    this.#isClockStill = isClockStill;
-  }
 
   checkEvent(earlier: World, later: World): void {
     const [before, after] = [this.#withExpandedLogs(earlier), this.#withExpandedLogs(later)];
@@ -171,10 +162,7 @@ export class InvariantChecker {
       const next = leadership?.nextIndex[follower.id];
       const match = leadership?.matchIndex[follower.id];
       if (next === undefined || match === undefined) continue;
-      check(
-        0 <= match && (match < next || this.#isClockStill),
-        `matchIndex of ${follower.id} is not below nextIndex`,
-      );
+      check(0 <= match && match < next, `matchIndex of ${follower.id} is not below nextIndex`);
       check(next <= log.length + 1, `nextIndex of ${follower.id} is beyond the log's end`);
       check(
         match >= (earlierLeadership?.matchIndex[follower.id] ?? 0),

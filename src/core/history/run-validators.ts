@@ -369,7 +369,10 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     drop: objectValidator({ exchange }),
     delay: objectValidator({ exchange, by: timeValidator }),
     duplicate: objectValidator({ exchange }),
-    deliver: objectValidator({ exchange }),
+    deliver: mergeValidators(
+      objectValidator({ exchange }),
+      optionalFieldsValidator({ usesSendOrder: booleanValidator }),
+    ),
     cluster: withOptionalMembersField(
       mergeValidators(
         objectValidator({

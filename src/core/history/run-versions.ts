@@ -21,7 +21,7 @@ import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
 /** A run that uses no newer feature is saved with the first version, so that the first release can open it. */
 export const FIRST_RUN_FILE_VERSION = 1;
-export const RUN_FILE_VERSION = 12;
+export const RUN_FILE_VERSION = 13;
 
 interface RunVersion {
   readonly version: number;
@@ -69,6 +69,13 @@ const RUN_VERSIONS: readonly RunVersion[] = [
     isNeededBy: (run) =>
       timedCommandsOf(run).some(({ command }) =>
         ['isolate', 'reconnect', 'set-timer', 'set-latency'].includes(command.do),
+      ),
+  },
+  {
+    version: 13,
+    isNeededBy: (run) =>
+      timedCommandsOf(run).some(
+        ({ command }) => command.do === 'deliver' && 'usesSendOrder' in command,
       ),
   },
 ];

@@ -113,6 +113,8 @@ export type ReplyInput<Path extends RpcPath = RpcPath> = {
     readonly request: RpcBodies[P]['request'];
     /** Sending time in ms, by the node's own clock. */
     readonly sentAt: number;
+    /** Set if the request left before the leader's current attempt began, in the same ms. */
+    readonly precedesAttempt?: true | undefined;
     readonly body: RpcBodies[P]['reply'];
   };
 }[Path];

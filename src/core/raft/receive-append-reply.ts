@@ -76,14 +76,14 @@ function handleSuccess(
 function handleRejection(
   ctx: StepContext,
   leadership: LeaderVolatileState,
-  { from: follower, request, sentAt, body }: AppendReplyInput,
+  { from: follower, request, sentAt, precedesAttempt, body }: AppendReplyInput,
 ): void {
   const { node, rules } = ctx;
   const oldNextIndex = leadership.nextIndex[follower] ?? 1;
 
   // Ignore a late or duplicated rejection, which is not about the entries that were sent last.
   const since = leadership.sent[follower]?.since ?? -Infinity;
-  if (rules.isLateRejection(request, sentAt, oldNextIndex, since))
+  if (rules.isLateRejection(request, sentAt, oldNextIndex, since, precedesAttempt))
     return reportRejectionIgnored(ctx, follower, request.prevLogIndex);
 
   // Leaders 3, on failure: lower nextIndex and try again (§5.3).

@@ -80,8 +80,11 @@ export type SimulationCommand =
   | { readonly do: 'drop'; readonly exchange: number }
   | { readonly do: 'delay'; readonly exchange: number; readonly by: number }
   | { readonly do: 'duplicate'; readonly exchange: number }
-  /** Delivers the message now, before anything else happens. */
-  | { readonly do: 'deliver'; readonly exchange: number }
+  /**
+   * Delivers the message now, before anything else happens. With `usesSendOrder`, leaders from then on recognize a late
+   * rejection by the order of sending if the times are equal.
+   */
+  | { readonly do: 'deliver'; readonly exchange: number; readonly usesSendOrder?: boolean }
   // The run
   /** Replaces the cluster by new nodes with empty disks. Settings stay. */
   | {

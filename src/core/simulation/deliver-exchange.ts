@@ -9,6 +9,7 @@ import {
 import {
   arrivalTimeOf,
   CLIENT_SENDER_ID,
+  sentAtByCallerClock,
   type Exchange,
   type MessageLossReason,
 } from './exchange.js';
@@ -74,10 +75,16 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
     return;
   }
   if (exchange.path === '/request') return relayForwardedReply(draft, exchange, reply);
-  const { to: from, path, request, skippedMs = 0 } = exchange;
-  const sentAt = exchange.sentAt - skippedMs;
-  const { body } = reply;
-  draft.stepServer(caller, { kind: 'reply', from, path, request, sentAt, body } as ServerInput);
+  const { to: from, path, request } = exchange;
+  draft.stepServer(caller, {
+    kind: 'reply',
+    from,
+    path,
+    request,
+    sentAt: sentAtByCallerClock(exchange),
+    precedesAttempt: draft.usesSendOrder && exchange.precedesAttempt,
+    body: reply.body,
+  } as ServerInput);
 }
 
 /** Passes the result of a forwarded command back to the client's original call. */

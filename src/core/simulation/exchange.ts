@@ -45,6 +45,8 @@ export interface ExchangeForPath<Path extends ExchangePath> {
   readonly sentInEvent?: number;
   /** The time that the caller's clock has skipped since `sentAt`, because its timers were fired early. */
   readonly skippedMs?: number;
+  /** Set if the leader began another attempt to replicate to the receiver after this request, in the same ms. */
+  readonly precedesAttempt?: true;
   readonly arrivesAt: number;
   readonly reply: ExchangeReply<ExchangeBodiesByPath[Path]['reply']> | null;
   /**
@@ -95,6 +97,10 @@ export function arrivalTimeOf(exchange: Exchange): number {
   if (exchange.phase === 'reply') return exchange.reply?.arrivesAt ?? Infinity;
   return Infinity;
 }
+
+/** Returns the time at which the request was sent, by the caller's own clock. */
+export const sentAtByCallerClock = ({ sentAt, skippedMs = 0 }: Exchange): number =>
+  sentAt - skippedMs;
 
 /** True if the receiver has the request and has not replied yet. */
 export function isAwaitingReceiver({ phase, held }: Exchange): boolean {

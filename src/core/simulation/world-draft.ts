@@ -24,6 +24,7 @@ import {
 } from './exchange.js';
 import type { CommandRefusalReason, Fact, MessageRef } from './facts.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
+import { markEarlierRequests } from './send-order.js';
 import { stepClockAndTimeoutsFor } from './step-time.js';
 import {
   hasManualTimer,
@@ -36,7 +37,7 @@ import {
 
 /** The parts of a world that only commands change. */
 type CommandWorldChanges = Partial<
-  Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
+  Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather' | 'usesSendOrder'>
 >;
 
 /**
@@ -71,6 +72,7 @@ export class WorldDraft {
       capabilities: base.capabilities,
       edits: changes?.edits ?? base.edits,
       uneditedReplay: base.uneditedReplay,
+      usesSendOrder: this.usesSendOrder,
       settings: changes?.settings ?? base.settings,
       time: this.now,
       events: base.events + 1,
@@ -84,6 +86,11 @@ export class WorldDraft {
       agenda: base.agenda,
       event,
     };
+  }
+
+  /** See `World.usesSendOrder`. Unlike other changes, it already applies to the event that switches it on. */
+  get usesSendOrder(): true | undefined {
+    return this.#changes?.usesSendOrder ?? this.#base.usesSendOrder;
   }
 
   emit(fact: Fact): void {
@@ -134,6 +141,7 @@ export class WorldDraft {
     }
     this.setServer(index, result.server);
     this.facts = this.facts.concat(result.facts);
+    this.exchanges = markEarlierRequests(this.exchanges, server.node, result.server.node, this.now);
     for (const send of result.sends) this.#send(server.id, send, null);
     for (const { call, status, body } of result.answers) {
       this.replyToCall(call, { status, body, failure: null });
@@ -238,6 +246,7 @@ export class WorldDraft {
       abandoned: false,
       onBehalfOf,
       ...(skippedMs !== undefined && { skippedMs }),
+      ...(exchange.precedesAttempt && { precedesAttempt: true }),
     } as Exchange);
   }
 

@@ -57,6 +57,8 @@ export interface World {
   readonly edits: LineEdits;
   /** See `Origin.uneditedReplay`. */
   readonly uneditedReplay?: boolean | undefined;
+  /** Set once a `deliver` command has had `usesSendOrder`. */
+  readonly usesSendOrder?: true | undefined;
   readonly settings: SimulationSettings;
   readonly time: number;
   /** Number of events since the start. */

@@ -1,5 +1,6 @@
 import type { RunWithSavedView } from '../../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
@@ -11,7 +12,7 @@ import { ClientOracle } from './client-oracle.js';
 import { findStallByHand } from './progress-by-hand.js';
 
 /** What a run by hand may show without failing (tests/README.md). */
-export type ByHandLimit = 'broken-lease' | 'old-rejection';
+export type ByHandLimit = 'broken-lease';
 
 export interface ByHandResult {
   /** What went wrong, or null. */
@@ -24,13 +25,20 @@ export interface ByHandResult {
   shrink(): RunWithSavedView;
 }
 
+/** A run whose leaders recognize late rejections by the order of sending, as they do for a person. */
+class SendOrderRun extends DrivenRun<string> {
+  override do(command: SimulationCommand): void {
+    super.do(command.do === 'deliver' ? { ...command, usesSendOrder: true } : command);
+  }
+}
+
 /** Drives a cluster at random with the origin's seed, checks every event, and then checks that it can recover by hand. */
 export function checkByHand(origin: Origin): ByHandResult {
   const clients = new ClientOracle();
   const limits = new Set<ByHandLimit>();
   // A forced election timer excuses a stale lease read, so half of the runs with leases do without one.
   const forcesElections = !origin.capabilities?.includes('lease-reads') || origin.seed % 4 < 2;
-  const run = new DrivenRun(origin, () => createOracle(clients, limits));
+  const run = new SendOrderRun(origin, () => createOracle(clients));
   const { steps } = driveRandomly(run, origin.seed, { forcesElections });
   const problem = finishRun(run);
   if (clients.excusedLeaseReads > 0) limits.add('broken-lease');
@@ -47,12 +55,11 @@ export function checkByHand(origin: Origin): ByHandResult {
 }
 
 /** Returns a judge that shares no code with `src/core/safety`. */
-function createOracle(clients = new ClientOracle(), limits?: Set<ByHandLimit>): RunJudge<string> {
-  const invariants = new InvariantChecker({ isClockStill: true });
+function createOracle(clients = new ClientOracle()): RunJudge<string> {
+  const invariants = new InvariantChecker();
   return (before: World, after: World) => {
     const panic = after.event.facts.find((fact) => fact.kind === 'panicked');
     if (panic !== undefined) return `crash: ${panic.message}`;
-    if (sendsConfirmedEntriesAgain(after)) limits?.add('old-rejection');
     try {
       clients.checkEvent(before, after);
       invariants.checkEvent(before, after);
@@ -62,13 +69,6 @@ function createOracle(clients = new ClientOracle(), limits?: Set<ByHandLimit>): 
     }
   };
 }
-
-const sendsConfirmedEntriesAgain = ({ servers }: World): boolean =>
-  servers.some(({ node: { leadership } }) =>
-    Object.entries(leadership?.matchIndex ?? {}).some(
-      ([follower, matchIndex]) => (leadership?.nextIndex[follower] ?? Infinity) <= matchIndex,
-    ),
-  );
 
 /** Adds the check of progress to a run, and returns the run's first problem. */
 function finishRun(run: DrivenRun<string>): string | null {

@@ -2,6 +2,7 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { Branch } from '../../../core/history/run-source.js';
 import type { Run } from '../../../core/history/run.js';
 import { commandsToRestoreTimers } from '../../../core/history/script-timing.js';
+import { withSendOrderIfNeeded } from '../../../core/history/with-send-order.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
 import { pausesForAnimations } from '../playback/visible-highlight.js';
@@ -46,11 +47,13 @@ const PANEL_FIELD_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'lin
 interface Conveniences {
   /** True if a generated run first gets ordinary timers. */
   readonly restoresTimers?: boolean;
+  /** True if a delivery lets leaders recognize late rejections by the order of sending. */
+  readonly usesSendOrder?: boolean;
   /** True if the result is published later, after an animation. */
   readonly defersResult?: boolean;
 }
 
-const FOR_PEOPLE: Conveniences = { restoresTimers: true };
+const FOR_PEOPLE: Conveniences = { restoresTimers: true, usesSendOrder: true };
 
 /** Adds a command at the playhead, and returns its branch and the moment before it. */
 function addCommand(
@@ -58,7 +61,7 @@ function addCommand(
   start: Branch,
   playhead: Playhead,
   command: SimulationCommand,
-  { restoresTimers = false }: Conveniences,
+  { restoresTimers = false, usesSendOrder = false }: Conveniences,
 ): { readonly branch: Branch; readonly before: Moment } {
   const at = Math.floor(playhead.time);
   let [branch, moment] = [start, playhead.moment];
@@ -69,7 +72,9 @@ function addCommand(
     branch = run.addAction(branch.id, moment, { at, command: next });
     moment = branch.tip;
   }
-  return { branch: run.addAction(branch.id, moment, { at, command }), before: moment };
+  const timed = { at, command };
+  const action = usesSendOrder ? withSendOrderIfNeeded(moment.world, timed) : timed;
+  return { branch: run.addAction(branch.id, moment, action), before: moment };
 }
 
 export function createCommandActions(
