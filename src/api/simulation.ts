@@ -46,6 +46,8 @@ export interface Settings {
    * 0 means never.
    */
   readonly snapshotAfter?: number;
+  /** The most entries that a leader puts in one AppendEntries, from 1 to 100. The default is 100. */
+  readonly entriesPerRequest?: number;
 }
 
 export interface WorldOptions {

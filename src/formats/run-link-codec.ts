@@ -51,6 +51,7 @@ const SETTINGS_CODECS: Readonly<Record<keyof SimulationSettings, Codec>> = {
   latency: asIs,
   loss: asIs,
   snapshotAfter: asIs,
+  entriesPerRequest: asIs,
 };
 
 /** Writes true as 1, and leaves out anything else. */

@@ -295,7 +295,10 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { ...you, nodes: 1, preset: 'memory-only' },
     { ...you, nodes: 5, preset: 'figure-2' },
   ],
-  'settings-changed': [you, byRandomFaults].map((by) => ({ ...by, settings: DEFAULT_SETTINGS })),
+  'settings-changed': [
+    { ...you, settings: { ...DEFAULT_SETTINGS, entriesPerRequest: 1 } },
+    { ...byRandomFaults, settings: DEFAULT_SETTINGS },
+  ],
   'link-cut': [
     { ...you, from: 'S1', to: 'S2', both: true },
     { ...byRandomFaults, from: 'S1', to: 'S2', both: false },

@@ -10,6 +10,7 @@ import { configurationOf } from '../../src/core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/simulation/command.js';
 import { findAllLeaders, type Origin, type World } from '../../src/core/simulation/world.js';
 import { arbitraryFaultScript, injectFault, type FaultScript } from './fault-scripts.js';
+import { entryLimitFor } from './entry-limit.js';
 import { TestRun } from './test-run.js';
 
 const USES = ['read', 'add', 'retry', 'transfer', 'compact', 'reconfigure'] as const;
@@ -50,7 +51,10 @@ export function scriptOrigin({ seed, nodes, capabilities }: CapabilityFaultScrip
     nodes,
     capabilities,
     ...(hasRoom && { members: nodes === 3 ? ['S1', 'S2'] : ['S1', 'S2', 'S3'] }),
-    ...(capabilities.includes('snapshots') && { settings: { snapshotAfter: seed % 7 } }),
+    settings: {
+      ...entryLimitFor(Math.floor(seed / 7)),
+      ...(capabilities.includes('snapshots') && { snapshotAfter: seed % 7 }),
+    },
   };
 }
 

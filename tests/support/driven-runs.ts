@@ -6,6 +6,7 @@ import {
 } from '../../src/core/raft/capabilities.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 import { Dice } from '../../src/teaching/model-check/dice.js';
+import { entryLimitFor } from './entry-limit.js';
 
 /**
  * Returns a cluster of two to five servers for the random driver. Unless its capabilities are given, successive seeds
@@ -25,7 +26,10 @@ export function randomCluster(seed: number, wanted?: readonly CapabilityName[]):
     nodes,
     capabilities,
     ...(canGrow && dice.chance(0.5) && { members }),
-    ...(capabilities.includes('snapshots') && { settings: { snapshotAfter: dice.below(5) } }),
+    settings: {
+      ...entryLimitFor(seed),
+      ...(capabilities.includes('snapshots') && { snapshotAfter: dice.below(5) }),
+    },
   };
 }
 

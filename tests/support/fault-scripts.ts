@@ -3,6 +3,7 @@ import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../src/core/sim
 import { isInFlight } from '../../src/core/simulation/exchange.js';
 import type { NumberRange } from '../../src/core/simulation/settings.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
+import { entryLimitFor } from './entry-limit.js';
 import { arbitraryTimeLeft } from './random-runs.js';
 import { TestRun } from './test-run.js';
 
@@ -180,7 +181,7 @@ function commandOf({ world }: TestRun, fault: Fault, value: number): SimulationC
 /** Carries out a script. An `InvariantChecker` checks every event, and throws if something breaks. */
 export function playFaultScript(
   { seed, nodes, blows }: FaultScript,
-  run = new TestRun({ seed, nodes }),
+  run = new TestRun({ seed, nodes, settings: entryLimitFor(seed) }),
 ): TestRun {
   blows.forEach(([after, fault], i) => injectFault(run.pass(after), fault, i));
   return run.pass(500);

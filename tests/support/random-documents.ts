@@ -25,6 +25,7 @@ const settings: fc.Arbitrary<Partial<SimulationSettings>> = fc.record(
     latency: fc.constantFrom([1, 500] as const, [5, 6] as const),
     loss: fc.constantFrom(0.05, 1 / 3, 0.9),
     snapshotAfter: fc.constantFrom(0, 3),
+    entriesPerRequest: fc.constantFrom(1, 99),
   },
   { requiredKeys: [] },
 );
@@ -145,6 +146,7 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
         exchange,
       }),
     },
+    fc.record({ do: constant('deliver' as const), exchange, usesSendOrder: constant(true) }),
     fc.record({ do: constant('delay' as const), exchange, by: fc.nat(200) }),
   );
 }

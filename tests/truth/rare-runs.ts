@@ -545,6 +545,10 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     slow(71, 'S2', 10),
     { at: 400, do: 'reconfigure', voters: ['S1', 'S3'], learners: ['S2'] },
   ),
+  'a limit on the entries per request': ledByS1(
+    {},
+    { at: 100, do: 'configure', settings: { entriesPerRequest: 1 } },
+  ),
   'deposed during a catch-up and a handover': ledByS1(
     {
       nodes: 4,

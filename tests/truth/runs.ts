@@ -18,6 +18,7 @@ import {
 import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { randomCluster } from '../support/driven-runs.js';
+import { entryLimitFor } from '../support/entry-limit.js';
 import { SEED } from '../support/seed.js';
 import { configurationIn } from './paper-rules.js';
 import { EARLIER_LOG_RUNS, RARE_RUNS } from './rare-runs.js';
@@ -242,6 +243,7 @@ function randomOrigin(seed: number, random: Random): Origin {
     preset: chance(0.15) ? 'memory-only' : 'figure-2',
     settings: {
       snapshotAfter: pick([0, 2, 5]),
+      ...entryLimitFor(seed),
       ...(chance(0.3) && { loss: 0.1, latency: [5, 60] }),
     },
     agenda: chance(0.5) ? [{ at: 0, command: { do: 'mistake', mistake: bug, node } }] : [],

@@ -13,6 +13,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
+import { entryLimitFor } from '../support/entry-limit.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
@@ -133,7 +134,7 @@ describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare
     (seed) => {
       const capabilities = seed % 2 === 0 ? [] : randomCapabilities(createRandom(seed));
       const page = createRaftarium(
-        { seed, nodes: 3 + (seed % 5), capabilities },
+        { seed, nodes: 3 + (seed % 5), capabilities, settings: entryLimitFor(seed) },
         returningVisitorPreferences,
       );
       prepare(page);

@@ -1,6 +1,10 @@
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { TimedCommand } from '../simulation/command.js';
-import { DEFAULT_SETTINGS, SETTING_LIMITS } from '../simulation/settings.js';
+import {
+  DEFAULT_ENTRIES_PER_REQUEST,
+  DEFAULT_SETTINGS,
+  SETTING_LIMITS,
+} from '../simulation/settings.js';
 import type { InitialDisk, Origin } from '../simulation/world.js';
 import {
   commandsAndViewValidatorFor,
@@ -112,7 +116,8 @@ function canonicalOrigin({
   uneditedReplay,
   agenda = [],
 }: Origin): Origin {
-  const changed = withoutDefaults(DEFAULT_SETTINGS, { ...DEFAULT_SETTINGS, ...settings });
+  const defaults = { ...DEFAULT_SETTINGS, entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST };
+  const changed = withoutDefaults(defaults, { ...defaults, ...settings });
   const rest: Omit<Origin, 'seed'> = {
     nodes,
     preset,

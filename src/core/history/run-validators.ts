@@ -127,6 +127,7 @@ export const settingsValidator: Validator<Partial<SimulationSettings>> = (value,
     latency: numberPairValidator,
     loss: numberValidator,
     snapshotAfter: numberValidator,
+    entriesPerRequest: numberValidator,
   })(value, path, ctx);
   const setting = findInvalidSetting({ ...DEFAULT_SETTINGS, ...parsed });
   if (setting === null) return parsed;

@@ -12,6 +12,7 @@ import {
   type ForcedTimerCommand,
   type SimulationCommand,
 } from '../simulation/command.js';
+import { DEFAULT_ENTRIES_PER_REQUEST } from '../simulation/settings.js';
 import type { Origin } from '../simulation/world.js';
 import { dependsOnFirstMatchMeaning, withAmbiguityMarked } from './first-match-meanings.js';
 import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
@@ -78,6 +79,7 @@ const RUN_VERSIONS: readonly RunVersion[] = [
         ({ command }) => command.do === 'deliver' && 'usesSendOrder' in command,
       ),
   },
+  { version: 13, isNeededBy: setsEntriesPerRequest },
 ];
 
 /** Returns the oldest file version whose releases replay this run exactly as this release does. */
@@ -145,6 +147,16 @@ function hasForeignCommands(run: RunData): boolean {
     command.do === 'request' && command.foreign ? [command] : [],
   );
   return [...entries, ...requests].some(({ command }) => isForeignCommand(command));
+}
+
+function setsEntriesPerRequest(run: RunData): boolean {
+  const { entriesPerRequest = DEFAULT_ENTRIES_PER_REQUEST } = run.origin.settings ?? {};
+  return (
+    entriesPerRequest !== DEFAULT_ENTRIES_PER_REQUEST ||
+    timedCommandsOf(run).some(
+      ({ command }) => command.do === 'configure' && 'entriesPerRequest' in command.settings,
+    )
+  );
 }
 
 function isAddCommand({ command }: { readonly command: string }): boolean {

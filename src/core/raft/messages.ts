@@ -144,7 +144,7 @@ export type RaftInput =
 /** The way in which a leader makes sure that a read is not stale: by asking a majority, or by its lease (D§6.4). */
 export type ReadConfirmationMethod = 'index' | 'lease';
 
-/** The time of a step and the durations it may use, in ms. A node has no clock or randomness of its own. */
+/** The time of a step, and the durations and limits it may use. Times are in ms. A node has no clock or randomness of its own. */
 export interface StepClockAndTimeouts {
   readonly now: number;
   /** The election timeout to use if the step resets the timer. It is drawn at random for every step. */
@@ -152,4 +152,6 @@ export interface StepClockAndTimeouts {
   readonly heartbeatInterval: number;
   /** The shortest and longest election timeout. Both default to `electionTimeout`. */
   readonly electionTimeouts?: readonly [least: number, most: number];
+  /** The most entries that a leader puts in one request. The default is `MAX_ENTRIES_PER_REQUEST`. */
+  readonly entriesPerRequest?: number | undefined;
 }

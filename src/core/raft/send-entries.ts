@@ -69,9 +69,8 @@ function sendAppendEntries(ctx: StepContext, to: NodeId, isHeartbeat: boolean): 
   const isResend = lastSent !== undefined && lastSent.upTo >= nextIndex;
   const isInFlight = isResend && !isPresumedLost(lastSent, time);
   const prevLogIndex = nextIndex - 1;
-  const upTo = isInFlight
-    ? prevLogIndex
-    : Math.min(prevLogIndex + MAX_ENTRIES_PER_REQUEST, log.length);
+  const { entriesPerRequest = MAX_ENTRIES_PER_REQUEST } = time;
+  const upTo = isInFlight ? prevLogIndex : Math.min(prevLogIndex + entriesPerRequest, log.length);
   if (upTo < nextIndex && !isHeartbeat) return;
   const missing = log.slice(nextIndex, upTo);
   // [bug hook] In correct Raft, `entries` is always `missing`.

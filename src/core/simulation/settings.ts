@@ -1,4 +1,5 @@
 import { FIGURE_2_RULES, MEMORY_ONLY_RULES, type Rules } from '../raft/rules.js';
+import { MAX_ENTRIES_PER_REQUEST } from '../raft/send-entries.js';
 
 /** A range that includes both ends. */
 export type NumberRange = readonly [min: number, max: number];
@@ -18,9 +19,12 @@ export interface SimulationSettings {
    * never.
    */
   readonly snapshotAfter?: number;
+  /** The most entries that a leader puts in one AppendEntries. */
+  readonly entriesPerRequest?: number;
 }
 
 export const DEFAULT_ENTRIES_PER_SNAPSHOT = 20;
+export const DEFAULT_ENTRIES_PER_REQUEST = MAX_ENTRIES_PER_REQUEST;
 
 export const DEFAULT_SETTINGS: SimulationSettings = {
   heartbeatInterval: 100,
@@ -39,6 +43,7 @@ export const SETTING_LIMITS = {
   latency: [1, 500],
   loss: [0, 0.9],
   snapshotAfter: [0, 1_000_000],
+  entriesPerRequest: [1, MAX_ENTRIES_PER_REQUEST],
   rate: [0.1, 10],
   strength: [0, 1],
   every: [1, 10_000],
@@ -59,6 +64,9 @@ export function findInvalidSetting(settings: SimulationSettings): keyof Simulati
   if (!isValidRange(settings.latency, SETTING_LIMITS.latency)) return 'latency';
   if (!isValidInteger(settings.snapshotAfter ?? 0, SETTING_LIMITS.snapshotAfter))
     return 'snapshotAfter';
+  const { entriesPerRequest = DEFAULT_ENTRIES_PER_REQUEST } = settings;
+  if (!isValidInteger(entriesPerRequest, SETTING_LIMITS.entriesPerRequest))
+    return 'entriesPerRequest';
   return isInRange(settings.loss, SETTING_LIMITS.loss) ? null : 'loss';
 }
 

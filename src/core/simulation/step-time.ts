@@ -21,5 +21,6 @@ export function stepClockAndTimeoutsFor(
     electionTimeout: onClock(scaleToIntegerRange(settings.electionTimeout, random)),
     heartbeatInterval: onClock(settings.heartbeatInterval),
     electionTimeouts: [onClock(min), onClock(max)],
+    entriesPerRequest: settings.entriesPerRequest,
   };
 }

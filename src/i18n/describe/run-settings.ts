@@ -22,7 +22,7 @@ export const runSettingPhrases = {
     return [phrase('extended-cluster', { ...fact, names }), ...consequences];
   },
   'settings-changed': (fact: FactOfKind<'settings-changed'>) => {
-    const { heartbeatInterval, electionTimeout, latency, loss } = fact.settings;
+    const { heartbeatInterval, electionTimeout, latency, loss, entriesPerRequest } = fact.settings;
     return [
       phrase(fact.by === 'you' ? 'you-set' : 'is-set', {
         ...fact,
@@ -31,6 +31,9 @@ export const runSettingPhrases = {
         latency: formatMsRange(latency),
         percent: Math.round(loss * 100),
       }),
+      ...(entriesPerRequest === undefined
+        ? []
+        : [phrase('entry-limit', { count: entriesPerRequest })]),
     ];
   },
   'weather-set': (fact: FactOfKind<'weather-set'>) => [

@@ -47,6 +47,8 @@ export const enClusterSetup = {
   electionTimeout: 'Election timeout',
   heartbeat: 'Heartbeat every',
   latency: 'A message takes',
+  entriesPerRequest: 'Entries per request',
+  atMost: 'at most',
   seed: 'Random seed',
   otherSeed: 'Pick another seed',
   to: 'to',

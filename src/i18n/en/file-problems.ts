@@ -203,6 +203,8 @@ export const enFileProblems = {
     latency: (min: number, max: number) =>
       `a pair of whole numbers of ms from ${min} to ${max}, the smaller first,`,
     snapshotAfter: (min: number, max: number) => `a number of entries from ${min} to ${max}`,
+    entriesPerRequest: (min: number, max: number) =>
+      `a whole number of entries from ${min} to ${max}`,
     loss: (min: number, max: number) => `a fraction from ${min} to ${max}`,
   },
 };

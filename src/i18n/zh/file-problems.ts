@@ -172,6 +172,7 @@ export const zhFileProblems: FileProblemWords = {
     electionTimeout: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
     latency: (min, max) => `两个整数，都在 ${min} 到 ${max} 毫秒之间，小的在前`,
     snapshotAfter: (min, max) => ` ${min} 到 ${max} 之间的条目数`,
+    entriesPerRequest: (min, max) => ` ${min} 到 ${max} 之间的整数`,
     loss: (min, max) => ` ${min} 到 ${max} 之间的比例`,
   },
 };

@@ -20,6 +20,11 @@ it.each([
   [2, { cluster: { capabilities: ['no-op'] } }],
   [2, { cluster: { settings: { snapshotAfter: 5 } } }],
   [2, { cluster: { disks: [{ log: [{ term: 1, command: 'ADD x 1' }] }] } }],
+  [1, withCommand({ do: 'deliver', exchange: 1 })],
+  [13, withCommand({ do: 'deliver', exchange: 1, usesSendOrder: true })],
+  [1, { cluster: { settings: { entriesPerRequest: 100 } } }],
+  [13, { cluster: { settings: { entriesPerRequest: 99 } } }],
+  [13, withCommand({ do: 'configure', settings: { entriesPerRequest: 1 } })],
 ])('saves version %i for %j', (raftarium, rest) => {
   const result = read(rest);
   expect(result.ok && toRunFileJson(result.value.run, result.value.view)).toMatchObject({
@@ -33,6 +38,9 @@ it.each([
   ['cluster.members', { cluster: { members: ['S4'] } }],
   ['cluster.capabilities', { cluster: { capabilities: ['joint-consensus', 'single-server'] } }],
   ['cluster.settings.snapshotAfter', { cluster: { settings: { snapshotAfter: 1.5 } } }],
+  ['cluster.settings.entriesPerRequest', { cluster: { settings: { entriesPerRequest: 0 } } }],
+  ['cluster.settings.entriesPerRequest', { cluster: { settings: { entriesPerRequest: 101 } } }],
+  ['cluster.settings.entriesPerRequest', { cluster: { settings: { entriesPerRequest: 1.5 } } }],
   ['agenda[0].sequence', withCommand({ do: 'request', command: 'GET x', client: 'C1' })],
   ['agenda[0].client', withCommand({ do: 'request', command: 'GET x', sequence: 1 })],
   ['agenda[0].client', withCommand({ do: 'request', command: 'GET x', client: ' ', sequence: 1 })],

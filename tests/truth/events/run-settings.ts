@@ -58,6 +58,7 @@ export const runSettingClaims: readonly Claim[] = [
       String(Object.values(settings)) === String(Object.values(after.settings)) &&
       Math.abs(after.settings.loss * 100 - percent) <= 0.5,
   ),
+  claim('entry-limit', ({ after }, { count }) => after.settings.entriesPerRequest === count),
   claim(
     'random-faults-off',
     ({ after }) =>

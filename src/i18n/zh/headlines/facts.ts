@@ -249,6 +249,7 @@ export const zhFactHeadlines = {
     '你修改了设置：心跳 {heartbeat} 毫秒，选举超时 {timeout} 毫秒，延迟 {latency} 毫秒，丢包 {percent}%',
   'is-set':
     '新的设置：心跳 {heartbeat} 毫秒，选举超时 {timeout} 毫秒，延迟 {latency} 毫秒，丢包 {percent}%',
+  'entry-limit': '领导者的每个请求最多带 {count} 个条目。',
   'random-faults-off': '随机故障已停止：所有服务器都在运行，所有链路都通畅',
   'random-faults-on': '随机故障已开启，强度 {strength}',
 

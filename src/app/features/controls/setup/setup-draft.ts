@@ -14,6 +14,7 @@ import type { NodeId } from '../../../../core/raft/node.js';
 import { FIGURE_2_RULES } from '../../../../core/raft/rules.js';
 import { initialMembersOf } from '../../../../core/simulation/initial-members.js';
 import {
+  DEFAULT_ENTRIES_PER_REQUEST,
   DEFAULT_ENTRIES_PER_SNAPSHOT,
   DEFAULT_SETTINGS,
   RULE_PRESETS,
@@ -124,6 +125,7 @@ export function settingsToApply(
   if (clusterOf(before) !== clusterOf(draft)) return null;
   const old: Record<string, unknown> = {
     snapshotAfter: DEFAULT_ENTRIES_PER_SNAPSHOT,
+    entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,
     ...before.settings,
   };
   const changed = Object.entries(draft.settings).filter(

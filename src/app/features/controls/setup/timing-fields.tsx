@@ -1,6 +1,7 @@
 import { Dices } from 'lucide-react';
 import type { PropsWithChildren, ReactNode } from 'react';
 import {
+  DEFAULT_ENTRIES_PER_REQUEST,
   DEFAULT_SETTINGS,
   SETTING_LIMITS,
   type NumberRange,
@@ -12,6 +13,11 @@ import type { SetupDraftProps } from './setup-draft.js';
 
 const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
 
+const DEFAULT_TIMING: SimulationSettings = {
+  ...DEFAULT_SETTINGS,
+  entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,
+};
+
 /** The timers, the network and the seed of a draft. The children follow them, so that a chart of their effect is in view. */
 export function TimingFields({
   draft: { settings, seed },
@@ -20,9 +26,11 @@ export function TimingFields({
 }: PropsWithChildren<SetupDraftProps>) {
   const words = useClusterSetupWords();
   const { electionTimeout, heartbeatInterval, latency, loss } = settings;
+  const { entriesPerRequest = DEFAULT_ENTRIES_PER_REQUEST } = settings;
   const configure = (changes: Partial<SimulationSettings>) =>
     onChange({ settings: { ...settings, ...changes } });
   const isDefault =
+    entriesPerRequest === DEFAULT_ENTRIES_PER_REQUEST &&
     JSON.stringify({ ...settings, ...DEFAULT_SETTINGS }) === JSON.stringify(settings);
   const lossLimit: NumberRange = [SETTING_LIMITS.loss[0] * 100, SETTING_LIMITS.loss[1] * 100];
   return (
@@ -30,7 +38,7 @@ export function TimingFields({
       <header className="row spread">
         <h2 className="section-title">{words.timing}</h2>
         {!isDefault && (
-          <button type="button" className="plain" onClick={() => configure(DEFAULT_SETTINGS)}>
+          <button type="button" className="plain" onClick={() => configure(DEFAULT_TIMING)}>
             {words.reset}
           </button>
         )}
@@ -71,6 +79,16 @@ export function TimingFields({
             onChange={(percent) => configure({ loss: percent / 100 })}
           />
           {words.percent}
+        </Setting>
+        <Setting name={words.entriesPerRequest}>
+          {words.atMost}
+          <NumberInput
+            label={words.entriesPerRequest}
+            value={entriesPerRequest}
+            limit={SETTING_LIMITS.entriesPerRequest}
+            typingLimit={SETTING_LIMITS.entriesPerRequest}
+            onChange={(value) => configure({ entriesPerRequest: value })}
+          />
         </Setting>
         <Setting name={words.seed}>
           <NumberInput

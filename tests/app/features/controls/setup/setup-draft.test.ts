@@ -27,6 +27,17 @@ function electsLeader(setup: SetupDraft, crashes: number): boolean {
   return findLeader(raftarium.playhead().moment.world) != null;
 }
 
+it.each([
+  [1, { entriesPerRequest: 1 }],
+  [100, null],
+])(
+  'applies %i entries per request only if it differs from the default',
+  (entriesPerRequest, changes) => {
+    const settings = { ...before.settings, entriesPerRequest };
+    expect(settingsToApply(before, draft({ settings }))).toEqual(changes);
+  },
+);
+
 describe('The headline of Setup', () => {
   it.each([...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((nodes) => draft({ nodes })), withOutsiders])(
     'names the most failures after which $nodes servers still elect a leader',
