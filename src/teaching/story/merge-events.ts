@@ -43,6 +43,8 @@ function runWith(
   limits: MergeLimits,
 ): readonly StoryEvent[] {
   if (added.kind === 'store') return runWithStore(run, added);
+  // An outline keeps the rows apart, because merging them would move the stops of saved scenarios.
+  if (added.kind === 'catch-up' && limits !== OUTLINE_LIMITS) return runWithCatchUp(run, added);
   // Merge commits and requests per server, because two leaders commit separately and a deposed leader may never commit
   // its requests.
   const isPerServer = added.kind === 'commit' || added.kind === 'request';
@@ -71,13 +73,26 @@ function runWithStore(run: readonly StoryEvent[], added: StoryEvent): readonly S
   const similar = sinceLastCommit(run).find((item) => {
     if (item.kind !== 'store' || !haveSameLeader(item.fact, added.fact)) return false;
     const hasSameEntries = item.entries?.from === from && item.entries.to === to;
-    const hasSameServers = String(item.nodes.toSorted()) === String(added.nodes.toSorted());
-    return hasSameEntries || (hasSameServers && item.entries?.to === from - 1);
+    return hasSameEntries || isContinuedBy(item, added);
   });
   if (similar === undefined) return [...run, added];
   const others = run.filter((item) => item !== similar);
   return runWithStore(others, mergeEvents([similar], added));
 }
+
+/** Adds the last request of a catch-up, and merges it with the row of the follower's earlier requests. */
+function runWithCatchUp(run: readonly StoryEvent[], added: StoryEvent): readonly StoryEvent[] {
+  const earlier = run.filter(
+    (item) =>
+      item.kind === 'store' && haveSameLeader(item.fact, added.fact) && isContinuedBy(item, added),
+  );
+  return [...run.filter((item) => !earlier.includes(item)), mergeEvents(earlier, added)];
+}
+
+/** True if the same servers go on to store the entries that come next. */
+const isContinuedBy = (item: StoryEvent, added: StoryEvent): boolean =>
+  String(item.nodes.toSorted()) === String(added.nodes.toSorted()) &&
+  item.entries?.to === (added.entries?.from ?? 0) - 1;
 
 const haveSameLeader = (a: Fact, b: Fact) =>
   a.kind === 'append-accepted' &&
