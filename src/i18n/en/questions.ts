@@ -185,6 +185,13 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     keywords:
       'delayed or reordered RPC, dropped packets, stale AppendEntries, idempotent, TCP or UDP, reliable transport, unreliable network, late or stale reply, delayed AppendEntries reply',
   },
+  batching: {
+    question: 'Does a leader batch or pipeline its entries?',
+    answer:
+      'Raft allows both, but our leader only batches: a request carries up to 100 entries, or fewer if you lower Entries per request in Setup. It does not pipeline, so a follower’s next entries wait for its reply, or for a retry after a heartbeat interval.',
+    keywords:
+      'batching, pipelining, batch size, maximum entries per AppendEntries, one entry at a time, several requests in flight, throughput, flow control',
+  },
   'commit-index': {
     question: 'What is the difference between commitIndex and lastApplied?',
     answer:

@@ -164,6 +164,12 @@ export const enScenarios = {
       watch:
         'The logs disagree from entry 2 on, and S1’s is the longest. We will make S2 time out first. Whose version survives?',
     },
+    'entry-by-entry': {
+      title: 'One entry at a time',
+      about: 'A follower commits less than its leader has.',
+      watch:
+        'S2’s last three entries are wrong, and each request carries at most one entry. How much may S2 commit during the repair?',
+    },
     'late-and-short': {
       title: 'An overtaken message',
       about: 'Two AppendEntries arrive in the wrong order.',

@@ -158,6 +158,12 @@ export const zhQuestions: QuestionWords = {
         'Raft 依然正确：没有得到确认的内容，领导者会重发；跟随者只删除冲突的条目，所以重复或迟到的请求没有害处。来自较早任期的应答会被忽略，迟到的应答也只确认它所对应的请求里的条目。',
       keywords: '丢包 消息延迟 可靠传输',
     },
+    batching: {
+      question: '领导者会批量发送条目，或者使用流水线吗？',
+      answer:
+        'Raft 允许这两种做法，但这里的领导者只做批量发送：一个请求最多带 100 个条目，可以在设置里调低“每个请求的条目数”。它不使用流水线，所以后面的条目要等跟随者应答，或者等一个心跳间隔之后的重发。',
+      keywords: '批量 批处理 流水线 管道 吞吐量 batch pipeline',
+    },
     'commit-index': {
       question: 'commitIndex 和 lastApplied 有什么区别？',
       answer:

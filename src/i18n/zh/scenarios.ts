@@ -135,6 +135,11 @@ export const zhScenarios: ScenarioWords = {
       about: '领导者修复跟随者的日志。',
       watch: '从条目 2 起日志就不一致，S1 的最长。我们会让 S2 最先超时。最后以哪一份为准？',
     },
+    'entry-by-entry': {
+      title: '每次一个条目',
+      about: '跟随者提交的条目比领导者少。',
+      watch: 'S2 的最后三个条目是错的，而每个请求最多带一个条目。修复期间，S2 可以提交到哪里？',
+    },
     'late-and-short': {
       title: '后发先至',
       about: '两条 AppendEntries 到达的顺序颠倒了。',

@@ -188,12 +188,15 @@ const VERSION_10_SCENARIO_NAMES: readonly ScenarioName[] = [
   'forgotten-vote',
 ];
 
+const VERSION_13_SCENARIO_NAMES: readonly ScenarioName[] = ['entry-by-entry'];
+
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
 function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
   if (VERSION_3_SCENARIO_NAMES.includes(name)) return 3;
   if (VERSION_4_SCENARIO_NAMES.includes(name)) return 4;
+  if (VERSION_13_SCENARIO_NAMES.includes(name)) return 13;
   return VERSION_10_SCENARIO_NAMES.includes(name) ? 10 : 11;
 }
 

@@ -38,6 +38,7 @@ export const SCENARIO_STOP_BY_QUESTION = {
   'catch-up': { scenario: 'catch-up', stop: 5 },
   'log-matching': { scenario: 'figure-7', stop: 2 },
   'out-of-order': { scenario: 'late-and-short', stop: 4 },
+  batching: { scenario: 'entry-by-entry', stop: 4 },
   'commit-index': { scenario: 'four-indexes', stop: 5 },
   'match-index': { scenario: 'four-indexes', stop: 2 },
 

@@ -29,6 +29,7 @@ import conflictingTail from './library/conflicting-tail.json';
 import crashAfterReply from './library/crash-after-reply.json';
 import deafFollower from './library/deaf-follower.json';
 import deafLeader from './library/deaf-leader.json';
+import entryByEntry from './library/entry-by-entry.json';
 import evenSplit from './library/even-split.json';
 import fastClock from './library/fast-clock.json';
 import figure7 from './library/figure-7.json';
@@ -82,6 +83,7 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'late-and-short': lateAndShort,
   unanswered,
   'crash-after-reply': crashAfterReply,
+  'entry-by-entry': entryByEntry,
   'four-indexes': fourIndexes,
   'figure-7': figure7,
   'figure-8': figure8,

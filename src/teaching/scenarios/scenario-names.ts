@@ -33,6 +33,7 @@ export const SCENARIOS_BY_TOPIC = {
     'slow-follower',
     'catch-up',
     'conflicting-tail',
+    'entry-by-entry',
     'four-indexes',
     'late-and-short',
     'figure-7',

@@ -140,6 +140,15 @@ describe('Figure 7', () => {
   });
 });
 
+it('stops One entry at a time where S2 commits less than leaderCommit beside its wrong entries', () => {
+  const { stops = [] } = loadScenario('entry-by-entry').runDescription ?? {};
+  const { world } = playNamed('entry-by-entry').moments[stops[1]?.events ?? 0]!;
+  expect(world.event.facts).toContainEqual(
+    expect.objectContaining({ kind: 'commit-learned', node: 'S2', to: 2, leaderCommit: 5 }),
+  );
+  expect([...world.servers[1]!.node.log].map(({ term }) => term)).toEqual([1, 1, 2, 2, 2]);
+});
+
 describe('The four indexes', () => {
   const { moments } = playNamed('four-indexes');
 
