@@ -198,8 +198,10 @@ export type RaftFact =
       readonly index: number;
       readonly term: number;
       readonly command: string;
-      /** The number of nodes that get it now. The others must first acknowledge earlier entries. */
+      /** The number of nodes that get a request now. The others must first acknowledge earlier entries. */
       readonly sent: number;
+      /** The number of those requests that were full before they reached this entry, if any were. */
+      readonly fullRequests?: number;
       readonly others: number;
       /** With a buggy rule: a no-op has another term, or the leader is handing over. */
       readonly despite?: 'other-term' | 'transferring';

@@ -174,6 +174,7 @@ const FACT_SCHEMAS: { readonly [Kind in RaftFact['kind']]: SchemaOf<RaftFactOfKi
     term: naturalNumberSchema,
     command: v.string(),
     sent: naturalNumberSchema,
+    fullRequests: v.optional(naturalNumberSchema),
     others: naturalNumberSchema,
     despite: v.optional(v.picklist(['other-term', 'transferring'])),
   }),

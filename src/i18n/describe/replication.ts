@@ -112,7 +112,7 @@ export const replicationPhrases = {
     // entries.
     if (fact.rule === 'leaders-2' && !/^(SET|GET|DEL|ADD) /.test(fact.command)) return [title];
     if (fact.despite) return [title, phrase('stores-in-transfer-wrong', fact)];
-    const left = fact.others - fact.sent;
+    const left = fact.others - fact.sent + (fact.fullRequests ?? 0);
     if (fact.others === 0) return [title, phrase('appends-alone', fact)];
     if (left === 0) return [title, phrase('appends-and-sends', fact)];
     const waits = phrase(left === fact.others ? 'waits-for-all' : 'waits-for-some', {

@@ -24,6 +24,20 @@ it.each([
   expect(stored).toEqual(batches);
 });
 
+it.each([
+  [1, 1],
+  [2, undefined],
+])(
+  'with a limit of %i, reports the requests that have no room for a new entry',
+  (entriesPerRequest, fullRequests) => {
+    // The first entry has been in flight to S2 for a heartbeat interval, so the second write sends it again.
+    const moves = [crash('S2'), write(1), 110, write(2)];
+    const { world } = playWithLeader(moves, { settings: { entriesPerRequest } });
+    const stored = world.event.facts.find((fact) => fact.kind === 'entry-stored');
+    expect([stored?.sent, stored?.fullRequests]).toEqual([2, fullRequests]);
+  },
+);
+
 it.each([3, 5])('gives a catch-up of many requests one Story row with %i servers', (nodes) => {
   const { items } = mainEventsOf(catchUp(nodes, 1).feed, undefined, STORY_LIMITS);
   expect(items.slice(items.findIndex(({ kind }) => kind === 'restart') + 1)).toMatchObject([

@@ -113,7 +113,10 @@ const deferredFollowers = (scene: Scene): readonly string[] | null => {
   const others = scene.others(titleNode).filter((id) => !receivers.includes(id));
   const hasUnconfirmedEntries = (id: string) =>
     Math.max(sent[id]?.upTo ?? 0, was(titleNode).log.start) >= (nextIndex[id] ?? Infinity);
-  return others.every(hasUnconfirmedEntries) ? others : null;
+  const { entriesPerRequest = 100 } = scene.after.settings;
+  const lacksFullRequest = (id: string) =>
+    was(titleNode).log.length + 1 - (nextIndex[id] ?? Infinity) >= entriesPerRequest;
+  return others.every((id) => hasUnconfirmedEntries(id) || lacksFullRequest(id)) ? others : null;
 };
 
 /** Uncommitted entries with this command and this number of known copies. */

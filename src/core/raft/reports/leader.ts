@@ -35,6 +35,11 @@ export function reportEntryStored(
   const index = lastLogIndex(log);
   const { term, command } = log.at(index);
   const others = followersOf(ctx.node).length;
+  const fullRequests = ctx.sends
+    .slice(ctx.sends.length - sent)
+    .filter(
+      ({ body }) => 'entries' in body && body.prevLogIndex + body.entries.length < index,
+    ).length;
   const fact = {
     kind: 'entry-stored',
     rule,
@@ -44,6 +49,7 @@ export function reportEntryStored(
     command,
     sent,
     others,
+    ...(fullRequests > 0 && { fullRequests }),
   } as const;
   const isCommandInTransfer = leadership?.beyond?.transfer != null && rule !== 'members';
   if (term !== currentTerm) ctx.emit({ ...fact, despite: 'other-term' });
