@@ -14,7 +14,7 @@ export type Restraint = { readonly node: NodeId } & (
     }
   /** A request ends before the follower's log does, and nothing in it conflicts. */
   | { readonly kind: 'entries-kept'; readonly first: number; readonly last: number }
-  /** A request would lead to a lower commitIndex than the follower has. */
+  /** A late request would lead to a lower commitIndex than the follower has. */
   | { readonly kind: 'commit-kept'; readonly commitIndex: number }
   | {
       /** A reply confirms less than the leader already knows. */
@@ -45,7 +45,7 @@ function restraintsOfFollower(
   fact: FactOfKind<'append-accepted'>,
   world: World,
 ): readonly Restraint[] {
-  const { node, leader, prevLogIndex, entries, kept, leaderCommit, uncompared } = fact;
+  const { node, leader, prevLogIndex, entries, stored, kept, leaderCommit, uncompared } = fact;
   const follower = findServer(world, node);
   if (follower?.status !== 'up' || uncompared || prevLogIndex < 0) return [];
   const { commitIndex, log } = follower.node;
@@ -58,8 +58,8 @@ function restraintsOfFollower(
   // Entries beyond the end of the leader's own log have their own sentence.
   if (kept !== undefined && end < (findServer(world, leader)?.node.log.length ?? 0))
     restraints.push({ kind: 'entries-kept', node, first: end + 1, last: kept });
-  const hasLearned = world.event.facts.some(({ kind }) => kind === 'commit-learned');
-  if (!hasLearned && commitIndex > Math.min(end, leaderCommit ?? end))
+  const isLate = stored === 0 && (entries > 0 || commitIndex > end);
+  if (isLate && commitIndex > Math.min(end, leaderCommit ?? end))
     restraints.push({ kind: 'commit-kept', node, commitIndex });
   return restraints;
 }

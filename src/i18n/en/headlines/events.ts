@@ -37,14 +37,14 @@ export const enEventHeadlines = {
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
   'keeps-surplus': 'It keeps its extra {range}, because the message contains no conflicting entry.',
   'proves-match-up-to':
-    'The message has leaderCommit {leaderCommit}, but proves that {node}’s log matches only up to entry {end}.',
+    'The leader’s commit index was {leaderCommit}, but its message proves that {node}’s log matches only up to entry {end}.',
   'proves-no-match':
-    'The message has leaderCommit {leaderCommit}, but does not prove that any of {node}’s entries match.',
+    'The leader’s commit index was {leaderCommit}, but its message does not prove that any of {node}’s entries match.',
   'later-entries-unproven': '{node}’s later entries could be wrong.',
   'keeps-later-entries':
     'The request ends earlier, but nothing in it conflicts, so {node} keeps {range}.',
   'commit-index-stays':
-    '{node}’s commitIndex stays at {commitIndex}, because a request never lowers it.',
+    '{node}’s commit index stays at {commitIndex}, because a request never lowers it.',
   'reply-confirms-less':
     'The reply is out of date: {node} has already recorded that {follower} has entry {matchIndex}.',
   'copies-of-older-term':

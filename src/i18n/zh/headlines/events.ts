@@ -34,12 +34,12 @@ export const zhEventHeadlines = {
   'resends-until-confirmed': '跟随者确认之前，领导者会一直重发条目。',
   'keeps-surplus': '消息中没有冲突的条目，所以 {node} 保留多出的{range}。',
   'proves-match-up-to':
-    '消息中的 leaderCommit 是 {leaderCommit}，但它只能证明 {node} 的日志到条目 {end} 为止是匹配的。',
+    '领导者已提交到条目 {leaderCommit}，但这条消息只能证明 {node} 的日志到条目 {end} 为止是匹配的。',
   'proves-no-match':
-    '消息中的 leaderCommit 是 {leaderCommit}，但它不能证明 {node} 的任何条目是匹配的。',
+    '领导者已提交到条目 {leaderCommit}，但这条消息不能证明 {node} 的任何条目是匹配的。',
   'later-entries-unproven': '{node} 后面的条目可能是错的。',
   'keeps-later-entries': '请求比日志短，但其中没有冲突，所以 {node} 保留{range}。',
-  'commit-index-stays': '{node} 的 commitIndex 仍是 {commitIndex}，因为请求不会使它减小。',
+  'commit-index-stays': '{node} 仍然提交到条目 {commitIndex}，因为请求不会撤销提交。',
   'reply-confirms-less': '这条应答已过期，因为 {node} 已记录 {follower} 存有条目 {matchIndex}。',
   'copies-of-older-term':
     '条目 {index} 来自任期 {term}，不是任期 {currentTerm}，所以不能靠数副本来提交。',
