@@ -166,7 +166,7 @@ export const enScenarios = {
     },
     'entry-by-entry': {
       title: 'One entry at a time',
-      about: 'A follower commits less than its leader has.',
+      about: 'A follower commits less than leaderCommit.',
       watch:
         'S2’s last three entries are wrong, and each request carries at most one entry. How much may S2 commit during the repair?',
     },

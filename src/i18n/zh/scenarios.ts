@@ -137,7 +137,7 @@ export const zhScenarios: ScenarioWords = {
     },
     'entry-by-entry': {
       title: '每次一个条目',
-      about: '跟随者提交的条目比领导者少。',
+      about: '跟随者没有提交到 leaderCommit。',
       watch: 'S2 的最后三个条目是错的，而每个请求最多带一个条目。修复期间，S2 可以提交到哪里？',
     },
     'late-and-short': {
