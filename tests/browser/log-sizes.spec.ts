@@ -1,3 +1,4 @@
+/* oxlint-disable unicorn/consistent-function-scoping -- A function that runs in the page cannot use this file's scope. */
 /* Tries the logs in random windows. `SOAK=0` tries many more. */
 import type { Frame, Page } from '@playwright/test';
 import { randomLcg, range } from 'd3';

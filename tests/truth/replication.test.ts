@@ -140,10 +140,10 @@ function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[
   ]);
   expect([replyFate, replyFates[replyFate]]).toEqual([replyFate, true]);
 
+  const isAccepted = typeof atReceiver === 'string' ? undefined : atReceiver.isAccepted;
+  expect(isAccepted).toBe(body?.['success'] ?? body?.['voteGranted'] ?? isAccepted);
   if (typeof atReceiver !== 'string') {
-    const { isAccepted, ...parts } = atReceiver;
-    const isYes = body?.['success'] ?? body?.['voteGranted'];
-    expect(isAccepted).toBe(isYes ?? isAccepted);
+    const { isAccepted: _, ...parts } = atReceiver;
     if (arrival > 0 && !hasBugs(worlds[arrival]!))
       checkReasons(Object.values(parts).join(), last, worlds[arrival - 1]!, worlds[arrival]!);
   }

@@ -77,24 +77,24 @@ describe('A track', () => {
   });
 });
 
-describe('A message on a track', () => {
-  const append = (count: number, success?: boolean, prevLogIndex = 2, term = 1) =>
-    ({
-      path: '/append_entries',
-      request: {
-        prevLogIndex,
-        entries: Array.from({ length: count }, (_, i) => ({ term, command: `SET x = ${i}` })),
-      },
-      reply: success === undefined ? null : { failure: null, body: { success } },
-    }) as unknown as Exchange;
-  const formsOf = (exchange: Exchange, showsTermsAlone = false) =>
-    messageFormsOf(exchange, { label: 'words', range: enReplication.range, showsTermsAlone });
-  const textsOf = (...args: Parameters<typeof formsOf>) =>
-    formsOf(...args).map((form) => {
-      if (form.kind === 'entries') return form.entries.map(({ text }) => text).join();
-      return form.kind === 'words' ? form.text : form.sign;
-    });
+const append = (count: number, success?: boolean, prevLogIndex = 2, term = 1) =>
+  ({
+    path: '/append_entries',
+    request: {
+      prevLogIndex,
+      entries: Array.from({ length: count }, (_, i) => ({ term, command: `SET x = ${i}` })),
+    },
+    reply: success === undefined ? null : { failure: null, body: { success } },
+  }) as unknown as Exchange;
+const formsOf = (exchange: Exchange, showsTermsAlone = false) =>
+  messageFormsOf(exchange, { label: 'words', range: enReplication.range, showsTermsAlone });
+const textsOf = (...args: Parameters<typeof formsOf>) =>
+  formsOf(...args).map((form) => {
+    if (form.kind === 'entries') return form.entries.map(({ text }) => text).join();
+    return form.kind === 'words' ? form.text : form.sign;
+  });
 
+describe('A message on a track', () => {
   it.each([
     ['a request', append(2), ['x=0,x=1', 'entries 3–4', 'content']],
     ['a request with too many entries', append(13), ['entries 3–15', 'content']],

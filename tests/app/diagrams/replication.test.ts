@@ -48,6 +48,8 @@ function pageWithWrite(): Raftarium {
   return page;
 }
 
+const freeze = (node: string) => ({ do: 'freeze', node }) as const;
+
 describe('The strip', () => {
   it('has no decision before the request arrives', () => {
     const message = stripOf(scenarioAt('conflicting-tail', 147));
@@ -76,7 +78,6 @@ describe('The strip', () => {
 
   const { request, reply } = words;
   const accepted = expect.objectContaining({ isAccepted: true, storage: 'stores entry 1' });
-  const freeze = (node: string) => ({ do: 'freeze', node }) as const;
   it.each([
     ['its receiver is down', [crash('S2'), 'deliver'], request['was-down']('S2'), ''],
     ['both servers are down', [crash('S2'), crash('S1'), 'deliver'], request['was-down']('S2'), ''],

@@ -82,17 +82,17 @@ it('A follower says why it commits less than leaderCommit', () => {
   expect(screenOf(page).headline).not.toContain('says so');
 });
 
-describe('A request that a longer one has overtaken', () => {
-  function pageWithLateRequest(): Raftarium {
-    const page = pageWithLogs('', '', '');
-    page.dispatch(write(1));
-    page.seekBy(30);
-    page.dispatch(write(2));
-    delay(page, toS2(page).at(-1)!, 250);
-    page.dispatch(write(3));
-    return page;
-  }
+function pageWithLateRequest(): Raftarium {
+  const page = pageWithLogs('', '', '');
+  page.dispatch(write(1));
+  page.seekBy(30);
+  page.dispatch(write(2));
+  delay(page, toS2(page).at(-1)!, 250);
+  page.dispatch(write(3));
+  return page;
+}
 
+describe('A request that a longer one has overtaken', () => {
   it('deletes nothing, lowers no commitIndex, and gets a step, as does its reply', () => {
     const screens = stepUntil(pageWithLateRequest(), 320);
     const [request, reply] = screens.slice(
@@ -117,15 +117,15 @@ describe('A request that a longer one has overtaken', () => {
   });
 });
 
-describe('A rejection of an earlier attempt', () => {
-  function pageWithLateRejections(count: number): Raftarium {
-    const page = pageWithLogs('1122', '1', '1122');
-    for (let i = 0; i < count; i++) beat(page);
-    for (const request of toS2(page)) deliver(page, request);
-    for (const [i, reply] of toS2(page).slice(1).entries()) delay(page, reply, 150 + i);
-    return page;
-  }
+function pageWithLateRejections(count: number): Raftarium {
+  const page = pageWithLogs('1122', '1', '1122');
+  for (let i = 0; i < count; i++) beat(page);
+  for (const request of toS2(page)) deliver(page, request);
+  for (const [i, reply] of toS2(page).slice(1).entries()) delay(page, reply, 150 + i);
+  return page;
+}
 
+describe('A rejection of an earlier attempt', () => {
   it.each([1, 2])('is ignored in one step if %i of them arrive', (count) => {
     const screens = stepUntil(pageWithLateRejections(count), 200).filter(({ headline }) =>
       headline.includes('ignores'),

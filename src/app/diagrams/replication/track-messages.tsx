@@ -13,14 +13,10 @@ import { currentFlightOf } from '../../../teaching/explain/message-flights.js';
 import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
-import { termHueClass } from '../../ui/formatting.js';
 import { skipUnchangedWrites } from '../../ui/frame-loop.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { rightClickProps } from '../../ui/right-click-props.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
-import { messageVerbPhrase } from '../message-text/message-descriptions.js';
-import { hasPositiveReply, senderAndReceiver } from '../message-text/message-labels.js';
 import { labelVocabularyOf } from '../stage/messages/label-vocabulary.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
 import { isConnectionError } from '../stage/messages/messages-in-flight.js';
@@ -29,6 +25,7 @@ import { formatMessageLabel } from '../stage/messages/step-messages.js';
 import { Envelope } from './envelope.js';
 import { messageFormsOf, type MessageForm } from './message-forms.js';
 import { chooseMessageForms, spreadMessages } from './track-layout.js';
+import { asInFlight, envelopeProps, TrackMessage, type TrackGeometry } from './track-message.js';
 import { useReplicationWords } from './words.js';
 
 const NO_EXCHANGES: readonly Exchange[] = [];
@@ -36,15 +33,6 @@ const NO_EXCHANGES: readonly Exchange[] = [];
 const MAX_MESSAGES = 6;
 /** The room for the name of a sender whose records are not shown, in em. */
 const SENDER_EM = textWidth('S0', SMALL_TEXT_EM) + 0.1;
-
-export interface TrackGeometry {
-  readonly em: number;
-  readonly widthEm: number;
-  /** The height of a message with words. */
-  readonly heightEm: number;
-  /** Returns the position of the owner's entry in px, from the track's left end. */
-  readonly offsetOfEntry: (index: number) => { readonly x: number; readonly y: number };
-}
 
 interface Props {
   /** The server in whose row the track is. It has the requests to that server, and their replies. */
@@ -95,8 +83,10 @@ export function TrackMessages({ server, owner, discussed, beat, track }: Props):
   useLayoutEffect(() => {
     if (shown.length === 0) return undefined;
     const movers = shown.map((_, i) => {
-      const { style } = root.current?.children[i] as HTMLElement;
-      return skipUnchangedWrites((left: number) => style.setProperty('translate', `${left}px`));
+      const mover = root.current?.children[i] as HTMLElement | undefined;
+      return skipUnchangedWrites((left: number) =>
+        mover?.style.setProperty('translate', `${left}px`),
+      );
     });
     return frames.add((playhead) => {
       const queue = queueStateAt(raftarium, playhead);
@@ -166,11 +156,6 @@ function useMessageForms(): (exchange: Exchange) => readonly MessageForm[] {
   };
 }
 
-const asInFlight = (exchange: Exchange): Exchange => ({
-  ...exchange,
-  phase: exchange.reply === null ? 'request' : 'reply',
-});
-
 /** Returns a message's place at a time in ms, from 0 at the log to 1 at the records. */
 function placeOf(exchange: Exchange, time: number): number {
   const { sentAt, arrivesAt, lost } = currentFlightOf(exchange);
@@ -213,69 +198,5 @@ function BeatMotion({
     >
       <span className={from ? 'into-track phase' : undefined}>{children}</span>
     </span>
-  );
-}
-
-function envelopeProps(
-  exchange: Exchange,
-  form: MessageForm,
-  track: TrackGeometry,
-  isDiscussed: boolean,
-) {
-  const { request, reply, lost } = exchange;
-  return {
-    className: `track-message ${termHueClass('term' in request ? request.term : 0)}`,
-    style: { width: form.widthEm * track.em, '--height': `${track.heightEm * track.em}px` },
-    'data-heartbeat': (isHeartbeat(exchange) && !isDiscussed && form.kind === 'icon') || undefined,
-    'data-leg': reply === null ? 'request' : hasPositiveReply(exchange) ? 'yes' : 'no',
-    'data-discussed': isDiscussed || undefined,
-    'data-lost': lost ?? undefined,
-  };
-}
-
-function TrackMessage({
-  exchange,
-  form,
-  track,
-  isDiscussed,
-}: {
-  readonly exchange: Exchange;
-  readonly form: MessageForm;
-  readonly track: TrackGeometry;
-  readonly isDiscussed: boolean;
-}): Markup {
-  const { raftarium } = useApp();
-  const words = useWords();
-  const isSelected = useAppState(
-    ({ selection }) => selection?.kind === 'message' && selection.exchange.id === exchange.id,
-  );
-  const selection = { kind: 'message', exchange, hasEnded: exchange.phase === 'silent' } as const;
-  function press(): void {
-    const { tool } = raftarium.store.getState();
-    // Only a message in flight has a menu.
-    if (!isInFlight(exchange)) raftarium.inspect(selection);
-    else if (tool?.onMessagePress) tool.onMessagePress(exchange);
-    else raftarium.select(selection);
-  }
-  const drawn = asInFlight(exchange);
-  const meaning = [messageVerbPhrase(drawn, words), exchange.lost ? words.messages.lost : []];
-  const label = words.messages.withRoute(...senderAndReceiver(drawn), meaning.flat().join(' · '));
-  return (
-    <button
-      type="button"
-      {...envelopeProps(exchange, form, track, isDiscussed)}
-      aria-label={label}
-      title={label}
-      data-menu-anchor={isSelected || undefined}
-      onClick={press}
-      {...rightClickProps(() => raftarium.select(selection))}
-    >
-      <Envelope
-        form={form}
-        heightEm={track.heightEm}
-        isReply={exchange.reply !== null}
-        isLost={exchange.lost !== null}
-      />
-    </button>
   );
 }
