@@ -4,8 +4,10 @@ import { GREETING_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import { createWorld, findLeader, type World } from '../../src/core/simulation/world.js';
-import { greetingPhrases } from '../../src/i18n/describe/greeting.js';
+import { greetingPhrases, type GreetingPhrase } from '../../src/i18n/describe/greeting.js';
 import { enGreeting } from '../../src/i18n/en/greeting.js';
+import { formatPhrase } from '../../src/i18n/phrases.js';
+import { zhGreeting } from '../../src/i18n/zh/greeting.js';
 import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { greetingStepOf } from '../../src/teaching/episodes/greeting-step.js';
 import { ClaimChecker } from './claim-checker.js';
@@ -27,6 +29,7 @@ const stepIn = ({ moment, after }: Scene) => greetingStepOf(reportEpisode(moment
 
 let crashes: readonly (readonly World[])[];
 let checker: ClaimChecker;
+const phraseByKey = new Map<string, GreetingPhrase>();
 
 beforeAll(() => {
   const undisturbed = playFor(createWorld(GREETING_RUN_ORIGIN), LAST_CRASH_MS);
@@ -42,8 +45,11 @@ beforeAll(() => {
     });
   checker = new ClaimChecker(greetingClaims(leader), enGreeting);
   for (const worlds of [undisturbed, ...crashes]) {
-    for (const scene of scenesOf(worlds))
-      checker.check(greetingPhrases(stepIn(scene)), scene, `${worlds[0]?.time} ms`);
+    for (const scene of scenesOf(worlds)) {
+      const phrases = greetingPhrases(stepIn(scene));
+      checker.check(phrases, scene, `${worlds[0]?.time} ms`);
+      for (const one of phrases) phraseByKey.set(one.text, one);
+    }
   }
 });
 
@@ -58,6 +64,16 @@ describe('The greeting, with a crash of the leader after any event,', () => {
 
   it('is true in every event', () => {
     expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
+  });
+
+  // An early crash skips steps, so any sentence can be the first to use the word.
+  it.each([
+    ['committed', 'committed: most servers have it', enGreeting],
+    ['提交', '提交：过半数的服务器存有它', zhGreeting],
+  ])('explains "%s" wherever it uses the word', (word, explanation, templates) => {
+    const sentences = [...phraseByKey.values()].map((one) => formatPhrase(templates, one));
+    const uses = sentences.filter((text) => text.includes(word));
+    expect(uses).toEqual([expect.stringContaining(explanation)]);
   });
 
   it('always reaches its final explanation', () => {

@@ -40,6 +40,7 @@ export const greetingClaims = (firstLeader: string): readonly Claim[] => [
     (scene, { leader, value }) =>
       leads(scene, leader) &&
       idsIn(scene).every((id) => scene.is(id).commitIndex === scene.is(leader).log.length) &&
+      scene.isCommitted(1, 1) &&
       isOnMajority(scene, value),
   ),
   claim('crash-it', (scene) => idsIn(scene).filter((id) => !isDown(scene, id)).length === 3),
@@ -76,6 +77,7 @@ export const greetingClaims = (firstLeader: string): readonly Claim[] => [
     'why-it-survived',
     (scene, { value }) =>
       scene.isCommitted(1, 1) &&
+      isOnMajority(scene, value) &&
       idsIn(scene).every((id) => has(scene, id, value) || !scene.couldWin(id)),
   ),
   claim('what-next', (scene, { crashed }) => isDown(scene, crashed)),
