@@ -41,6 +41,7 @@ export const enLessonUi = {
   inWords: 'Explain it in your own words.',
   compare: 'Compare with the answer',
   didYouMention: 'Did you mention this?',
+  duration: (minutes: number) => `About\u00A0${minutes}\u00A0min.`,
   stoppedAt: (at: number, of: number) => `You stopped at step ${at} of ${of}.`,
   done: 'done',
   unknown: 'I don’t know',
@@ -62,7 +63,7 @@ export const enLessonUi = {
   groups: {
     course: {
       title: 'The course',
-      note: 'About five minutes each. You need no knowledge of Raft.',
+      note: 'You need no knowledge of Raft.',
     },
     optional: { title: 'Beyond Figure 2', note: 'Optional.' },
     tests: { title: 'Tests', note: 'See what you have learned.' },

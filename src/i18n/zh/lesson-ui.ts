@@ -38,6 +38,7 @@ export const zhLessonUi: LessonWords = {
   inWords: '用自己的话解释。',
   compare: '对照参考答案',
   didYouMention: '你提到这些要点了吗？',
+  duration: (minutes) => `约\u00A0${minutes}\u00A0分钟。`,
   stoppedAt: (at, of) => `已学到第 ${at} 步，共 ${of} 步。`,
   done: '已学完',
   unknown: '我不知道',
@@ -52,7 +53,7 @@ export const zhLessonUi: LessonWords = {
   goOn: '继续',
   helps: (number, title) => `第 ${number} 课：${title}`,
   groups: {
-    course: { title: '基础课程', note: '每课约五分钟，不需要事先了解 Raft。' },
+    course: { title: '基础课程', note: '不需要事先了解 Raft。' },
     optional: { title: '图 2 之外', note: '选学。' },
     tests: { title: '测验', note: '看看学到了什么。' },
   },

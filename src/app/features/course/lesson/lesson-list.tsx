@@ -6,6 +6,7 @@ import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
+import { estimateLessonMinutes } from './lesson-duration.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
@@ -144,6 +145,8 @@ function LessonButton({
       {isNext && <em>{step > 0 ? words.goOn : words.start}</em>}{' '}
       <span>
         {localize(runDescription.watch ?? '')}{' '}
+        {runDescription.lesson?.test === false &&
+          words.duration(estimateLessonMinutes(runDescription.lesson))}{' '}
         {isInProgress &&
           runDescription.lesson &&
           words.stoppedAt(step + 1, countLessonSteps(runDescription.lesson))}
