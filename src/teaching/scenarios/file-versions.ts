@@ -2,13 +2,19 @@ import { PAPER_SAFETY_PROPERTIES } from '../../core/safety/safety-state.js';
 import { CLAIM_WILDCARD } from './claim.js';
 import type { ScenarioName } from './scenario-names.js';
 import { endPointOfStep, type LessonStep, type StepEndCondition } from './lesson-steps.js';
-import type { PictureNeeds, PictureStyle } from './picture-needs.js';
+import { marksOmitCountdowns, type PictureNeeds, type PictureStyle } from './picture-needs.js';
 import type { LessonPart, RunDescription } from './run-description.js';
 import { listStopsAtEvents, repeatsMoment } from './scenario-stops.js';
 
 /* The file version that a scenario's or lesson's own fields need (docs/reference/run-file.md). Released rows never change. */
 
 type Description = Partial<RunDescription> & { readonly picture?: PictureStyle | undefined };
+
+/** From this version on, a step whose marks omit countdowns hides the timers' numbers. */
+export const HIDDEN_COUNTDOWNS_VERSION = 12;
+
+export const partOmitsCountdowns = ({ steps }: LessonPart): boolean =>
+  steps.some(({ picture }) => marksOmitCountdowns(picture));
 
 const DESCRIPTION_VERSIONS: readonly {
   readonly version: number;
@@ -77,6 +83,12 @@ const DESCRIPTION_VERSIONS: readonly {
     version: 12,
     isNeededBy: (description) =>
       picturesOf(description).some(({ view, entries }) => (view ?? entries) !== undefined),
+  },
+  {
+    // A step that hides the timers' numbers, which older releases would show
+    version: HIDDEN_COUNTDOWNS_VERSION,
+    isNeededBy: ({ lesson }) =>
+      lesson !== undefined && !lesson.keepsCountdowns && lesson.parts.some(partOmitsCountdowns),
   },
 ];
 

@@ -52,6 +52,10 @@ export interface PictureNeeds extends PictureStyle {
   readonly clients?: readonly NodeId[];
 }
 
+/** True if a picture lists its marks, and countdowns are not among them. */
+export const marksOmitCountdowns = (picture: PictureNeeds | undefined): boolean =>
+  picture?.marks?.includes('countdowns') === false;
+
 /** Creates a validator for `picture`. `nodes` is the size of the run's largest cluster. */
 export function pictureNeedsValidator(nodes: number): Validator<PictureNeeds> {
   const node = enumValidator(nodeIdsForSize(nodes), 'node');

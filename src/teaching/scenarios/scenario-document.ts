@@ -6,6 +6,7 @@ import {
   type RunWithSavedView,
 } from '../../core/history/run-file-json.js';
 import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../core/history/run-point.js';
+import { fileVersionOfRun } from '../../core/history/run-versions.js';
 import { timeOrRunPointValidator } from './run-point-validators.js';
 import {
   tryValidate,
@@ -29,7 +30,7 @@ import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
 import { SCENARIO_NAMES } from './scenario-names.js';
-import { lessonStepsValidator, localizedTextValidator } from './lesson-steps.js';
+import { lessonStepsValidator, localizedTextValidator, type LessonStep } from './lesson-steps.js';
 import type {
   CustomChallenge,
   Lesson,
@@ -37,8 +38,12 @@ import type {
   LetteredStopTimes,
   RunDescription,
 } from './run-description.js';
-import { fileVersionOfDescription } from './file-versions.js';
-import { pictureStyleValidator, type PictureStyle } from './picture-needs.js';
+import {
+  fileVersionOfDescription,
+  HIDDEN_COUNTDOWNS_VERSION,
+  partOmitsCountdowns,
+} from './file-versions.js';
+import { marksOmitCountdowns, pictureStyleValidator, type PictureStyle } from './picture-needs.js';
 
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
@@ -90,7 +95,15 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       const all = [toPart(first), ...next];
       checkInRange(part, 'part', 0, all.length - 1);
       const about = { name, title, watch, expect: null, ...versionField };
-      return documentForLesson(about, { name: lesson, parts: all, part, test });
+      const keepsCountdowns =
+        value.raftarium < HIDDEN_COUNTDOWNS_VERSION && all.some(partOmitsCountdowns);
+      return documentForLesson(about, {
+        name: lesson,
+        parts: all,
+        part,
+        test,
+        ...(keepsCountdowns && { keepsCountdowns }),
+      });
     }
     const { from, ...startEvent } = startFieldsOf(first.from);
     checkStopTimes(fields, toRunPoint(first.from), value.raftarium);
@@ -253,8 +266,10 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
       ...(challenge && challengeToJson(challenge)),
     };
   }
-  const { name, parts: runs, part, test } = lesson;
-  const [first, ...next] = runs.map((one) => partToJson(one, descriptionVersion));
+  const { name, part, test } = lesson;
+  const [first, ...next] = partsToSave(lesson, descriptionVersion).map((one) =>
+    partToJson(one, descriptionVersion),
+  );
   return {
     ...first,
     ...(name !== null && { lesson: name }),
@@ -263,6 +278,28 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     ...(next.length > 0 && { next }),
     ...(part > 0 && { part }),
   };
+}
+
+/**
+ * Returns a lesson's parts as its file must state them. If an edit has raised an older lesson to a version that hides
+ * countdowns, its steps have to list them.
+ */
+function partsToSave(
+  { parts, keepsCountdowns }: Lesson,
+  minVersion: number,
+): readonly LessonPart[] {
+  if (!keepsCountdowns) return parts;
+  // The first run states the version of the whole file.
+  const version = Math.max(minVersion, fileVersionOfRun((parts[0] as LessonPart).run));
+  return version < HIDDEN_COUNTDOWNS_VERSION
+    ? parts
+    : parts.map((one) => ({ ...one, steps: one.steps.map(withCountdowns) }));
+}
+
+function withCountdowns(step: LessonStep): LessonStep {
+  if (!marksOmitCountdowns(step.picture)) return step;
+  const marks = new Set(step.picture?.marks).add('countdowns');
+  return { ...step, picture: { ...step.picture, marks: [...marks] } };
 }
 
 const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({

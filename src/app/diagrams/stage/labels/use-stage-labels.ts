@@ -8,6 +8,7 @@ import {
   visibleTallies,
 } from '../../../../teaching/annotations/server-annotations.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
+import { marksOmitCountdowns } from '../../../../teaching/scenarios/picture-needs.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import {
   areElectionsScripted,
@@ -132,8 +133,10 @@ function shownCompetingTimers(state: AppState): readonly NodeId[] {
  * step whose marks omit them, they would distract from its subject.
  */
 export function omittedCountdowns(state: AppState): readonly NodeId[] {
-  const marks = currentLessonStep(state)?.picture?.marks;
-  if (state.tool?.name === 'by-hand' || marks?.includes('countdowns') === false)
+  const isHiddenByStep =
+    !state.runDescription?.lesson?.keepsCountdowns &&
+    marksOmitCountdowns(currentLessonStep(state)?.picture);
+  if (state.tool?.name === 'by-hand' || isHiddenByStep)
     return state.moment.world.servers.map(({ id }) => id);
   const end = state.runDescription?.outline?.stops.at(-1)?.at;
   return end !== undefined && isFollowingScenarioStops(state)

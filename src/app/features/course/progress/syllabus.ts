@@ -1,5 +1,5 @@
 import type { ClassItem } from '../../../../formats/class-document.js';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
 import {
   CORE_LESSON_NAMES,
@@ -9,12 +9,15 @@ import {
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
 
+/** Loads a built-in lesson. Its pictures follow the current rules, whichever version its file states. */
 export async function loadLessonFile(
   load: () => Promise<{ readonly default: unknown }>,
 ): Promise<RunDescription> {
   const parsed = parseScenario((await load()).default);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  return parsed.value.runDescription as RunDescription;
+  const description = parsed.value.runDescription as RunDescription;
+  const { keepsCountdowns: _, ...lesson } = description.lesson as Lesson;
+  return { ...description, lesson };
 }
 
 let coursePromise: Promise<readonly RunDescription[]> | null = null;

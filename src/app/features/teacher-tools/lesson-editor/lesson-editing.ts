@@ -84,7 +84,9 @@ function saveParts(
   const hasSteps = parts.some(({ steps }) => steps.length > 0);
   saveEditedDescription(
     raftarium,
-    hasSteps ? { ...runDescription, lesson: { name, parts, part, test } } : runDescription,
+    hasSteps
+      ? { ...runDescription, lesson: { ...lesson, name, parts, part, test } }
+      : runDescription,
   );
   return null;
 }
