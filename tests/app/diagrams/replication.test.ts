@@ -154,6 +154,10 @@ describe('The strip', () => {
     });
   });
 
+  it('shows a message of the server that a stop is about, even if other news came later', () => {
+    expect(stripOf(scenarioAt('figure-7', 410)).exchange.to).toBe('S4');
+  });
+
   it('invents no previous entry for the heartbeat of a real server', () => {
     const message = stripOf(scenarioAt('conflicting-tail', 125));
     expect(stripRequestOf({ ...message, receipt: null }, true).checked).toBeNull();

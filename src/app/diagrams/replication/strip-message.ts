@@ -16,8 +16,8 @@ import { authorsMessageFilter, subjectMessagesOf } from '../subject/message-subj
 
 /** How long a message stays while playback does not pause for the next one, in real ms. */
 const READING_MS = 1500;
-/** How many events are replayed to find a message, both among the news and among the latest events. */
-const MAX_REPLAYS = 20;
+/** How many events are replayed at most to find a message, among the news and among the latest events. */
+const MAX_REPLAYS = { news: 60, latest: 20 } as const;
 
 interface ShownMessage {
   readonly id: number;
@@ -98,10 +98,11 @@ function* candidateEvents(moment: Moment): Generator<number> {
     if (fact.kind === 'cluster-begun') start = event;
     const isSilent = fact.kind === 'entry-stored' && fact.sent === 0;
     const isNews = factPriority(fact) > 0 && factTrait(fact, 'topic') !== 'faults' && !isSilent;
-    if (!isNews || news.has(event) || news.size === MAX_REPLAYS) continue;
+    if (!isNews || news.has(event) || news.size === MAX_REPLAYS.news) continue;
     news.add(event);
     yield event;
   }
   const { events } = moment.world;
-  for (let event = events; event > Math.max(start, events - MAX_REPLAYS); event--) yield event;
+  for (let event = events; event > Math.max(start, events - MAX_REPLAYS.latest); event--)
+    yield event;
 }
