@@ -146,7 +146,7 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
   const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
   const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
   if (stored !== undefined)
-    return adaptToStepOrder(inCurrentFormat(stored), name, questionsOf(runDescription));
+    return adaptToStepOrder(inCurrentFormat(stored), key, questionsOf(runDescription));
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
       versionKeyCoversLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
@@ -282,7 +282,7 @@ export function resetLessonProgress(runDescription: RunDescription): void {
 
 function saveProgress(runDescription: RunDescription, progress: StoredProgress): void {
   const lesson = customLessonOf(runDescription);
-  const asked = questionStepsOf(lessonIdOf(runDescription), questionsOf(runDescription));
+  const asked = questionStepsOf(progressKeyOf(runDescription), questionsOf(runDescription));
   const record = {
     ...progress,
     ...(asked && { asked }),

@@ -2,7 +2,10 @@ import type { MultipleChoiceQuestion } from '../../../../teaching/scenarios/less
 import { findLegacyLesson } from './legacy-progress.js';
 import type { StoredProgress } from './stored-progress.js';
 
-/** Built-in lessons whose steps were reordered. They kept their questions, their length and their last step. */
+/**
+ * The progress keys of the built-in lessons whose steps were reordered. They kept their questions, their length and
+ * their last step. A later version of such a lesson has another key.
+ */
 const REORDERED_LESSONS = new Set(['majority', 'five-logs']);
 
 /**
@@ -10,10 +13,10 @@ const REORDERED_LESSONS = new Set(['majority', 'five-logs']);
  * the lesson in its old order, so both orders stay in use.
  */
 export function questionStepsOf(
-  name: string,
+  key: string,
   questions: readonly MultipleChoiceQuestion[],
 ): readonly number[] | undefined {
-  if (!REORDERED_LESSONS.has(name)) return undefined;
+  if (!REORDERED_LESSONS.has(key)) return undefined;
   return questions.toSorted((a, b) => a.id - b.id).map(({ step }) => step);
 }
 
@@ -23,11 +26,11 @@ export function questionStepsOf(
  */
 export function adaptToStepOrder(
   progress: StoredProgress,
-  name: string,
+  key: string,
   questions: readonly MultipleChoiceQuestion[],
 ): StoredProgress {
-  const now = questionStepsOf(name, questions);
-  const before = Array.isArray(progress.asked) ? progress.asked : findLegacyLesson(name)?.asked;
+  const now = questionStepsOf(key, questions);
+  const before = Array.isArray(progress.asked) ? progress.asked : findLegacyLesson(key)?.asked;
   if (now === undefined || before === undefined) return progress;
   const moved = now.flatMap((step, id) => (step === before[id] ? [] : [step, before[id] ?? step]));
   if (progress.step < Math.min(...moved) || progress.step > Math.max(...moved)) return progress;
