@@ -111,7 +111,11 @@ test('On a phone, five logs get the whole picture in a step that is only about t
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await app.open('/lesson/five-logs/');
+  await page.addInitScript(() => {
+    const progress = { 'two-leaders@2': { step: 10, began: 1, done: false, answers: {} } };
+    localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
+  });
+  await app.open('/lesson/two-leaders/');
   const [cluster, logs] = [page.locator('.main-view'), page.locator('.log-view')];
   await test.step('Rows do not touch beside the cluster and the tools', async () => {
     await button(page, words.lesson.experiment).click();

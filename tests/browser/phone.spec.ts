@@ -135,6 +135,7 @@ test('Lesson steps about logs, snapshots and members show the relevant view and 
   await page.addInitScript(() => {
     const at = { began: 1, done: false, answers: {} };
     const progress = {
+      'five-logs@2': { ...at, step: 3 },
       'log-grows@2': { ...at, step: 8 },
       'joint-consensus': { ...at, step: 3 },
     };

@@ -133,12 +133,12 @@ it('opens the browser tab’s run inside a fold', () => {
   expect(summarize(open(takeSavedBrowserTab()?.run as string))).toMatchObject(RUN_INSIDE_FOLD);
 });
 
-it('continues the unfinished lesson at its unanswered question', async () => {
+it('starts the unfinished lesson over, because it has a new version', async () => {
   const page = newPage();
   await openLessonByName(page, 'five-logs');
   expect(activeStepAtPlayhead(page)).toMatchObject({
     phase: 'awaiting-answer',
-    step: { ask: { en: 'Could a follower have entry 3 without entry 2?' } },
+    step: { ask: { en: 'Which entries does the request carry?' } },
   });
 });
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { indexVariableLabels } from '../../src/app/diagrams/log/index-values.js';
 import {
   activeLessonStep,
@@ -10,16 +10,21 @@ import { countLessonSteps } from '../../src/app/features/course/progress/step-lo
 import { showAnswer } from '../../src/app/features/explore/gallery/open-search-destination.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
+import { mainViewOf } from '../../src/app/store/modes/authored-picture.js';
+import { loadLanguage } from '../../src/i18n/languages.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { scenarioAt } from '../support/opened-scenario.js';
+import { renderReplication, textOfClass } from '../support/rendered-replication.js';
 
-/** The page's state before and after each step plays. */
-async function playSteps(name: LessonName) {
+beforeAll(() => loadLanguage('en'));
+
+/** The page's state before and after each step plays, for all steps or the first `count`. */
+async function playSteps(name: LessonName, count?: number) {
   const raftarium = scenarioAt('replication');
   const { getState } = raftarium.store;
   await openLessonByName(raftarium, name);
   return Array.from(
-    { length: countLessonSteps(getState().runDescription!.lesson!) },
+    { length: count ?? countLessonSteps(getState().runDescription!.lesson!) },
     (_, index) => {
       openLessonStep(raftarium, getState().runDescription!, index);
       const before = getState();
@@ -30,6 +35,7 @@ async function playSteps(name: LessonName) {
         else getState().tool!.onAdvance!('step');
       }
       return {
+        page: raftarium,
         number: index + 1,
         step,
         plays: range.ends > range.begins,
@@ -91,6 +97,27 @@ it(
 );
 
 it.each([
+  ['five-logs', 2, /S2 accepts/],
+  ['five-logs', 3, /S1 commits/],
+  ['five-logs', 4, /S1 rejects: its entry 3 differs/],
+  ['five-logs', 5, /S1 rejects: its entry 2 differs/],
+  ['five-logs', 6, /S1 accepts.*deletes/],
+  ['five-logs', 12, /S3 accepts/],
+  ['own-term', 6, /S3 accepts.*older term/],
+  ['own-term', 10, /S1 commits/],
+  ['figure-2', 6, /S2 rejects.*S3 resends from entry 2/],
+  ['figure-2', 7, /S1 commits/],
+] as const)(
+  'In the lesson "%s", step %i rests on its evidence in Replication',
+  { tags: 'slow' },
+  async (name, number, evidence) => {
+    const { after, page } = (await playSteps(name, number)).at(-1)!;
+    expect(mainViewOf(after)).toBe('replication');
+    expect(textOfClass(renderReplication(page), 'strip-result')).toMatch(evidence);
+  },
+);
+
+it.each([
   ['own-term', true],
   ['leader', false],
 ] as const)(
@@ -111,12 +138,10 @@ it('The lesson on Figure 2 shows the indexes that a result names, but none durin
   const steps = await playSteps('figure-2');
   expect(steps.flatMap(({ before }) => indexesIn(before))).toEqual([]);
   expect(steps.flatMap(({ after }) => indexesIn(after))).toEqual([
-    'S1: commitIndex 1',
     'S1: commitIndex 1, lastApplied 1',
-    'S2: commitIndex 1, lastApplied 1',
-    'S3: commitIndex 1, lastApplied 1',
+    'S3: commitIndex 0, lastApplied 0',
     'S2: nextIndex 3, matchIndex 0',
-    'S2: nextIndex 3, matchIndex 2',
+    'S2: nextIndex 2',
   ]);
 });
 

@@ -158,7 +158,7 @@ describe('A lesson’s step', () => {
   });
 
   it('ends its verdicts with the server in question, because a phone shows only the last', async () => {
-    const verdicts = visibleVerdicts(stopAt(await openLesson('five-logs'), 1).state);
+    const verdicts = visibleVerdicts(stopAt(await openLesson('five-logs'), 4).state);
     expect(verdicts).toHaveLength(4);
     expect(verdicts.at(-1)?.node).toBe('S1');
   });

@@ -139,7 +139,7 @@ describe('The strip', () => {
   it('stays with the request that a lesson asks about, and rests on its rejection', async () => {
     const page = newPage();
     await openLessonByName(page, 'five-logs');
-    openLessonStep(page, page.store.getState().runDescription!, 1);
+    openLessonStep(page, page.store.getState().runDescription!, 4);
     const find = createStripMessageFinder(page.runSource);
     const ids = new Set([stripOf(page).exchange.id]);
     answerLessonQuestion(page, 1);
@@ -221,11 +221,16 @@ describe('The records', () => {
   it('obey the steps of a lesson, as the view does', async () => {
     const page = newPage();
     await openLessonByName(page, 'five-logs');
-    const shown = [0, 1, 2, 3].map((step) => {
+    const shown = [0, 2, 3, 4].map((step) => {
       openLessonStep(page, page.store.getState().runDescription!, step);
       return [viewOf(page), ...visibleRecordNames(page.store.getState())].join();
     });
-    expect(shown).toEqual(['cluster', 'replication,nextIndex', 'replication,nextIndex', 'cluster']);
+    expect(shown).toEqual([
+      'replication',
+      'replication,matchIndex',
+      'replication',
+      'replication,nextIndex',
+    ]);
   });
 });
 

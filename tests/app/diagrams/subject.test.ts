@@ -199,7 +199,7 @@ describe('A client that got no answer', () => {
 
 describe('In a lesson', () => {
   it('the subject is the request that the step quotes', async () => {
-    const state = (await openStep('five-logs', 1)).store.getState();
+    const state = (await openStep('five-logs', 4)).store.getState();
     const quoted = findQuotedRequest(state);
     expect(quoted).toMatchObject({ to: 'S1', request: { prevLogIndex: 3, prevLogTerm: 4 } });
     expect(subjectMessagesOf(state)[0]).toEqual(quoted);
@@ -214,7 +214,7 @@ describe('In a lesson', () => {
   });
 
   it('the result of a step is not part of the subject until it is displayed', async () => {
-    const page = await openStep('five-logs', 1);
+    const page = await openStep('five-logs', 4);
     const { range, progress } = activeLessonStep(page.store.getState())!;
     const discussed = () => subjectOf({ ...page.store.getState(), highlight: null }).discussed;
     expect(discussed()).toEqual([]);

@@ -116,6 +116,7 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
   ['two-leaders 2', 'No, S1 is on its own', fromQuestion, 2000, holds({ committed: 'SET x = 2' }), [false]],
   ['own-term 3', 'S3 and S4', fromQuestion, 235, holds({ votesRefused: 2, on: ['S1', 'S2'] }), [true]],
   ['own-term 11', 'No, S2 and S3 vote no', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],
+  ['figure-2 6', 'Reject it', fromQuestion, 890, holds({ refusals: 1, on: ['S2'] }), [true]],
   ['came-back 2', 'It rises with every timeout', fromStart, 619, termsPerElectionOfS3, [1]],
   ['came-back 4', 'Either S1 or S2', fromStart, 3000, secondWinner, ['S1', 'S2']],
   ['came-back 5', 'Term 1', fromStart, 559, holds({ elections: 1 }), [true]],
@@ -230,10 +231,9 @@ function withReplacedLeader(): ManualCluster {
 }
 
 it.each([
-  [5, 'Yes, if it was a leader that was cut off'],
-  [7, 'Yes, if no term-3 entry reached a majority'],
-  [8, 'No, terms never go down'],
-  [9, 'No, entry 1 doesn’t match'],
+  [8, 'Yes, if it was a leader that was cut off'],
+  [9, 'No, terms never go down'],
+  [10, 'No, entry 1 doesn’t match'],
 ])('The solver agrees about the logs in five-logs %i: “%s”', (step, key) => {
   const { figure } = stepWithKey(`five-logs ${step}`, key);
   const logs = figure!.map(({ log }) => log as number[]);
@@ -241,7 +241,7 @@ it.each([
 });
 
 it('Only S3 and S4 can win with the logs from before the repair', () => {
-  const { figure } = stepWithKey('five-logs 10', 'S3 or S4');
+  const { figure } = stepWithKey('five-logs 11', 'S3 or S4');
   const running = figure!.map(({ name }) => name);
   const logs = figure!.map(({ log }) => log as number[]).toSpliced(1, 0, []);
   const wins = (id: string) =>

@@ -4,6 +4,7 @@ import { latestWriteLabel } from '../../../src/app/diagrams/stage/latest-write.j
 import { nextMoment } from '../../../src/core/history/moment.js';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
+import { findPartitionGroups } from '../../../src/core/simulation/partition-groups.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { termsOf } from '../../support/nodes.js';
@@ -62,27 +63,51 @@ describe('The lesson on five logs', () => {
   const nodesAt = (step: number) => ends[step]!.world.servers.map(({ node }) => node);
 
   it('moves nextIndex back with each rejection, and repairs S3 first', () => {
-    expect([0, 1].map((step) => nodesAt(step)[1]!.leadership)).toMatchObject([
+    expect([3, 4].map((step) => nodesAt(step)[1]!.leadership)).toMatchObject([
       { nextIndex: { S1: 3, S3: 3, S4: 3, S5: 3 } },
       { nextIndex: { S1: 2 } },
     ]);
-    expect(termsOf(nodesAt(1)[2]!.log)).toEqual([1, 2, 4]);
+    expect(termsOf(nodesAt(4)[2]!.log)).toEqual([1, 2, 4]);
   });
 
-  it.each([
-    [3, [1, 2, 4, 5]],
-    [12, [1, 2, 4, 5, 5]],
-  ])('ends step %i with five equal, committed logs', (step, terms) => {
-    for (const { log, commitIndex } of nodesAt(step))
-      expect([termsOf(log), commitIndex]).toEqual([terms, terms.length]);
-  });
-
-  it('loses the reply of S3', () => {
-    let moment = ends[10]!;
-    while (moment.world.event.kind !== 'command') moment = nextMoment(moment);
-    expect(moment.world.event.facts).toMatchObject([
-      { kind: 'message-dropped', to: 'S3', leg: 'reply' },
+  it('raises matchIndex only when the reply arrives', () => {
+    expect([1, 2].map((step) => nodesAt(step)[0]!.leadership?.matchIndex)).toEqual([
+      { S2: 2, S3: 2 },
+      { S2: 3, S3: 2 },
     ]);
+  });
+
+  it('ends with five equal, committed logs', () => {
+    for (const { log, commitIndex } of nodesAt(12))
+      expect([termsOf(log), commitIndex]).toEqual([[1, 2, 4, 5], 4]);
+  });
+
+  it('loses the reply of S3, and then sends S3 the same entry again', () => {
+    const events = [];
+    for (let now = ends[10]!; now.world.events < ends[11]!.world.events; now = nextMoment(now))
+      events.push(nextMoment(now).world.event);
+    const facts = events.flatMap((event) => event.facts);
+    expect(facts.filter(({ kind }) => kind === 'message-dropped')).toMatchObject([
+      { to: 'S3', leg: 'reply' },
+    ]);
+    expect(events.at(-1)).toMatchObject({
+      exchange: { to: 'S3', request: { entries: [{ command: 'SET d = 5' }] } },
+    });
+  });
+});
+
+it('The lesson on two leaders keeps each side’s servers adjacent, so that their bands do not cross', () => {
+  expect(findPartitionGroups(stepEndsOf('two-leaders')[8]!.world)).toEqual([
+    ['S1', 'S5'],
+    ['S2', 'S3', 'S4'],
+  ]);
+});
+
+it('The lesson on the disk has a candidate give up for a leader of its own term', () => {
+  expect(stepEndsOf('disk')[5]!.world.servers[1]!.node).toMatchObject({
+    currentTerm: 1,
+    votedFor: 'S2',
+    candidacy: null,
   });
 });
 
@@ -115,20 +140,27 @@ describe('The lesson on the names in Figure 2', () => {
     expect(ends[0]![0]).toMatchObject({ currentTerm: 1, votedFor: 'S1' });
     expect(ends[1]!.map(({ votedFor }) => votedFor)).toEqual(['S1', 'S1', 'S1']);
     const indexes = ends
-      .slice(1, 4)
+      .slice(1, 3)
       .map((nodes) => nodes.map(({ commitIndex, lastApplied }) => `${commitIndex} ${lastApplied}`));
     expect(indexes).toEqual([
       ['0 0', '0 0', '0 0'],
       ['1 1', '0 0', '0 0'],
-      ['1 1', '1 1', '1 1'],
     ]);
   });
 
   it('has the nextIndex and matchIndex for S2 that its steps name', () => {
-    expect(ends.slice(5, 7).map((nodes) => nodes[2]!.leadership)).toMatchObject([
+    expect(ends.slice(4, 6).map((nodes) => nodes[2]!.leadership)).toMatchObject([
       { nextIndex: { S2: 3 }, matchIndex: { S2: 0 } },
-      { matchIndex: { S2: 2 } },
+      { nextIndex: { S2: 2 }, matchIndex: { S2: 0 } },
     ]);
+  });
+
+  it('commits by the matchIndex values, although a majority of the logs is longer', () => {
+    expect(ends[6]!.map(({ log }) => log.length)).toEqual([4, 4, 2, 3, 1]);
+    expect(ends[6]![0]).toMatchObject({
+      commitIndex: 2,
+      leadership: { matchIndex: { S2: 4, S3: 2, S4: 1, S5: 1 } },
+    });
   });
 });
 

@@ -161,6 +161,6 @@ describe('The names in a lesson’s text', () => {
   });
 
   it('are plain beside a figure, which does not show the run', { tags: 'slow' }, () => {
-    expect(namesIn('S2 has a = 1', openStep('five-logs', 5).state())).toEqual([]);
+    expect(namesIn('S2 has a = 1', openStep('five-logs', 8).state())).toEqual([]);
   });
 });

@@ -89,6 +89,17 @@ describe('A built-in lesson or test', { tags: 'slow' }, () => {
   );
 });
 
+/** The lesson on five logs as in an old link: its first version, after its steps were reordered. */
+function reorderedFiveLogs(): RunDescription {
+  const { version: _, ...description } = readLesson('lessons/five-logs');
+  const lesson = description.lesson!;
+  const answers = [{ say: 'Yes', right: true, reply: '' }];
+  const steps = [6, 7, 8, 9, 0, 1, 2, 3, 4, 5, null, 10, null].map((id) =>
+    id === null ? {} : { id, answers },
+  );
+  return { ...description, lesson: { ...lesson, parts: [{ ...lesson.parts[0]!, steps }] } };
+}
+
 describe('Progress saved before a lesson was reordered', () => {
   it.each([
     ['five-logs', 3, 3, 0],
@@ -106,15 +117,21 @@ describe('Progress saved before a lesson was reordered', () => {
       const answers = Object.fromEntries(Array.from({ length: count }, (_, id) => [id, 1]));
       const before = { step, began: 1, done: step === 12, answers, wrote: { 12: 'It retries.' } };
       const page = await loadPageWith(JSON.stringify({ [name]: before }));
-      expect(page.loadLessonProgress(readLesson(`lessons/${name}`))).toEqual({
+      const lesson = name === 'five-logs' ? reorderedFiveLogs() : readLesson(`lessons/${name}`);
+      expect(page.loadLessonProgress(lesson)).toEqual({
         ...before,
         step: expected,
       });
     },
   );
 
+  it('is not moved in a later version of the lesson', async () => {
+    const page = await loadPageWith('{"five-logs@2":{"step":3,"began":1,"answers":{}}}');
+    expect(page.loadLessonProgress(readLesson('lessons/five-logs')).step).toBe(3);
+  });
+
   it('is moved only once', async () => {
-    const lesson = readLesson('lessons/five-logs');
+    const lesson = reorderedFiveLogs();
     const page = await loadPageWith('{"five-logs":{"step":3,"began":1,"done":false,"answers":{}}}');
     page.saveCurrentStep(lesson, 2);
     expect((await loadPageWith(page.stored())).loadLessonProgress(lesson).step).toBe(2);
@@ -323,15 +340,18 @@ describe('Lesson 1, which had 13 steps in its first version', () => {
 describe.each([
   ['leader', 'Choosing a leader', 7, 1, 'No, the waits are too similar'],
   ['leader-dies', 'The leader crashes', 2, 0, 'Ask for the value of x'],
-])('The lesson %s, whose answer key was corrected', (name, title, id, key, text) => {
+  ['two-leaders', 'The leader is cut off', 5, 1, 'Yes, with S3 it counts three copies'],
+  ['five-logs', 'Five logs become one', 1, 1, 'No, logs have no gaps'],
+  ['figure-2', 'figure-2', 2, 2, 'S1, the leader'],
+])('The lesson %s, whose questions were changed', (name, title, id, key, text) => {
   const runDescription = readLesson(`lessons/${name}`);
 
-  it.each([name, title])(
+  it.each([...new Set([name, title])])(
     'stays finished if it was saved as “%s”',
     { tags: 'slow' },
     async (about) => {
       const page = await loadPageWith(
-        JSON.stringify({ [about]: { step: 11, began: 1, first: {} } }),
+        JSON.stringify({ [about]: { step: 12, began: 1, first: {} } }),
       );
       expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done: true });
     },
