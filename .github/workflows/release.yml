@@ -1,5 +1,5 @@
 # Publishes a tag like v1.2.0 to npm: `npm version minor && git push --follow-tags`. The first version is published by
-# hand, and this workflow is then made the package's trusted publisher (CONTRIBUTING.md, "Publish the package").
+# hand, and this workflow is then made the package's trusted publisher (docs/publishing.md).
 name: Release
 on:
   push:
