@@ -59,7 +59,9 @@ function restraintsOfFollower(
   if (kept !== undefined && end < (findServer(world, leader)?.node.log.length ?? 0))
     restraints.push({ kind: 'entries-kept', node, first: end + 1, last: kept });
   const isLate = stored === 0 && (entries > 0 || commitIndex > end);
-  if (isLate && commitIndex > Math.min(end, leaderCommit ?? end))
+  // A bug can raise commitIndex beyond what the request confirms.
+  const hasRisen = world.event.facts.some(({ kind }) => kind === 'commit-learned');
+  if (isLate && !hasRisen && commitIndex > Math.min(end, leaderCommit ?? end))
     restraints.push({ kind: 'commit-kept', node, commitIndex });
   return restraints;
 }
