@@ -58,6 +58,8 @@ function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExch
   );
 }
 
+const hasEntries = ({ request }: AppendExchange): boolean => request.entries.length > 0;
+
 /**
  * Returns the heartbeats that a leader has just sent and that bring news. Those are the ones that only tell a running
  * follower of a commit, unless one of these followers also gets entries. Otherwise they are the ones with entries.
@@ -72,7 +74,6 @@ export function findHeartbeatsWithNews(leader: NodeId, world: World): readonly A
       server.node.commitIndex < request.leaderCommit
     );
   });
-  const hasEntries = ({ request }: AppendExchange): boolean => request.entries.length > 0;
   return withCommit.length > 0 && !withCommit.some(hasEntries)
     ? withCommit
     : requests.filter(hasEntries);
