@@ -31,6 +31,8 @@ export class InvariantChecker {
 
   checkEvent(earlier: World, later: World): void {
     const [before, after] = [this.#withExpandedLogs(earlier), this.#withExpandedLogs(later)];
+    // A run can start with votes on its disks, and with the leader that they elected.
+    if (before.event.kind === 'start') for (const { node } of before.servers) this.#checkVote(node);
     const changed = after.servers.filter((_, i) => later.servers[i] !== earlier.servers[i]);
     for (const { id, node, status } of changed) {
       const was = before.servers.find((server) => server.id === id)?.node ?? node;

@@ -9,6 +9,7 @@ import {
 } from '../../../src/core/simulation/command.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
+import type { Fact } from '../../../src/core/simulation/facts.js';
 import { createWorld, type Origin } from '../../../src/core/simulation/world.js';
 
 /*
@@ -157,6 +158,15 @@ const isPanicCause = (value: unknown) => value instanceof Object && 'during' in 
 const releasedFactFields = (key: string, value: unknown) =>
   ADDED_FACT_FIELDS.has(key) || isPanicCause(value) ? undefined : sortKeys(key, value);
 
+/** The facts and fields that say why a server did less than a message asked. They were added later as well. */
+const withoutRestraints = (facts: readonly Fact[]) =>
+  facts.flatMap((fact): readonly object[] => {
+    if (fact.kind === 'rejection-ignored') return [];
+    if (fact.kind === 'append-accepted')
+      return [{ ...fact, kept: undefined, leaderCommit: undefined }];
+    return [fact.kind === 'append-acknowledged' ? { ...fact, confirmed: undefined } : fact];
+  });
+
 /** The fields that decide when a message arrives, and what it contains. */
 const messageFields = ({
   id,
@@ -187,11 +197,17 @@ function hashesOf(origin: Origin): readonly string[] {
   let before = createWorld(origin);
   for (let now = advanceWorldOneEvent(before); now.time <= 5000; now = advanceWorldOneEvent(now)) {
     const known = new Set(before.exchanges);
+    // Recording the order of sending makes a new object for a message that is otherwise the same.
+    const unmarked = new Set(
+      before.exchanges.filter((one) => !one.precedesAttempt).map(({ id }) => id),
+    );
     const newExchanges = now.exchanges
-      .filter((exchange) => !known.has(exchange))
+      .filter((one) => !known.has(one) && !(one.precedesAttempt && unmarked.has(one.id)))
       .map(messageFields);
     messages.update(JSON.stringify([now.time, newExchanges], sortKeys));
-    facts.update(JSON.stringify([now.time, now.event.facts], releasedFactFields));
+    facts.update(
+      JSON.stringify([now.time, withoutRestraints(now.event.facts)], releasedFactFields),
+    );
     before = now;
   }
   return [messages, facts].map((hash) => hash.digest('hex').slice(0, 16));
