@@ -1,6 +1,6 @@
 import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';
-import { shortcutKeyOf } from '../ui/shortcut-key.js';
+import { undoDirectionOf } from '../ui/shortcut-key.js';
 
 /**
  * Installs Ctrl+Z and ⌘Z for Undo, and the same keys with Shift, or Ctrl+Y, for Redo. Returns a function that removes
@@ -11,18 +11,9 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
   let hasUnsentText = false;
 
   function onKeyDown(event: KeyboardEvent): void {
-    const { key, code, ctrlKey, metaKey, altKey, shiftKey } = event;
-    if (key === 'Enter') hasUnsentText = false;
-    if (altKey || !(ctrlKey || metaKey)) return;
-    const letter = shortcutKeyOf({
-      key,
-      code,
-      altKey,
-      ctrlKey: false,
-      metaKey: false,
-    })?.toLowerCase();
-    // Accept Y only with Ctrl, because ⌘Y opens the browser's history.
-    if (letter !== 'z' && !(letter === 'y' && ctrlKey)) return;
+    if (event.key === 'Enter') hasUnsentText = false;
+    const direction = undoDirectionOf(event);
+    if (direction === null) return;
     const state = raftarium.store.getState();
     const isRunCovered =
       isRunPausedBySheet(state) ||
@@ -33,8 +24,7 @@ export function installUndoKeys(raftarium: Raftarium, page: Document = document)
     const isTyping = page.activeElement?.matches(field) === true;
     if (isRunCovered || isTyping) return;
     event.preventDefault();
-    if (shiftKey || letter === 'y') raftarium.redo();
-    else raftarium.undo();
+    raftarium[direction]();
   }
   const listeners = new AbortController();
   const options = { signal: listeners.signal };

@@ -34,3 +34,25 @@ export function shortcutKeyOf({ key, code, ctrlKey, metaKey, altKey }: KeyPress)
   if (!isNonLatin) return key;
   return /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? US_SYMBOL_BY_CODE[code] ?? key;
 }
+
+/** Returns what Ctrl+Z, ⌘Z, the same keys with Shift, or Ctrl+Y ask for, on any keyboard layout. Other keys give null. */
+export function undoDirectionOf({
+  key,
+  code,
+  ctrlKey,
+  metaKey,
+  altKey,
+  shiftKey,
+}: KeyPress & Pick<KeyboardEvent, 'shiftKey'>): 'undo' | 'redo' | null {
+  if (altKey || !(ctrlKey || metaKey)) return null;
+  const letter = shortcutKeyOf({
+    key,
+    code,
+    altKey,
+    ctrlKey: false,
+    metaKey: false,
+  })?.toLowerCase();
+  if (letter === 'z') return shiftKey ? 'redo' : 'undo';
+  // Accept Y only with Ctrl, because ⌘Y opens the browser's history.
+  return letter === 'y' && ctrlKey ? 'redo' : null;
+}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortcutKeyOf } from '../../../src/app/ui/shortcut-key.js';
+import { shortcutKeyOf, undoDirectionOf } from '../../../src/app/ui/shortcut-key.js';
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false };
 
@@ -27,4 +27,19 @@ it.each([
   ['Russian', 'з', 'KeyP', { ctrlKey: true }, null],
 ])('On a %s keyboard, %s at %s with %j counts as %s', (_, key, code, modifiers, expected) => {
   expect(shortcutKeyOf({ key, code, ...NO_MODIFIERS, ...modifiers })).toBe(expected);
+});
+
+it.each([
+  ['Ctrl+Z in Russian', 'я', 'KeyZ', { ctrlKey: true }, 'undo'],
+  ['⌘Z in Hebrew', 'ז', 'KeyZ', { metaKey: true }, 'undo'],
+  ['Ctrl+Z in German', 'z', 'KeyY', { ctrlKey: true }, 'undo'],
+  ['Ctrl+Shift+Z', 'Z', 'KeyZ', { ctrlKey: true, shiftKey: true }, 'redo'],
+  ['Ctrl+Y in Russian', 'н', 'KeyY', { ctrlKey: true }, 'redo'],
+  ['⌘Y', 'y', 'KeyY', { metaKey: true }, null],
+  ['AltGr+Z in Polish', 'ż', 'KeyZ', { ctrlKey: true, altKey: true }, null],
+  ['Z alone', 'z', 'KeyZ', {}, null],
+])('Undo and Redo read %s', (_, key, code, modifiers, direction) => {
+  expect(undoDirectionOf({ key, code, shiftKey: false, ...NO_MODIFIERS, ...modifiers })).toBe(
+    direction,
+  );
 });

@@ -1,17 +1,16 @@
+import { undoDirectionOf } from '../../../ui/shortcut-key.js';
 import type { ClassEditor } from './class-editor.js';
 
 /** Handles the keys for Undo and Redo, and ends a stretch of typing before text is overwritten. Returns a function that stops this. */
 export function listenForUndo(editor: ClassEditor, page: Document): () => void {
   function onKeyDown(event: KeyboardEvent): void {
-    const key = event.key.toLowerCase();
-    const isShortcut =
-      (event.ctrlKey && key === 'y') || ((event.ctrlKey || event.metaKey) && key === 'z');
+    const direction = undoDirectionOf(event);
     // Other fields, such as the one for a link, keep the browser's own Undo.
     const isInOtherField =
       page.activeElement?.matches(':read-write:not([data-class-text])') === true;
-    if (!isShortcut || event.altKey || isInOtherField) return;
+    if (direction === null || isInOtherField) return;
     event.preventDefault();
-    void editor.step(event.shiftKey || key === 'y' ? 'redo' : 'undo');
+    void editor.step(direction);
   }
   function beforeTyping(event: InputEvent | CompositionEvent): void {
     const { selectionStart, selectionEnd } = event.target as HTMLInputElement;
