@@ -165,6 +165,21 @@ test('A hosted class gets corrections, and can be edited and presented although 
   await expect(page.locator('.class-name')).toContainText('1/101 Mine');
 });
 
+test('A hosted class that no longer loads continues after a reload, and shows the error', async ({
+  app,
+  page,
+}) => {
+  const run = { seed: 1, title: 'Elections', end: { at: 300, title: QUESTION } };
+  let body = JSON.stringify({ raftarium: 12, name: 'Week 5', items: [{ title: run.title, run }] });
+  await page.route('**/week.json', (route) => route.fulfill({ body }));
+  await app.open('/?lesson=week.json');
+  await expect(app.headlineRegion).toContainText('Elections');
+  body = body.replace('Week 5', 'Week "5"');
+  await page.reload();
+  await expect(page.getByText('this is not valid JSON')).toBeVisible();
+  await expect(page.locator('.class-name')).toContainText('1/1 Elections');
+});
+
 test('Typed logs are added from Share, and get a typed headline', async ({ app, page }) => {
   await app.open('/#logs=1,1,2/1,1/1');
   for (const name of [words.page.share.title, words.share.addToClass(classes.defaultName(1))])

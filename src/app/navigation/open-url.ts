@@ -84,8 +84,10 @@ async function openRunFromUrlOrTab(
     await resumeClass();
     raftarium.toggleSheet(null);
   }
+  // Resuming a class can report that its hosted file no longer loads.
+  const shownProblems = problems.length > 0 ? problems : raftarium.store.getState().problems;
   const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
-  raftarium.showProblems(problems);
+  raftarium.showProblems(shownProblems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
     (await loadRecordings()).showRecordingDescription(raftarium, recording);

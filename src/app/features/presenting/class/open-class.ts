@@ -70,15 +70,19 @@ export async function openClassFromHash(raftarium: Raftarium, hash: string): Pro
   return isOpen;
 }
 
-/** Continues a class after a reload. If its hosted file has been corrected, the current item is opened again. */
+/**
+ * Continues a class after a reload. If its hosted file has been corrected, the current item is opened again. If the file
+ * no longer loads, the tab's copy continues, with the error that new visitors get.
+ */
 export async function resumeClassFromHash(raftarium: Raftarium, hash: string): Promise<void> {
   const { link, document, at } = await readHash(hash);
   if (link !== '') return resumeClass(raftarium, { document, link, url: null }, at);
   const [url, shown] = [remoteLessonUrl(), classOfTab(raftarium)];
-  const hosted = url === null ? null : classInFile(await fetchText(url));
-  if (hosted !== null && JSON.stringify(hosted) !== JSON.stringify(shown))
-    await presentClassDocument(raftarium, hosted, at, url);
+  const hosted = url === null ? null : await fetchClass(url);
+  if (hosted?.ok === true && JSON.stringify(hosted.value) !== JSON.stringify(shown))
+    await presentClassDocument(raftarium, hosted.value, at, url);
   else if (shown !== null) await resumeClass(raftarium, { document: shown, link, url }, at);
+  if (hosted?.ok === false) raftarium.showProblems(hosted.problems);
 }
 
 /** Opens a link to a class or to its hosted file in the editor. Returns false for any other text. */
@@ -117,6 +121,12 @@ async function openHostedClass(raftarium: Raftarium, url: string, at: number): P
   const file = await fetchText(url);
   if (file === undefined) raftarium.showProblems([{ kind: 'not-fetched', address: url }]);
   return file !== undefined && openClassFiles(raftarium, [file], url, at);
+}
+
+async function fetchClass(url: string): Promise<ReturnType<typeof parseClassFile>> {
+  const file = await fetchText(url);
+  if (file === undefined) return { ok: false, problems: [{ kind: 'not-fetched', address: url }] };
+  return parseClassFile(file);
 }
 
 async function fetchText(url: string): Promise<string | undefined> {
