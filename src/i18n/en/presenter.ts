@@ -70,6 +70,9 @@ export const enPresenter = {
       conflict:
         'Another tab has changed the same part, so its version was kept. Check the list for two versions of an item.',
       classDeleted: 'The class was deleted. You can restore it in My classes.',
+      classDeletedWithoutCopy: 'The class was deleted. Only Undo in this tab can bring it back.',
+      namesakeAdded:
+        'Added to My classes. You already have a class with this name, and it is unchanged.',
       classAdded: 'Added to My classes. Your other classes are unchanged.',
       classFound: 'You already have this class, so your copy was opened.',
       stopDuplicated: 'The stop was duplicated, and the copy is selected.',
@@ -103,7 +106,8 @@ export const enPresenter = {
     name: 'Name of this class',
     defaultName: (number: number) => `Class ${number}`,
     itemCount: (count: number) => `${count} ${count === 1 ? 'item' : 'items'}`,
-    onlyHere: 'Your classes are only in this browser until you save each as a file.',
+    onlyHere:
+      'Your classes are only in this browser until you save each as a file. Safari may delete them if you do not use this page for seven days.',
     notSaved: (name: string) =>
       `This browser could not store “${name}”. Save it as a file before you close this tab.`,
     create: 'New',

@@ -69,6 +69,8 @@ export const zhPresenter: PresenterWords = {
     notices: {
       conflict: '另一个标签页修改了同一处，它的版本已保留。请检查列表中是否有同一项的两个版本。',
       classDeleted: '已删除这堂课，可以在“我的备课”中恢复。',
+      classDeletedWithoutCopy: '已删除这堂课，只能在这个标签页中用“撤销”恢复。',
+      namesakeAdded: '已加入“我的备课”。你已经有一堂同名的课，它不受影响。',
       classAdded: '已加入“我的备课”，其他各堂课不受影响。',
       classFound: '你已经有这堂课，因此打开了已有的那一份。',
       stopDuplicated: '已复制这一站，并选中了副本。',
@@ -99,7 +101,8 @@ export const zhPresenter: PresenterWords = {
     name: '这堂课的名称',
     defaultName: (number) => `第 ${number} 堂课`,
     itemCount: (count) => `${count} 项`,
-    onlyHere: '保存为文件之前，每堂课都只存在于这个浏览器中。',
+    onlyHere:
+      '保存为文件之前，每堂课都只存在于这个浏览器中。如果连续七天没有使用这个页面，Safari 可能会删除它们。',
     notSaved: (name) => `浏览器无法存储“${name}”。关闭标签页之前，请先把它保存为文件。`,
     create: '新建',
     rename: '重命名',

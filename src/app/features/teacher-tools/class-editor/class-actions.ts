@@ -51,8 +51,14 @@ export function renameClass(editor: ClassEditor, typed: string): void {
   if (typed.trim() !== '') void editor.change({ ...editor.class, name: typed.trim() });
 }
 
-export const deleteClass = (editor: ClassEditor): Promise<void> =>
-  editor.change(null, { notice: 'classDeleted' });
+/** Deletes the class on the screen. No copy is kept if the class is empty, or if storage is full. */
+export function deleteClass(editor: ClassEditor): Promise<void> {
+  const { classId } = editor.place;
+  const showing = editor.change(null, { notice: 'classDeleted' });
+  const isKept = editor.library.listDeleted().some(({ id }) => id === classId);
+  if (!isKept && editor.state.notice === 'classDeleted') editor.notify('classDeletedWithoutCopy');
+  return showing;
+}
 
 /** Shows the stored class that is identical to a document, or else adds the document as a new class. */
 export function importClass(editor: ClassEditor, { name, items }: ClassDocument): Promise<void> {
@@ -62,7 +68,10 @@ export function importClass(editor: ClassEditor, { name, items }: ClassDocument)
     deepEqual(classDocumentOf(stored).items.map(parseClassItem), parsed);
   const found = editor.library.list().find(isIdentical);
   if (found === undefined)
-    return editor.addClass(asNewClass({ name: name || unusedName(editor), items }), 'classAdded');
+    return editor.addClass(
+      asNewClass({ name: name || unusedName(editor), items }),
+      namesIn(editor).includes(name) ? 'namesakeAdded' : 'classAdded',
+    );
   editor.notify('classFound');
   return editor.show({ classId: found.id });
 }

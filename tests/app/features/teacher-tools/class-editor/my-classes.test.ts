@@ -94,15 +94,36 @@ it('restores a deleted class in another tab', async () => {
   const first = await editRun();
   const classes = storedClasses(first);
   await deleteClass(first);
+  expect(first.state.notice).toBe('classDeleted');
   const second = await openTab();
   await second.addClass(second.library.listDeleted()[0]!);
   expect([storedClasses(second), second.library.listDeleted()]).toEqual([classes, []]);
 });
 
+it('keeps the ten classes that were deleted last', async () => {
+  const editor = await openTab();
+  const names = Array.from({ length: 12 }, (_, i) => `Week ${i}`);
+  const clock = vi.spyOn(Date, 'now');
+  for (const [i, name] of names.entries()) {
+    clock.mockReturnValue(Date.UTC(2026, 0, 1 + i));
+    await importClass(editor, { name, items: [LEADER] });
+    await deleteClass(editor);
+  }
+  clock.mockRestore();
+  expect(editor.library.listDeleted().map(({ stored }) => stored.name)).toEqual(
+    names.slice(2).toReversed(),
+  );
+});
+
 it('adds an opened class beside one of the same name, unless they are identical', async () => {
   const editor = await openTab();
   const versions = [LEADER, WRITE].map((item) => ({ name: 'Week 4', items: [item] }));
-  for (const version of [...versions, versions[0]!]) await importClass(editor, version);
+  const notices = [];
+  for (const version of [...versions, versions[0]!]) {
+    await importClass(editor, version);
+    notices.push(editor.state.notice);
+  }
+  expect(notices).toEqual(['classAdded', 'namesakeAdded', 'classFound']);
   expect(storedClasses(editor)).toHaveLength(2);
   expect(classDocumentOf(editor.class)).toEqual(versions[0]);
 });
@@ -152,6 +173,19 @@ describe('If storage is full', () => {
     fillStorage();
     typeAt(editor, 1, 'Who?');
     expect([typedHeadlines(await reload()), editor.library.listDeleted()]).toEqual([['Who?'], []]);
+  });
+
+  it('the notice after deleting offers only Undo, which works', async () => {
+    const editor = await editRun();
+    const classes = storedClasses(editor);
+    fillStorage();
+    await deleteClass(editor);
+    expect([editor.state.notice, editor.library.listDeleted()]).toEqual([
+      'classDeletedWithoutCopy',
+      [],
+    ]);
+    await editor.step('undo');
+    expect(storedClasses(editor)).toEqual(classes);
   });
 
   it('the tab keeps the work, and warns before closing until it has been stored', async () => {
