@@ -118,7 +118,7 @@ function badgeAt(
     BADGE_RADIUS_EM.least * em,
     Math.min(BADGE_RADIUS_EM.corner * em, box.width / 3),
   );
-  return { x: point.x, y: box.y + 0.1 * em, sign, radius };
+  return { x: point.x, y: box.y, sign, radius };
 }
 
 /** Returns the points of a line that joins two boxes. Its vertical part follows the rightmost edge of the two. */
