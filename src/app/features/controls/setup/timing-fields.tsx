@@ -18,7 +18,10 @@ const DEFAULT_TIMING: SimulationSettings = {
   entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,
 };
 
-/** The timers, the network and the seed of a draft. The children follow them, so that a chart of their effect is in view. */
+/**
+ * The timers, the network, the seed and the batch size of a draft. The children come before the batch size, so that a
+ * chart of elections is in view with the settings that affect it.
+ */
 export function TimingFields({
   draft: { settings, seed },
   onChange,
@@ -80,16 +83,6 @@ export function TimingFields({
           />
           {words.percent}
         </Setting>
-        <Setting name={words.entriesPerRequest}>
-          {words.atMost}
-          <NumberInput
-            label={words.entriesPerRequest}
-            value={entriesPerRequest}
-            limit={SETTING_LIMITS.entriesPerRequest}
-            typingLimit={SETTING_LIMITS.entriesPerRequest}
-            onChange={(value) => configure({ entriesPerRequest: value })}
-          />
-        </Setting>
         <Setting name={words.seed}>
           <NumberInput
             label={words.seed}
@@ -113,6 +106,16 @@ export function TimingFields({
         <p className="warning">{words.heartbeatTooSlow}</p>
       )}
       {children}
+      <Setting name={words.entriesPerRequest}>
+        {words.atMost}
+        <NumberInput
+          label={words.entriesPerRequest}
+          value={entriesPerRequest}
+          limit={SETTING_LIMITS.entriesPerRequest}
+          typingLimit={SETTING_LIMITS.entriesPerRequest}
+          onChange={(value) => configure({ entriesPerRequest: value })}
+        />
+      </Setting>
     </section>
   );
 }
