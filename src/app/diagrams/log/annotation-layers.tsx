@@ -80,7 +80,7 @@ function EventBadges({ badges, frames, emptySlots, isLatest }: EventAnnotations)
     <g className="phase badges" ref={ref}>
       {emptySlots.map(({ x, y, width, height }) => (
         <g key={`${x} ${y}`} className="empty-slot">
-          <rect x={x + 2.5} y={y + 0.5} width={width - 5} height={height - 1} rx="5" />
+          <rect x={x + 2.5} y={y + 0.5} width={Math.max(0, width - 5)} height={height - 1} rx="5" />
           {width >= SLOT_WORD_EM * em && (
             <text x={x + width / 2} y={y + height / 2} dy="0.35em" textAnchor="middle">
               {noEntry}
@@ -94,7 +94,7 @@ function EventBadges({ badges, frames, emptySlots, isLatest }: EventAnnotations)
           className="checked-frame"
           x={box.x + 0.5}
           y={box.y - 1}
-          width={box.width - 1}
+          width={Math.max(0, box.width - 1)}
           height={box.height + 2}
           rx="3"
         />
