@@ -56,6 +56,11 @@ export async function findCutOffParts(
       const has = (selector: string) => find(selector) !== null;
       const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
       const press = (key: string) => document.dispatchEvent(new KeyboardEvent('keydown', { key }));
+      /** A strip with one line for its result leaves out the sender's part, whole, if that line has no room for it. */
+      const isLeftOut = (part: Element) =>
+        part.matches('.strip-result > .at-sender') &&
+        getComputedStyle(part.parentElement!).overflow === 'hidden' &&
+        part.getBoundingClientRect().top > part.parentElement!.getBoundingClientRect().bottom - 1;
       // oxlint-enable unicorn/consistent-function-scoping
       const cutOff: string[] = [];
       let places = 0;
@@ -83,7 +88,7 @@ export async function findCutOffParts(
         const main = find('.page > main')!;
         const found = parts.flatMap(([part, region]) =>
           [...document.querySelectorAll(part)]
-            .filter((element) => element.checkVisibility())
+            .filter((element) => element.checkVisibility() && !isLeftOut(element))
             .map((element) => {
               const room = element.closest(region)!.getBoundingClientRect();
               const { top, bottom, right } = element.getBoundingClientRect();

@@ -126,7 +126,11 @@ function StripResult({ message }: Pick<Props, 'message'>): Markup {
   const { atReceiver, atSender } = stripResultOf(message, { strip, verdicts });
   const details = (...parts: readonly (string | undefined)[]): Markup => (
     <span className="strip-details">
-      {withNonBreakingPhrases(parts.filter((part) => part !== undefined).join(strip.separator))}
+      {parts
+        .filter((part) => part !== undefined)
+        .map((part, i) => (
+          <span key={part}>{withNonBreakingPhrases(i === 0 ? part : strip.separator + part)}</span>
+        ))}
     </span>
   );
   return (
