@@ -1,10 +1,6 @@
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { TimedCommand } from '../simulation/command.js';
-import {
-  DEFAULT_ENTRIES_PER_REQUEST,
-  DEFAULT_SETTINGS,
-  SETTING_LIMITS,
-} from '../simulation/settings.js';
+import { DEFAULTS_WITH_BATCH_SIZE, SETTING_LIMITS } from '../simulation/settings.js';
 import type { InitialDisk, Origin } from '../simulation/world.js';
 import {
   commandsAndViewValidatorFor,
@@ -116,8 +112,10 @@ function canonicalOrigin({
   uneditedReplay,
   agenda = [],
 }: Origin): Origin {
-  const defaults = { ...DEFAULT_SETTINGS, entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST };
-  const changed = withoutDefaults(defaults, { ...defaults, ...settings });
+  const changed = withoutDefaults(DEFAULTS_WITH_BATCH_SIZE, {
+    ...DEFAULTS_WITH_BATCH_SIZE,
+    ...settings,
+  });
   const rest: Omit<Origin, 'seed'> = {
     nodes,
     preset,

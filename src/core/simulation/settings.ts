@@ -33,6 +33,12 @@ export const DEFAULT_SETTINGS: SimulationSettings = {
   loss: 0,
 };
 
+/** The defaults with the batch size, which a run's settings otherwise leave out. */
+export const DEFAULTS_WITH_BATCH_SIZE: SimulationSettings = {
+  ...DEFAULT_SETTINGS,
+  entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,
+};
+
 /** Lowest and highest value of each setting. */
 export const SETTING_LIMITS = {
   nodes: [1, 9],

@@ -3,6 +3,7 @@ import type { PropsWithChildren, ReactNode } from 'react';
 import {
   DEFAULT_ENTRIES_PER_REQUEST,
   DEFAULT_SETTINGS,
+  DEFAULTS_WITH_BATCH_SIZE,
   SETTING_LIMITS,
   type NumberRange,
   type SimulationSettings,
@@ -12,11 +13,6 @@ import { NumberInput, useClusterSetupWords } from './number-field.js';
 import type { SetupDraftProps } from './setup-draft.js';
 
 const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
-
-const DEFAULT_TIMING: SimulationSettings = {
-  ...DEFAULT_SETTINGS,
-  entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,
-};
 
 /**
  * The timers, the network, the seed and the batch size of a draft. The children come before the batch size, so that a
@@ -41,7 +37,11 @@ export function TimingFields({
       <header className="row spread">
         <h2 className="section-title">{words.timing}</h2>
         {!isDefault && (
-          <button type="button" className="plain" onClick={() => configure(DEFAULT_TIMING)}>
+          <button
+            type="button"
+            className="plain"
+            onClick={() => configure(DEFAULTS_WITH_BATCH_SIZE)}
+          >
             {words.reset}
           </button>
         )}
