@@ -33,6 +33,7 @@ import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
 import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
+import { deepEqual } from '../../../core/util/paged-array.js';
 import type { Fold } from './folds.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
@@ -87,10 +88,7 @@ function holdsBack(before: World, moment: Moment): boolean {
   );
   // The reply to an equal request is still on its way, or was lost.
   const isAgain = (other: Exchange): boolean =>
-    other.id !== id &&
-    other.to === to &&
-    other.reply !== null &&
-    JSON.stringify(other.request) === JSON.stringify(request);
+    other.id !== id && other.to === to && other.reply !== null && deepEqual(other.request, request);
   return isSurprising && !before.exchanges.some(isAgain);
 }
 
