@@ -125,7 +125,7 @@ function StripResult({ message }: Pick<Props, 'message'>): Markup {
   const { from, to } = message.exchange;
   const { atReceiver, atSender } = stripResultOf(message, { strip, verdicts });
   const details = (...parts: readonly (string | undefined)[]): Markup => (
-    <span className="strip-details">
+    <span>
       {parts
         .filter((part) => part !== undefined)
         .map((part, i) => (

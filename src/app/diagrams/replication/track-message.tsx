@@ -6,6 +6,7 @@ import { rightClickProps } from '../../ui/right-click-props.js';
 import { messageVerbPhrase } from '../message-text/message-descriptions.js';
 import { hasPositiveReply, senderAndReceiver } from '../message-text/message-labels.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
+import { asInFlight } from '../stage/messages/messages-in-flight.js';
 import { Envelope } from './envelope.js';
 import type { MessageForm } from './message-forms.js';
 
@@ -17,11 +18,6 @@ export interface TrackGeometry {
   /** Returns the position of the owner's entry in px, from the track's left end. */
   readonly offsetOfEntry: (index: number) => { readonly x: number; readonly y: number };
 }
-
-export const asInFlight = (exchange: Exchange): Exchange => ({
-  ...exchange,
-  phase: exchange.reply === null ? 'request' : 'reply',
-});
 
 export function envelopeProps(
   exchange: Exchange,

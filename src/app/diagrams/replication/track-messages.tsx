@@ -19,13 +19,13 @@ import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useHighlightAnimation } from '../../ui/use-highlight.js';
 import { labelVocabularyOf } from '../stage/messages/label-vocabulary.js';
 import { isHeartbeat } from '../stage/messages/message-glyphs.js';
-import { isConnectionError } from '../stage/messages/messages-in-flight.js';
+import { asInFlight, isConnectionError } from '../stage/messages/messages-in-flight.js';
 import { isQueued, queueStateAt } from '../stage/messages/queued-messages.js';
 import { formatMessageLabel } from '../stage/messages/step-messages.js';
 import { Envelope } from './envelope.js';
 import { messageFormsOf, type MessageForm } from './message-forms.js';
 import { chooseMessageForms, spreadMessages } from './track-layout.js';
-import { asInFlight, envelopeProps, TrackMessage, type TrackGeometry } from './track-message.js';
+import { envelopeProps, TrackMessage, type TrackGeometry } from './track-message.js';
 import { useReplicationWords } from './words.js';
 
 const NO_EXCHANGES: readonly Exchange[] = [];

@@ -62,6 +62,12 @@ export const drawnScaleOf = ({ part }: StageMessage): number => (part === 'unrel
 export const isSameMessage = (a: Exchange, b: Exchange): boolean =>
   a.id === b.id && a.phase === b.phase;
 
+/** Returns an exchange with its latest message in flight, so that a lost one can still be drawn. */
+export const asInFlight = (exchange: Exchange): Exchange => ({
+  ...exchange,
+  phase: exchange.reply === null ? 'request' : 'reply',
+});
+
 /** Returns the exchanges to draw. A lost message stays crossed out on its link for as long as it is the subject. */
 export function withLostMessages(
   exchanges: readonly Exchange[],
@@ -69,7 +75,7 @@ export function withLostMessages(
 ): readonly Exchange[] {
   return exchanges.map((exchange) => {
     if (exchange.phase !== 'silent' || exchange.lost === null) return exchange;
-    const lost: Exchange = { ...exchange, phase: exchange.reply === null ? 'request' : 'reply' };
+    const lost = asInFlight(exchange);
     return ofSubject.some((one) => isSameMessage(one, lost)) ? lost : exchange;
   });
 }
