@@ -28,7 +28,7 @@ interface Failure {
   readonly elections: readonly OpenElection[];
 }
 
-/** The reasons for refusing a vote, the most instructive first. */
+/** The reasons for refusing a vote. A loss names the most frequent one, and of equally frequent ones the first. */
 const REFUSAL_REASONS = ['log-behind', 'has-leader', 'already-voted', 'stale-term'] as const;
 
 /** A late refusal belongs to one of this many latest outcomes. */
@@ -182,17 +182,31 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
     const isRepeat = (activity.repetitions.elections[candidate] ?? 0) > 1;
     return { ...loss, reason: missingMajorityOf(world, node), isRepeat };
   }
-  const reason = REFUSAL_REASONS.find((one) => refusals.some((refusal) => refusal.reason === one));
-  if (reason === undefined) return { ...loss, reason: 'too-few-votes', absent: [] };
-  const ahead = silent.filter((one) => canStillWin && wouldRefuseLog(world, one.node, node));
-  const isFinal =
-    canStillWin && isOutvoted(node, [...votersOf(refusals), ...ahead.map(({ id }) => id)]);
-  return {
-    ...loss,
+  const byReason = REFUSAL_REASONS.map((reason) => ({
     reason,
     refusals: refusals.filter((refusal) => refusal.reason === reason),
-    absent: isFinal ? [] : absent,
-  };
+  }));
+  const main = byReason.toSorted((a, b) => b.refusals.length - a.refusals.length)[0]!;
+  if (main.refusals.length === 0) return { ...loss, reason: 'too-few-votes', absent: [] };
+  if (!canStillWin) return { ...loss, ...main };
+  // A server is missed only if its vote could have changed the result.
+  const opposed = world.servers
+    .filter(
+      (one) =>
+        isPledgedElsewhere(one.node, node) ||
+        (silent.includes(one) && wouldRefuseLog(world, one.node, node)),
+    )
+    .map(({ id }) => id);
+  const isFinal = isOutvoted(node, [...votersOf(refusals), ...opposed]);
+  return { ...loss, ...main, absent: isFinal ? [] : absent };
+}
+
+/** True if a candidate lacks a voter's vote, and the voter is in a later term or has voted for a rival. */
+function isPledgedElsewhere(voter: RaftNode, { id, candidacy }: RaftNode): boolean {
+  if (candidacy === null || candidacy.granted.includes(voter.id)) return false;
+  return voter.currentTerm === candidacy.term
+    ? (voter.votedFor ?? id) !== id
+    : voter.currentTerm > candidacy.term;
 }
 
 /** True if a voter would refuse a candidate because of its log. Recordings use a negative term for an unknown log. */

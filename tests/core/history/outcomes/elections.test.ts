@@ -126,6 +126,18 @@ describe('A lost election', () => {
     expect(losses.some(isRefusedCandidate)).toBe(absent.length === 0);
   });
 
+  it('does not blame a crashed server if the others are in a later term', () => {
+    const later = [crash('S5'), timeOut('S2'), 50, timeOut('S1'), 50, crash('S2')];
+    const moment = playWithLeader([...later, restart('S5'), timeOut('S5'), 10], FIVE);
+    expect(lossesOf(moment)).toMatchObject([{ reason: 'stale-term', absent: [] }]);
+  });
+
+  it('does not blame a crashed server that has voted for a rival', () => {
+    const voted = [crash('S3'), timeOut('S2'), 50, crash('S1')];
+    const moment = playWithLeader([...voted, restart('S3'), timeOut('S3'), 10]);
+    expect(lossesOf(moment)).toMatchObject([{ reason: 'already-voted', absent: [] }]);
+  });
+
   it('can be a pre-vote, which is no outcome of its term', () => {
     const moves = [50, timeOut('S3'), 30];
     const moment = playWithLeader(moves, { capabilities: ['pre-vote'] });
