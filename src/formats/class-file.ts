@@ -9,6 +9,7 @@ import {
   mergeValidators,
   objectValidator,
   optionalFieldsValidator,
+  ownField,
   throwUnexpectedValue,
   throwValidationProblems,
   tryValidate,
@@ -22,6 +23,7 @@ import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
 import { LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
+import type { DoubleTitle, LoadWarnings } from '../teaching/scenarios/load-warnings.js';
 import { parseScenario } from '../teaching/scenarios/scenario-document.js';
 import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';
 import {
@@ -37,25 +39,59 @@ import {
 import { MAX_RUN_FILE_BYTES, hasClassFields, parseVersionedJson } from './run-file.js';
 
 const CLASS_FILE_VERSION = 12;
+/** From this version on, a run with stops or steps takes its title from its item. */
+const ONE_TITLE_VERSION = 13;
 const MAX_CLASS_ITEMS = 1000;
+
+/** Returns the fields of an item's run, if that can take its title from the item. A challenge needs its own. */
+function runWithPagesOf(item: ClassItem): Record<string, unknown> | null {
+  const run = 'run' in item && isJsonObject(item.run) ? { ...item.run } : {};
+  return ('end' in run || 'steps' in run) && !('challenge' in run) ? run : null;
+}
+
+function withoutSecondTitle(item: ClassItem): ClassItem {
+  const { title: own, ...run } = runWithPagesOf(item) ?? {};
+  return own !== undefined && own === item.title ? { title: own as string, run } : item;
+}
+
+function withTitleInRun(item: ClassItem): ClassItem {
+  const run = runWithPagesOf(item);
+  return run !== null && 'run' in item ? { ...item, run: { title: item.title, ...run } } : item;
+}
+
+/** Lists the items whose run has a title that differs from the item's. */
+const listDoubleTitles = (items: readonly ClassItem[]): readonly DoubleTitle[] =>
+  items.flatMap((item) => {
+    if (!('run' in item) || !isJsonObject(item.run)) return [];
+    const ofRun = ownField(item.run, 'title');
+    return typeof ofRun === 'string' && ofRun !== item.title ? { ofItem: item.title, ofRun } : [];
+  });
 
 /** Formats a class as JSON. It is indented, unless the file would then be too large to open. */
 export function formatClassFile({ name, items }: ClassDocument): string {
-  const json = { raftarium: CLASS_FILE_VERSION, name, items };
+  const raftarium = items.some((item) => 'run' in item) ? ONE_TITLE_VERSION : CLASS_FILE_VERSION;
+  const json = { raftarium, name, items: items.map(withoutSecondTitle) };
   const readable = `${JSON.stringify(json, null, 2)}\n`;
   return new Blob([readable]).size <= MAX_RUN_FILE_BYTES ? readable : JSON.stringify(json);
 }
 
 /** Reads a file's text. Never throws. */
-export function parseClassFile(text: string): ValidationResult<ClassDocument> {
+export function parseClassFile(
+  text: string,
+): ValidationResult<ClassDocument> & Pick<LoadWarnings, 'doubleTitles'> {
   const parsed = parseVersionedJson(text, text.length);
   if (!parsed.ok) return parsed;
-  return tryValidate((ctx) => {
+  const result = tryValidate((ctx) => {
     if (!hasClassFields(parsed.value)) throwValidationProblems({ kind: 'not-a-class' });
     checkRunFileVersion(parsed.value);
-    const { name, items } = fileValidator(parsed.value, '', ctx);
-    return { name, items };
+    return fileValidator(parsed.value, '', ctx);
   });
+  if (!result.ok) return result;
+  const { raftarium, name, items } = result.value;
+  if (raftarium >= ONE_TITLE_VERSION)
+    return { ...result, value: { name, items: items.map(withTitleInRun) } };
+  const doubleTitles = listDoubleTitles(items);
+  return { ...result, value: { name, items }, ...(doubleTitles.length > 0 && { doubleTitles }) };
 }
 
 export const parseClassItem = (value: unknown): ValidationResult<ClassItem> =>

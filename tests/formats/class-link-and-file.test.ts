@@ -30,6 +30,28 @@ describe('The file of a class', () => {
     expect(parseClassFile(formatClassFile(CLASS))).toEqual({ ok: true, value: CLASS });
   });
 
+  const withStops = (title: string) => ({
+    title: 'Election',
+    run: { raftarium: 11, seed: 1, title, end: { at: 300, explains: 'result' } },
+  });
+
+  it('holds a title once, so that one correction changes the list and the title page', () => {
+    const file = formatClassFile({ name: 'A', items: [withStops('Election')] });
+    expect(file.match(/Election|"raftarium": 13/g)).toEqual(['"raftarium": 13', 'Election']);
+    expect(parseClassFile(file.replace('Election', 'Wahl'))).toMatchObject({
+      value: { items: [{ title: 'Wahl', run: { title: 'Wahl' } }] },
+    });
+  });
+
+  it('reports two different titles in version 12, and keeps both through saving', () => {
+    expect(problemsOf({ items: [withStops('Election')] })).not.toHaveProperty('doubleTitles');
+    const read = problemsOf({ items: [withStops('Elektion')] });
+    expect(read.doubleTitles).toEqual([{ ofItem: 'Election', ofRun: 'Elektion' }]);
+    expect(read.ok && parseClassFile(formatClassFile(read.value))).toMatchObject({
+      value: { items: [withStops('Elektion')] },
+    });
+  });
+
   it.each([
     [{ items: [{ scenario: 'figure-88' }] }, { path: 'items[0].scenario', nearest: 'figure-8' }],
     [{ items: [{ title: 'A', run: { seed: 'x' } }] }, { path: 'items[0].run.seed' }],

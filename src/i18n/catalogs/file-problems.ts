@@ -95,10 +95,11 @@ export function formatFileWarnings(
   notes: LoadWarnings,
   words: FileProblemWords,
 ): readonly string[] {
-  const { ignored, difference, garbled = null, faults = [], disks = [] } = notes;
+  const { ignored, difference, garbled = null, faults = [], disks = [], doubleTitles = [] } = notes;
   const unknown = ignored.filter(({ newer }) => newer === undefined);
   return [
     ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
+    ...doubleTitles.map(({ ofItem, ofRun }) => words.doubleTitle(ofItem, ofRun)),
     ...(unknown.length === 0 ? [] : [formatIgnoredFields(unknown, words)]),
     ...ignored.flatMap(({ path, newer }) =>
       newer === undefined

@@ -58,6 +58,8 @@ export const enFileProblems = {
     }`,
   garbled: (line: number, column: number) =>
     `Line ${line}, column ${column}: this character cannot be read. Save the file as UTF-8, and open it again.`,
+  doubleTitle: (ofItem: string, ofRun: string) =>
+    `An item has two titles in this file: “${ofItem}” in the list of items, and “${ofRun}” in its run. Both were kept.`,
   newer: (version: number) =>
     `This run was saved by a newer version of Raftarium (file version ${version}). Open it in that version.`,
   tooLarge: (max: string) => `This is too large to open: the limit is ${max}.`,

@@ -46,6 +46,8 @@ export const zhFileProblems: FileProblemWords = {
     }`,
   garbled: (line, column) =>
     `第 ${line} 行第 ${column} 列：这个字符无法识别。请把文件另存为 UTF-8，再重新打开。`,
+  doubleTitle: (ofItem, ofRun) =>
+    `文件中有一项带有两个标题：列表里是“${ofItem}”，运行记录里是“${ofRun}”。两个都已保留。`,
   newer: (version) =>
     `这份记录由较新版本的 Raftarium 保存（格式版本 ${version}），请用新版本打开。`,
   tooLarge: (max) => `内容过大，超过了 ${max} 的上限，无法打开。`,

@@ -98,8 +98,8 @@ async function playOne(
 ): Promise<number> {
   const found = await findScenario(name);
   if (!('items' in found)) return playFound(name, found, until, asTrace, { out, err });
-  const { items, ignored = [], garbled = null } = found;
-  printNotes(name, { ignored, garbled, difference: null }, err);
+  const { items, ignored = [], garbled = null, doubleTitles } = found;
+  printNotes(name, { ignored, garbled, doubleTitles, difference: null }, err);
   const codes = items.map((item, i) => {
     if (!asTrace) out(JSON.stringify({ item: i + 1, kind: kindOfItem(item), title: item.title }));
     const { document } = contentOfItem(item);
@@ -299,7 +299,9 @@ async function findScenario(
   const garbled = findUndecodableCharacter(text);
   if (!looksLikeClassFile(text)) return { ...toLookup(parseRunFile(text, size)), garbled };
   const parsed = parseClassFile(text);
-  return parsed.ok ? { ...parsed.value, ignored: parsed.ignored ?? [], garbled } : toLookup(parsed);
+  if (!parsed.ok) return toLookup(parsed);
+  const { value, ignored = [], doubleTitles } = parsed;
+  return { ...value, ignored, garbled, doubleTitles };
 }
 
 const toLookup = (parsed: ValidationResult<ScenarioDocument>): ScenarioLookup =>

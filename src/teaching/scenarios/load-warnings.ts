@@ -4,6 +4,12 @@ import type { ReplayEventCountMismatch } from '../../core/history/saved-run-repl
 import type { LessonStepProblem } from './validate-lesson.js';
 import type { DiskProblem } from '../../core/safety/disk-problems.js';
 
+/** The two titles of one item in a class file. */
+export interface DoubleTitle {
+  readonly ofItem: string;
+  readonly ofRun: string;
+}
+
 /** Warnings about a file or link that could be opened nevertheless. */
 export interface LoadWarnings {
   readonly ignored: readonly IgnoredField[];
@@ -11,6 +17,7 @@ export interface LoadWarnings {
   /** The first character that could not be decoded. */
   readonly garbled?: LineAndColumn | null;
   readonly disks?: readonly DiskProblem[];
+  readonly doubleTitles?: readonly DoubleTitle[] | undefined;
   /** Problems with the steps of a lesson. */
   readonly faults?: readonly LessonStepProblem[];
 }

@@ -49,8 +49,9 @@ export async function openClassFiles(
   else if (!(await presentClassDocument(raftarium, documents[0]!, at, url))) return false;
   const ignored = results.flatMap((result) => result.ignored ?? []);
   const garbled = texts.map(findUndecodableCharacter).find(Boolean) ?? null;
-  if (ignored.length > 0 || garbled !== null)
-    raftarium.setLoadNotes({ ignored, garbled, difference: null });
+  const doubleTitles = results.flatMap((result) => result.doubleTitles ?? []);
+  if (ignored.length + doubleTitles.length > 0 || garbled !== null)
+    raftarium.setLoadNotes({ ignored, garbled, doubleTitles, difference: null });
   return true;
 }
 
