@@ -11,6 +11,27 @@ const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 const headlineField = (page: Page): Locator => page.getByRole('textbox', { name: editor.headline });
 
+test('Keys that follow Undo at once go into the restored text', async ({ app, page }) => {
+  const stops = await addCrashOfLeader(app);
+  await expect(page.getByLabel(words.presenter.ownItem.title, { exact: true })).toBeFocused();
+  await page.keyboard.type('Mine');
+  await expect(page.getByLabel(words.presenter.ownItem.title, { exact: true })).toHaveValue('Mine');
+  const headline = page.getByRole('textbox', { name: words.presenter.editor.headline });
+  await stops.nth(1).click();
+  const generated = await headline.inputValue();
+  await headline.fill('Oops');
+  // Undo returns to the edited stop, and the field keeps the focus.
+  await stops.nth(2).click();
+  await headline.evaluate((field: HTMLElement) => {
+    field.focus();
+    field.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true, bubbles: true }));
+    document.execCommand('insertText', false, '!');
+  });
+  await page.keyboard.type(' Why?');
+  await expect(headline).toHaveValue(`${generated}! Why?`);
+  await expect(page.locator('.class-editor-items li')).toHaveCount(1);
+});
+
 test('A typed headline shows at once, and survives a reload, presenting and a second tab', async ({
   app,
   page,

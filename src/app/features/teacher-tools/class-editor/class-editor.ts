@@ -48,6 +48,10 @@ interface EditorState {
   /** The store that has the selected item open; null while it loads. */
   readonly scratch: Raftarium | null;
   readonly notice: EditorNotice | null;
+  /** The ID of an item that was just added, until its title has been selected for typing. */
+  readonly itemToName: string | null;
+  /** The number of Undo and Redo steps whose result the fields do not show yet. */
+  readonly pendingSteps: number;
 }
 
 interface ChangeOptions extends Partial<Pick<EditorPlace, 'itemId' | 'stop'>> {
@@ -61,6 +65,8 @@ export class ClassEditor {
     selected: undefined,
     scratch: null,
     notice: null,
+    itemToName: null,
+    pendingSteps: 0,
   }));
   readonly page: Raftarium;
   readonly library: ClassLibrary;
@@ -158,7 +164,12 @@ export class ClassEditor {
     const result = this.history.step(direction, this.library);
     if (result === null) return;
     this.notify(result.hasConflict ? 'conflict' : { direction, className: result.className });
-    await this.show(result.place);
+    this.store.setState(({ pendingSteps }) => ({ pendingSteps: pendingSteps + 1 }));
+    try {
+      await this.show(result.place);
+    } finally {
+      this.store.setState(({ pendingSteps }) => ({ pendingSteps: pendingSteps - 1 }));
+    }
   }
 
   notify(notice: EditorNotice | null): void {

@@ -1,6 +1,11 @@
 import { undoDirectionOf } from '../../../ui/shortcut-key.js';
 import type { ClassEditor } from './class-editor.js';
 
+const DIRECTIONS_OF_MENU: Readonly<Partial<Record<string, 'undo' | 'redo'>>> = {
+  historyUndo: 'undo',
+  historyRedo: 'redo',
+};
+
 /** Handles the keys for Undo and Redo, and ends a stretch of typing before text is overwritten. Returns a function that stops this. */
 export function listenForUndo(editor: ClassEditor, page: Document): () => void {
   function onKeyDown(event: KeyboardEvent): void {
@@ -13,7 +18,14 @@ export function listenForUndo(editor: ClassEditor, page: Document): () => void {
     void editor.step(direction);
   }
   function beforeTyping(event: InputEvent | CompositionEvent): void {
-    const { selectionStart, selectionEnd } = event.target as HTMLInputElement;
+    const field = event.target as HTMLInputElement;
+    const direction = 'inputType' in event ? DIRECTIONS_OF_MENU[event.inputType] : undefined;
+    // The browser's own history of a field could bring in the text of another stop.
+    if (direction !== undefined && field.matches('[data-class-text]')) {
+      event.preventDefault();
+      return void editor.step(direction);
+    }
+    const { selectionStart, selectionEnd } = field;
     const isComposing = 'isComposing' in event && event.isComposing;
     if (selectionStart !== selectionEnd && !isComposing) editor.history.endTyping();
   }

@@ -1,4 +1,5 @@
-import { useState, useEffect, useRef, type ChangeEvent } from 'react';
+import { useState, useEffect, useLayoutEffect, useRef, type ChangeEvent } from 'react';
+import { useStore } from 'zustand';
 import { textDirectionOf, type TextDirection } from '../../../ui/text-direction.js';
 import type { ClassEditor } from './class-editor.js';
 
@@ -14,6 +15,9 @@ interface FieldProps {
   readonly onChange: (event: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => void;
   readonly onBlur: () => void;
 }
+
+const withInputAtEnd = (text: string, { inputType, data }: InputEvent): string =>
+  inputType === 'deleteContentBackward' ? text.replace(/.$/su, '') : text + (data ?? '');
 
 /**
  * Returns the props of a field that saves each keystroke. While the user types, it shows their text instead of the saved
@@ -35,19 +39,30 @@ export function useTypedText(
     [editor],
   );
   const lastInputAt = useRef(0);
+  function enter(entered: string): void {
+    // A generated text can exceed the limit, which browsers do not enforce while it is being shortened.
+    const text = entered.slice(0, maxLength);
+    editor.type(() => save(text));
+    setTyped(text);
+    if (text.length === maxLength) editor.notify('textFull');
+  }
+  // After Undo, the field shows the old text until the item has been reopened. Keys wait for the restored text.
+  const waitingInputs = useRef<InputEvent[]>([]);
+  const isRestored = useStore(editor.store, ({ pendingSteps }) => pendingSteps === 0);
+  useLayoutEffect(() => {
+    if (isRestored && waitingInputs.current.length > 0)
+      enter(waitingInputs.current.splice(0).reduce(withInputAtEnd, saved));
+  });
   return {
     'data-class-text': true,
     value: typed !== null && ['', saved.trim()].includes(typed.trim()) ? typed : saved,
     dir: textDirectionOf(saved),
     maxLength,
-    onChange({ target, timeStamp }) {
-      // A generated text can exceed the limit, which browsers do not enforce while it is being shortened.
-      const text = target.value.slice(0, maxLength);
+    onChange({ target, timeStamp, nativeEvent }) {
       if (timeStamp - lastInputAt.current > TYPING_PAUSE_MS) editor.history.endTyping();
       lastInputAt.current = timeStamp;
-      editor.type(() => save(text));
-      setTyped(text);
-      if (text.length === maxLength) editor.notify('textFull');
+      if (editor.state.pendingSteps > 0) waitingInputs.current.push(nativeEvent as InputEvent);
+      else enter(target.value);
     },
     onBlur() {
       setTyped(null);
