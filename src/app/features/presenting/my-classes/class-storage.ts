@@ -5,6 +5,7 @@ import {
 } from '../../../../core/history/json-validators.js';
 import {
   HISTORY_KEY_PREFIX,
+  readStoredFields,
   storedKeys,
   writeStored,
 } from '../../../store/util/browser-storage.js';
@@ -37,9 +38,21 @@ export function loadStoredClass(id: string): StoredClass | null {
   );
 }
 
+/** Returns when a class was last changed, in ms since 1970, or null if it is as it was added. */
+export function loadChangeTime(id: string): number | null {
+  const { changedAt } = readStoredFields('local', CLASS_KEY_PREFIX + id);
+  return typeof changedAt === 'number' ? changedAt : null;
+}
+
 /** Saves a class, or deletes it if it is null. Returns false if the browser refuses. */
-export const saveStoredClass = (id: string, stored: StoredClass | null): boolean =>
-  writeStored('local', CLASS_KEY_PREFIX + id, stored ?? undefined);
+export function saveStoredClass(id: string, stored: StoredClass | null): boolean {
+  const changeTime = loadClassIds().includes(id) && { changedAt: Date.now() };
+  return writeStored(
+    'local',
+    CLASS_KEY_PREFIX + id,
+    stored ? { ...stored, ...changeTime } : undefined,
+  );
+}
 
 /** Returns the last version of each recently deleted class, newest first. It may have been restored since. */
 export const loadDeletedClasses = (): readonly ListedClass[] =>

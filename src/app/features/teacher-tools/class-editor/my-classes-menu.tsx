@@ -9,7 +9,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { OpenFileButton } from '../../explore/open-files/open-file-button.js';
 import { openPastedClassLink } from '../../presenting/class/open-class.js';
-import type { ListedClass } from '../../presenting/my-classes/class-storage.js';
+import { loadChangeTime, type ListedClass } from '../../presenting/my-classes/class-storage.js';
 import { timeOfId } from '../../presenting/my-classes/stored-class.js';
 import { createClass, deleteClass, duplicateClass } from './class-actions.js';
 import type { ClassEditor } from './class-editor.js';
@@ -25,17 +25,17 @@ interface Props {
 
 /** Lists the classes in this browser, with the ways to add and remove one. */
 export function MyClassesMenu({ editor, onClose, onRename }: Props): Markup {
-  const words = useLocalizedCatalog(presenterWords).classes;
+  const {
+    classes: words,
+    editor: { separator },
+  } = useLocalizedCatalog(presenterWords);
   const shown = useStore(editor.store, (state) => state.shown);
   const [classes, deleted] = [editor.library.list(), editor.library.listDeleted()];
-  /** Two versions of a class can have the same name, so their dates tell them apart. */
   function captionOf({ id, stored }: ListedClass): string {
-    const hasNamesake = classes.some(
-      (other) => other.id !== id && other.stored.name === stored.name,
-    );
-    return hasNamesake && timeOfId(id) > 0
-      ? words.added(new Date(timeOfId(id)))
-      : words.itemCount(stored.order.length);
+    const changedAt = loadChangeTime(id);
+    const time = new Date(changedAt ?? timeOfId(id));
+    const date = time.getTime() > 0 ? words[changedAt === null ? 'added' : 'changed'](time) : [];
+    return [words.itemCount(stored.order.length), date].flat().join(separator);
   }
   function perform(action: () => unknown): void {
     onClose();
