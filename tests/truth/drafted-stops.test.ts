@@ -18,13 +18,12 @@ import {
   openAsItem,
   openItemNamed,
   openMovesAsItem,
-  originOfLogs,
   statesAtStops,
   textAtStop,
   TIMER_RACE,
   VOTE_SURVIVES_RESTART,
-  type StagedMove,
 } from '../support/drafted-class.js';
+import { originOfLogs, type StagedMove } from '../support/staged-run.js';
 import { crash, heal, isolate, restart, timeOut, write } from '../support/short-runs.js';
 import { findFalseStateNotes } from './stop-state-notes.js';
 
@@ -179,7 +178,7 @@ const STAGED: readonly [string, readonly StagedMove[], Partial<Origin>, RegExp][
     'typed logs',
     [crash('S2'), restart('S2'), timeOut('S1'), 150, write(1)],
     originOfLogs('1,1,3,3/1,1,3,3/1,2,2'),
-    /is in term 3.*logs differ.*nextIndex.*All older/,
+    /is in term 3.*rejects.*nextIndex.*All older/,
   ],
 ];
 

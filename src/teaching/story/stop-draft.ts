@@ -1,31 +1,25 @@
 /*
- * Chooses the stops of a run: actions, outcomes, decisive deliveries by hand, rival candidates, the first refusal of each
- * kind, the causes of the first election, write and repair, and the cluster's last change.
+ * Chooses the stops of a run. Every action and outcome gets one. So does the first decision of each kind, and every
+ * decision about a message that was delivered or delayed by hand. `withoutRepeats` then removes the stops that add nothing.
  */
 import { isAtNews } from '../../core/history/activity.js';
 import { ageOf } from '../../core/history/event-age.js';
-import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import { isOutcomeInTitle } from '../episodes/episode.js';
-import { findLatestAction, QUICK_REPEAT_MS } from '../episodes/latest-action.js';
-import { isAction, recentFacts } from '../explain/recent-facts.js';
-import { findCauses, mechanismsOf } from './outcome-causes.js';
-import { canShareStop } from './stop-notes.js';
+import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
+import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { isOutcomeInTitle } from '../episodes/episode.js';
+import { findLatestAction, QUICK_REPEAT_MS } from '../episodes/latest-action.js';
 import { rolesAndLogsOf } from '../scenarios/outcome-time.js';
 import type { StopExplanation } from '../scenarios/scenario-stops.js';
-import { HandDeliveries, refusalKindOf } from './hand-deliveries.js';
-import { rivalsNoteOf, trailNoteOf } from './server-notes.js';
-import { areSimilarEvents } from './similar-events.js';
+import { decisionKindsAt } from './decision-kinds.js';
+import { actionsAt, isAtFault } from './faults.js';
+import { areSimilarStops, withoutRepeats, type DraftedStop } from './repeated-stops.js';
+import { trailNoteOf } from './server-notes.js';
 import { listSettingsOfInstant } from './staged-settings.js';
-import { findTieBreak } from '../episodes/election-cause.js';
-
-/** The number of recent events with news among which causes are sought. It bounds the memory that a long run needs. */
-const MAX_NEWS_KEPT = 500;
+import { canShareStop } from './stop-notes.js';
 
 const TIMER_SETTINGS: ReadonlySet<Fact['kind']> = new Set([
   'timer-set',
@@ -33,132 +27,140 @@ const TIMER_SETTINGS: ReadonlySet<Fact['kind']> = new Set([
   'timers-spread',
 ]);
 
-interface DraftedStop {
-  readonly moment: Moment;
-  readonly explains: StopExplanation;
-  /** True for a step on the way to an outcome. The next stop replaces it, if that shows a similar event. */
-  readonly isStep: boolean;
-}
+/** After timers are set, these decisions are shown again, because the race between the timers is the point. */
+const DECISIONS_OF_RACE = ['election-started', 'rivals', 'vote-granted', 'timer-reset'];
+
+/** The headline of an action or outcome states these decisions. Any other decision needs the words of stepping. */
+const STATED_BY_RESULTS: ReadonlySet<string> = new Set([
+  ...['election-started', 'pre-vote-started', 'rivals', 'tie-break', 'became-leader'],
+  ...['vote-refused', 'pre-vote-refused', 'term-adopted', 'leader-recognised'],
+  ...['client-forwarded', 'client-answered', 'read-taken', 'read-waits', 'entry-stored'],
+  ...['append-accepted', 'entries-deleted', 'committed', 'older-entry-committed'],
+  ...['transfer-started', 'timeout-now-sent', 'configured', 'command-refused'],
+]);
 
 /** Collects stops from a run's events, which it must be given in order. */
 export class StopDraft {
-  /** The stops by the number of their event. */
-  readonly #stops = new Map<number, DraftedStop>();
-  readonly #news: Moment[] = [];
-  readonly #shownMechanisms = new Set<string>();
-  readonly #shownRefusals = new Set<string>();
-  readonly #deliveries: HandDeliveries;
+  #stops: DraftedStop[] = [];
+  readonly #shown = new Set<string>();
   readonly #showsTrails: boolean;
   /** The run's last action, if that handled a message. Routine events after it were not staged. */
   readonly #lastHandEvent: number;
-  #latestStopEvent = 0;
+  /** The IDs of the exchanges that were delivered or delayed by hand. */
+  readonly #stagedExchanges: ReadonlySet<number | null>;
+  #hasFault = false;
   #latestChange: Moment | null = null;
 
   /** `showsTrails` is true if the pictures draw the values that nextIndex had in a repair. */
   constructor(actions: readonly UserCommandAtEvent[], showsTrails: boolean) {
-    this.#deliveries = new HandDeliveries(actions);
     this.#showsTrails = showsTrails;
+    this.#stagedExchanges = new Set(
+      actions.flatMap(({ timed: { command } }) =>
+        command.do === 'deliver' || command.do === 'delay' ? command.exchange : [],
+      ),
+    );
     const last = actions.at(-1);
     this.#lastHandEvent =
       last && ['deliver', 'drop'].includes(last.timed.command.do) ? last.after + 1 : Infinity;
   }
 
-  addStop(moment: Moment, explains: StopExplanation, isStep = false): void {
-    const { events } = moment.world;
-    if (!this.#stops.has(events)) this.#stops.set(events, { moment, explains, isStep });
-    this.#latestStopEvent = Math.max(this.#latestStopEvent, events);
+  /** Adds a stop that is always kept, unless its moment already has a stop. */
+  addStop(moment: Moment, explains: StopExplanation): void {
+    const last = this.#stops.at(-1);
+    const own = last?.moment.world.events === moment.world.events ? this.#stops.pop() : undefined;
+    this.#stops.push({ moment, explains, kinds: [], ...own, reason: 'requested' });
   }
 
   addEvent(before: Moment, moment: Moment): void {
-    const outcomes = [...outcomesSince(moment.outcomes, before.world.events)].filter(
-      (outcome) => outcome.kind !== 'lost-election' || !outcome.isRepeat,
-    );
-    for (const outcome of outcomes) this.#separateFromLastLoss(outcome);
     const { facts } = moment.world.event;
-    const isStep =
-      this.#deliveries.deservesStop(before.world, moment.world) ||
-      facts.some((fact) => this.#isTurningPoint(fact, moment));
-    const endsTrail = this.#showsTrails && facts.some((fact) => trailNoteOf(fact, moment) !== null);
-    if (moment.safety.violations.length > before.safety.violations.length || endsTrail)
-      this.addStop(moment, 'event');
-    else if (isAtAction(moment)) this.#addAction(moment);
-    else if (outcomes[0] !== undefined)
-      this.addStop(moment, isOutcomeInTitle(moment, outcomes[0]) ? 'result' : 'event');
-    else if (answersAction(before, moment)) this.addStop(moment, 'event');
-    else if (isStep) this.addStop(moment, 'event', true);
-    for (const kind of facts.flatMap((fact) => refusalKindOf(fact) ?? []))
-      this.#shownRefusals.add(kind);
-    // After timers are set, the race between them gets its own stops, even if it is not the first election.
+    const kinds = decisionKindsAt(before.world, moment);
+    const stop = this.#stopAt(before, moment, kinds);
+    if (stop !== null) this.#stops.push(stop);
+    for (const kind of kinds) this.#shown.add(kind);
     if (facts.some(({ kind }) => TIMER_SETTINGS.has(kind)))
-      this.#shownMechanisms.delete('election');
-    for (const outcome of outcomes) this.#addCauses(outcome);
-    if (!isAtNews(moment)) return;
-    if (this.#news.push(moment) > MAX_NEWS_KEPT) this.#news.shift();
-    if (
-      moment.world.events <= this.#lastHandEvent &&
-      rolesAndLogsOf(before) !== rolesAndLogsOf(moment)
-    )
-      this.#latestChange = moment;
+      for (const kind of DECISIONS_OF_RACE) this.#shown.delete(kind);
+    this.#hasFault ||= isAtFault(moment);
+    const isStaged = isAtNews(moment) && moment.world.events <= this.#lastHandEvent;
+    if (isStaged && rolesAndLogsOf(before) !== rolesAndLogsOf(moment)) this.#latestChange = moment;
   }
 
-  /** Adds the cluster's last change, and returns all stops in order. */
+  /** Returns all stops in order. The cluster's last change gets one, unless it follows the result of a fault. */
   finish(): readonly DraftedStop[] {
-    if (this.#latestChange !== null && this.#latestChange.world.events > this.#latestStopEvent)
-      this.addStop(this.#latestChange, 'event');
-    const stops = [...this.#stops].toSorted(([a], [b]) => a - b).map(([, stop]) => stop);
-    return stops.filter(({ moment, isStep }, i) => {
-      const next = stops[i + 1];
-      return !(isStep && next?.explains === 'event' && areSimilarEvents(moment, next.moment));
-    });
+    const [last, change] = [this.#stops.at(-1), this.#latestChange];
+    const isConcluded = this.#hasFault && last?.reason !== 'action';
+    if (!isConcluded && change !== null && change.world.events > (last?.moment.world.events ?? 0))
+      this.addStop(change, 'event');
+    return withoutRepeats(this.#stops);
   }
 
-  /** True for a rival candidate, a tie-break, a new kind of refusal, and the reset of a timer that the lecturer had set. */
-  #isTurningPoint(fact: Fact, moment: Moment): boolean {
-    if (fact.kind === 'election-started')
-      return (
-        isAtNews(moment) &&
-        (rivalsNoteOf(fact, moment) ?? findTieBreak(moment)) !== null &&
-        isConnectedToMajority(moment.world, fact.node)
-      );
-    const refusal = refusalKindOf(fact);
-    return refusal === null ? fact.kind === 'timer-reset' : !this.#shownRefusals.has(refusal);
+  #stopAt(before: Moment, moment: Moment, kinds: readonly string[]): DraftedStop | null {
+    const { event } = moment.world;
+    const isStated = kinds.every((kind) => STATED_BY_RESULTS.has(kind.split(' ')[0]!));
+    const stop = { moment, kinds, explains: 'event' } as const;
+    const outcome = [...outcomesSince(moment.outcomes, before.world.events)].find(
+      (one) => one.kind !== 'lost-election' || !one.isRepeat,
+    );
+    if (moment.safety.violations.length > before.safety.violations.length)
+      return { ...stop, reason: 'requested' };
+    if (actionsAt(moment).some(({ isAutomatic }) => !isAutomatic)) {
+      const explains = this.#mergeWithLastAction(moment);
+      const needsOwnWords = !isStated || isOnOneMessage(moment);
+      return explains && { ...stop, reason: 'action', ...(!needsOwnWords && { explains }) };
+    }
+    const endsTrail =
+      this.#showsTrails && event.facts.some((fact) => trailNoteOf(fact, moment) !== null);
+    if (endsTrail) return { ...stop, reason: 'staged' };
+    if (outcome !== undefined) {
+      const isInTitle = isStated && isOutcomeInTitle(moment, outcome);
+      return { ...stop, reason: 'outcome', ...(isInTitle && { explains: 'result' }) };
+    }
+    if (answersAction(before, moment)) return { ...stop, reason: 'outcome' };
+    if (kinds.length === 0) return null;
+    if (this.#stagedExchanges.has(exchangeIdOfEvent(event))) return { ...stop, reason: 'staged' };
+    const step = { ...stop, reason: 'first' } as const;
+    return kinds.some((kind) => !this.#shown.has(kind)) || this.#takeOverStop(step) ? step : null;
   }
 
-  /** An action replaces the stop of one just before it, if its headline describes both. */
-  #addAction(moment: Moment): void {
-    const settings = listSettingsOfInstant(moment);
-    for (const { event } of settings) this.#stops.delete(event);
-    if (settings.length > 1) return this.addStop(moment, 'result');
+  /**
+   * Removes the stop of a similar decision since the last action or outcome, so that one stop shows the whole round.
+   * The first refusal keeps its stop, because a sentence about several has no room for the reason.
+   */
+  #takeOverStop(later: DraftedStop): boolean {
+    if (later.kinds.some((kind) => kind.includes('-refused'))) return false;
+    const earlier = this.#stops.findLast(
+      ({ reason, kinds }) => reason !== 'first' || kinds.some((kind) => later.kinds.includes(kind)),
+    );
+    if (earlier?.reason !== 'first' || !areSimilarStops(earlier, later)) return false;
+    this.#stops = this.#stops.filter((stop) => stop !== earlier);
+    return true;
+  }
+
+  /**
+   * Removes the stops of earlier actions that this action's headline describes too. Returns what the action's stop
+   * explains, or null if it would only repeat the last stop.
+   */
+  #mergeWithLastAction(moment: Moment): StopExplanation | null {
+    const settings = listSettingsOfInstant(moment).map(({ event }) => event);
+    this.#stops = this.#stops.filter((stop) => !settings.includes(stop.moment.world.events));
+    const last = this.#stops.at(-1)?.moment;
+    if (last === undefined || settings.length > 1) return 'result';
     const previous = findLatestAction(moment)?.repeats.find(
-      ({ event }) => event === this.#latestStopEvent,
+      ({ event }) => event === last.world.events,
     );
     const isQuickRepeat = previous !== undefined && ageOf(previous, moment) <= QUICK_REPEAT_MS;
-    if (isQuickRepeat && canShareStop(previous.fact)) this.#stops.delete(previous.event);
-    const last = this.#stops.get(this.#latestStopEvent);
-    if (last === undefined || !(isQuickRepeat || haveSameCommand(last.moment, moment)))
-      this.addStop(moment, 'result');
+    if (isQuickRepeat && canShareStop(previous.fact)) this.#stops.pop();
     // A repeated action could get the same title. Its event shows what is different, if anything is.
-    else if (factsAsJson(last.moment) !== factsAsJson(moment)) this.addStop(moment, 'event');
-  }
-
-  /** If a candidate is refused twice in a row, its new election gets a stop between the two equal conclusions. */
-  #separateFromLastLoss(outcome: RunOutcome): void {
-    const last = this.#stops.get(this.#latestStopEvent)?.moment.outcomes.list.last();
-    if (outcome.kind !== 'lost-election' || last?.kind !== 'lost-election') return;
-    if (last.event !== this.#latestStopEvent || last.candidate !== outcome.candidate) return;
-    const [timeout] = findCauses(outcome, this.#news);
-    if (timeout !== undefined) this.addStop(timeout, 'event');
-  }
-
-  #addCauses(outcome: RunOutcome): void {
-    const mechanisms = mechanismsOf(outcome).filter((one) => !this.#shownMechanisms.has(one));
-    if (mechanisms.length === 0) return;
-    for (const mechanism of mechanisms) this.#shownMechanisms.add(mechanism);
-    // An action already has a stop, or shares one with its repeats.
-    for (const cause of findCauses(outcome, this.#news))
-      if (!isAtAction(cause)) this.addStop(cause, 'event', true);
+    else if (isQuickRepeat || haveSameCommand(last, moment))
+      return factsAsJson(last) === factsAsJson(moment) ? null : 'event';
+    return 'result';
   }
 }
+
+/** True at an action on a single message. Stepping explains its effect, which the headline of an action does not. */
+const isOnOneMessage = (moment: Moment): boolean =>
+  moment.world.event.kind === 'command' &&
+  'exchange' in moment.world.event.command &&
+  findLatestAction(moment)?.repeats.length === 1;
 
 const haveSameCommand = ({ world: a }: Moment, { world: b }: Moment): boolean =>
   a.event.kind === 'command' &&
@@ -166,11 +168,6 @@ const haveSameCommand = ({ world: a }: Moment, { world: b }: Moment): boolean =>
   JSON.stringify(a.event.command) === JSON.stringify(b.event.command);
 
 const factsAsJson = ({ world }: Moment): string => JSON.stringify(world.event.facts);
-
-const isAtAction = (moment: Moment): boolean =>
-  [...recentFacts(moment, moment.world.events - 1)].some(
-    (timed) => isAction(timed) && !timed.isAutomatic,
-  );
 
 /** True if an event concludes an action that has no outcome, such as a read or a change of members. */
 function answersAction(before: Moment, moment: Moment): boolean {

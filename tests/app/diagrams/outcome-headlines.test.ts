@@ -4,12 +4,8 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import { en } from '../../../src/i18n/en/words.js';
 import { enStory } from '../../../src/i18n/en/story.js';
 import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
-import {
-  openMovesAsItem,
-  originOfLogs,
-  statesAtStops,
-  textAtStop,
-} from '../../support/drafted-class.js';
+import { openMovesAsItem, statesAtStops, textAtStop } from '../../support/drafted-class.js';
+import { originOfLogs } from '../../support/staged-run.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import {
   crash,

@@ -19,21 +19,17 @@ import {
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
-import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
+import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import { findServer, type World } from '../../../core/simulation/world.js';
-import { findRestraints } from '../../../teaching/explain/restraints.js';
-import {
-  findReceivedExchange,
-  findSentExchanges,
-} from '../../../teaching/explain/find-exchange-of-event.js';
+import type { World } from '../../../core/simulation/world.js';
+import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
 import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
-import { isRepeat, updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
+import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
 import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
 import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
-import { deepEqual } from '../../../core/util/paged-array.js';
+import { holdsBack } from '../../../teaching/spans/holds-back.js';
 import type { Fold } from './folds.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
@@ -67,30 +63,6 @@ const isDecision = (fact: Fact): boolean =>
 const changesVariable = (before: World, after: World): boolean =>
   !areWorldsEqualIgnoringTimers(before, after) &&
   variableRowsOf(before, after).some(hasChangedCell);
-
-/** True if a server holds back where a reader would expect it to act, unless it has just done the same. */
-function holdsBack(before: World, moment: Moment): boolean {
-  const { world } = moment;
-  const exchange = findReceivedExchange(before, world);
-  if (exchange?.path !== '/append_entries') return false;
-  const ignored = world.event.facts.find(
-    ({ kind }) => kind === 'rejection-ignored' || kind === 'reply-ignored',
-  );
-  if (ignored !== undefined)
-    return (
-      findServer(world, exchange.from)?.node.leadership != null &&
-      !isRepeat(ignored, before, moment)
-    );
-  const { id, to, request } = exchange;
-  // A heartbeat and its reply are often overtaken, and nobody expects them to change anything.
-  const isSurprising = findRestraints(world).some((one) =>
-    one.kind === 'commit-limited' ? one.unproven > 0 : request.entries.length > 0,
-  );
-  // The reply to an equal request is still on its way, or was lost.
-  const isAgain = (other: Exchange): boolean =>
-    other.id !== id && other.to === to && other.reply !== null && deepEqual(other.request, request);
-  return isSurprising && !before.exchanges.some(isAgain);
-}
 
 /** True if an event makes a decision or changes a variable. A duplicated message counts, to show that it has no effect. */
 export const isSignificantEvent = (before: World, moment: Moment): boolean =>

@@ -6,6 +6,7 @@ import {
   type RunPoint,
 } from '../../../../core/history/run-point.js';
 import type { Run } from '../../../../core/history/run.js';
+import { arrivalTimeOf, isInFlight } from '../../../../core/simulation/exchange.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
 import { findClusterSettleTime } from '../../../../teaching/scenarios/outcome-time.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
@@ -19,6 +20,9 @@ import {
   pickEvenly,
 } from '../../../../teaching/story/scenario-outline.js';
 import { StopDraft } from '../../../../teaching/story/stop-draft.js';
+import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
+import { toRunDocument } from '../../../store/runs/run-document.js';
+import type { Raftarium } from '../../../store/store.js';
 
 /** A run with random faults can have thousands of outcomes. The draft leaves room for the lecturer's own stops. */
 const MAX_DRAFTED_STOPS = MAX_STOPS - 10;
@@ -35,7 +39,10 @@ export function* draftStops(
   const settledAt = findClusterSettleTime(run, id, saved, Math.max(saved.world.time, start.at));
   // Allow one more heartbeat, from which the followers learn who leads.
   const { heartbeatInterval, latency } = saved.world.settings;
-  const end = { at: Math.min(settledAt + heartbeatInterval + latency[1], SCENARIO_LIMITS.time) };
+  // A delayed message changes no log, but its receiver's decision can be the point of the run.
+  const arrivals = saved.world.exchanges.filter(isInFlight).map(arrivalTimeOf);
+  const lastAt = Math.max(settledAt + heartbeatInterval, ...arrivals) + latency[1];
+  const end = { at: Math.min(lastAt, SCENARIO_LIMITS.time) };
   let moment = momentBeforeTime(run, id, start.at);
   const hasPassed = (point: RunPoint): boolean =>
     isNextEventPast(point, moment.world, run.nextAt(id, moment));
@@ -59,6 +66,13 @@ export function* draftStops(
   }));
   const last = stops.pop() ?? { ...end, explains: 'result' };
   return { script: [...actions], recordedUntil: end.at, stops: numberStops(start, stops, last) };
+}
+
+/** Drafts the stops of a page's branch from the start of its run. Returns null if the user cancels. */
+export function draftStopsFromStart(page: Raftarium): Promise<ScenarioOutline | null> {
+  const { run, view, picture } = toRunDocument(page);
+  const fromStart = { run, view: { ...view, events: 0, time: 0 }, ...(picture && { picture }) };
+  return loadWithProgress(page, draftStops(page.run(), fromStart));
 }
 
 /** Returns the linked moment, or the run's start if the `saved` run has no news after the linked moment. */

@@ -14,13 +14,19 @@ import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
 import { introductionOf } from '../../course/scenarios/document-with-stops.js';
 import { createId, withItem, withoutItem } from '../../presenting/my-classes/stored-class.js';
 import { chosenPictureOf } from '../../sharing/export/scratch-page.js';
-import type { ClassEditor, ClassEntry } from './class-editor.js';
+import type { ClassEditor, ClassEntry, EditorNotice } from './class-editor.js';
 import { itemOfCurrentRun } from './current-run-item.js';
 import { distinctTitle } from './distinct-title.js';
-import { countRepeatedStops } from './repeated-stops.js';
-import { openForEditing, showStops, stopsOf, turnNoteIntoStop } from './scratch-item.js';
-import { stopsWithShortOpening } from './short-opening.js';
-import { findStopsProblem, runTitleOf, startAtStop } from './stop-actions.js';
+import { findItemStart } from './item-start.js';
+import { titleOfDraft } from './item-topics.js';
+import {
+  openForEditing,
+  ownTitleOf,
+  showStops,
+  stopsOf,
+  turnNoteIntoStop,
+} from './scratch-item.js';
+import { findStopsProblem, runTitleOf } from './stop-actions.js';
 import {
   canonicalJson,
   hasTypedWords,
@@ -33,10 +39,15 @@ import { shownStyleOf } from './stop-styles.js';
 /** The ID of the item that was last opened as a run, and that run's origin. */
 const CONTINUED_ITEM = textDraftKey('playlist.continued');
 
-/** Appends an item, and selects it. */
-export function addItem(editor: ClassEditor, item: ClassItem): Promise<void> {
+/** Appends an item, and selects it. The title of the lecturer's own item is then selected for typing. */
+export async function addItem(
+  editor: ClassEditor,
+  item: ClassItem,
+  notice: EditorNotice | null = null,
+): Promise<void> {
   const itemId = createId();
-  return editor.change(withItem(editor.class, itemId, item), { itemId, stop: 0 });
+  await editor.change(withItem(editor.class, itemId, item), { itemId, stop: 0, notice });
+  if ('run' in item || 'logs' in item) editor.store.setState({ itemToName: itemId });
 }
 
 export function moveItem(editor: ClassEditor, id: string, to: number): Promise<void> {
@@ -86,35 +97,37 @@ export function saveLogsItem(editor: ClassEditor, item: LogsItem): void {
   editor.saveSelected(item);
 }
 
-/** Adds the user's run, with a note on its current moment. If it continues the last item, the repeated stops are left out. */
+/** Adds the user's run, with a note on its current moment. An opening that earlier items show is left out. */
 export async function addCurrentRun(
   editor: ClassEditor,
   note = visibleSenderNote(editor.page.store.getState()) ?? '',
 ): Promise<void> {
   const { page, entries } = editor;
-  const item = itemOfCurrentRun(
-    page,
-    entries.map((entry) => runTitleOf(editor, entry.item)),
-  );
+  const earlier = await Promise.all(entries.map((entry) => openForEditing(page, entry.item)));
+  const taken = entries.map((entry) => runTitleOf(editor, entry.item));
+  const { events } = page.playhead().moment.world;
+  let isShortened = false;
+  const item = itemOfCurrentRun(page, taken, (start) => {
+    const later = findItemStart(page, start, earlier);
+    // The moment of the note must stay in the item.
+    isShortened =
+      later.world.events > start.world.events && (note === '' || later.world.events <= events);
+    return isShortened ? later : start;
+  });
   if (typeof item === 'string') return editor.notify(item);
   page.drafts.write(CONTINUED_ITEM, undefined);
-  const { events } = page.playhead().moment.world;
   const chosen = chosenPictureOf(page.store.getState());
   const added = await openForEditing(page, item, chosen);
   if (note !== '') turnNoteIntoStop(added, { text: note, events });
-  const earlier = await Promise.all(entries.map((entry) => openForEditing(page, entry.item)));
   const isBuiltIn = 'scenario' in item && note === '' && chosen.chosenView === null;
   const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
+  const isUntitled = 'run' in item && ownTitleOf(page) === '';
+  const title = isUntitled ? titleOfDraft(added, taken) : runTitleOf(editor, item);
   await addItem(
     editor,
-    savesStops
-      ? showStops(added, runTitleOf(editor, item), stopsWithShortOpening(earlier, added))
-      : item,
+    savesStops ? showStops(added, title, stopsOf(added)) : item,
+    isShortened ? 'openingLeftOut' : null,
   );
-  const last = earlier.at(-1);
-  const repeated = last ? countRepeatedStops(last, added) : 0;
-  const isStillSelected = editor.state.selected?.id === editor.class.order.at(-1);
-  if (repeated > 1 && isStillSelected) startAtStop(editor, repeated, 'runContinues');
 }
 
 const continuationKey = (page: Raftarium, { id }: ClassEntry): string =>

@@ -1,4 +1,5 @@
 import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { MAX_TITLE_LENGTH } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
@@ -20,11 +21,19 @@ export function ItemHeader({
   readonly entry: ClassEntry;
 }): Markup {
   const { editor: words, ownItem } = useLocalizedCatalog(presenterWords);
-  const { scratch } = useStore(editor.store);
+  const { scratch, itemToName } = useStore(editor.store);
   const { id, item } = entry;
   const { order } = editor.class;
   const title = useClassTitleLookup()(item);
   const field = useTypedText(editor, title, MAX_TITLE_LENGTH, (text) => renameItem(editor, text));
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (itemToName === null) return;
+    editor.store.setState({ itemToName: null });
+    if (itemToName !== id) return;
+    input.current?.focus();
+    input.current?.select();
+  }, [editor, id, itemToName]);
   const index = order.indexOf(id);
   const hasStops = scratch !== null && stopsOf(scratch).length > 0;
   const buttons = [
@@ -39,7 +48,7 @@ export function ItemHeader({
   ] as const;
   return (
     <div className="class-editor-title row">
-      <input aria-label={ownItem.title} readOnly={scratch === null} {...field} />
+      <input ref={input} aria-label={ownItem.title} readOnly={scratch === null} {...field} />
       {hasStops && (
         <button type="button" onClick={() => void continueRun(editor)}>
           {words.openAsRun}

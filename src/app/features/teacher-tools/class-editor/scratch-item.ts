@@ -1,4 +1,5 @@
 /* The editor opens an item in a store of its own, so that the lecturer's run stays as it is. */
+import type { Moment } from '../../../../core/history/moment.js';
 import type { RunPoint } from '../../../../core/history/run-point.js';
 import {
   contentOfItem,
@@ -33,6 +34,14 @@ export const editableStopsOf = ({ runDescription }: AppState): readonly StorySto
 export const stopsOf = (page: Raftarium | null): readonly StoryStop[] =>
   page === null ? NO_STOPS : editableStopsOf(page.store.getState());
 
+/** Returns the moments at the first and the last stop of an open item, or null if it has no stops. */
+export function momentsAtEnds(item: Raftarium): readonly [Moment, Moment] | null {
+  const [first, last] = [stopsOf(item)[0], stopsOf(item).at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const [run, { id }] = [item.run(), item.branch()];
+  return [momentAtPoint(run, id, first), momentAtPoint(run, id, last)];
+}
+
 /**
  * Opens an item's run or logs in a new store. A view in `chosen` applies to all its stops. A lesson is not opened,
  * because that would record progress.
@@ -49,10 +58,19 @@ export async function openForEditing(
     await openClassItem(scratch, item, 1, () => {});
   scratch.store.setState({ ...chosen });
   giveStopsTheirStyles(scratch);
+  if ('run' in item) keepOwnTitle(scratch, item.title);
   const { senderNote } = scratch.store.getState();
   if (senderNote !== null) turnNoteIntoStop(scratch, senderNote);
   scratch.select(null);
   return scratch;
+}
+
+/** Saving gives a run the title of its item. If the run has another one, that stays as the headline of its title page. */
+function keepOwnTitle(scratch: Raftarium, itemTitle: string): void {
+  const { runDescription } = scratch.store.getState();
+  if (runDescription?.title == null || runDescription.name !== null) return;
+  if (ownTitleOf(scratch) !== itemTitle)
+    scratch.setRunDescription({ headline: runDescription.title, ...runDescription });
 }
 
 function giveStopsTheirStyles(scratch: Raftarium): void {
@@ -91,10 +109,11 @@ export function turnNoteIntoStop(
     .trim()
     .slice(0, STOP_TEXT_LIMITS.why);
   scratch.setSenderNote(null);
-  showStops(scratch, itemTitleIn(scratch), withStop(stops, { ...stop, why }));
+  showStops(scratch, ownTitleOf(scratch), withStop(stops, { ...stop, why }));
 }
 
-function itemTitleIn({ store }: Raftarium): string {
+/** Returns the title that a store's run has of its own, or an empty text. */
+export function ownTitleOf({ store }: Raftarium): string {
   const { runDescription, preferences } = store.getState();
   return localizeText(runDescription?.title ?? '', preferences.language);
 }

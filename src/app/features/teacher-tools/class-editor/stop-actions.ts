@@ -5,17 +5,19 @@ import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-vali
 import type { StopView } from '../../../../teaching/scenarios/picture-needs.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
+import { draftStopsFromStart } from '../../presenting/class/own-run-stops.js';
 import type { ClassEditor, EditorNotice } from './class-editor.js';
 import { showStops, stopsOf, newStopAt } from './scratch-item.js';
 import {
   countNumberedStops,
   indexOfStop,
   trimStops,
+  withOpening,
   withStop,
   withoutStop,
   withStopDuplicated,
 } from './stop-editing.js';
-import { withStyle } from './stop-styles.js';
+import { shownStyleOf, withStyle } from './stop-styles.js';
 
 /** Returns the title that a run keeps when its stops are saved. */
 export function runTitleOf({ page }: ClassEditor, item: ClassItem): string {
@@ -86,16 +88,22 @@ export function deleteStop(editor: ClassEditor, index: number): void {
 }
 
 /** Deletes all stops before the one at an index, but keeps the title page. */
-export function startAtStop(
-  editor: ClassEditor,
-  index: number,
-  notice: 'runTrimmed' | 'runContinues' = 'runTrimmed',
-): void {
+export function startAtStop(editor: ClassEditor, index: number): void {
   const rest = trimStops(stopsOf(editor.state.scratch), index);
   setStops(
     editor,
     rest,
     rest.findIndex(({ place }) => place !== 'start'),
-    notice,
+    'runTrimmed',
   );
+}
+
+/** Drafts the stops before the first one of the selected run, and moves its title page to the start of the run. */
+export async function restoreOpening(editor: ClassEditor): Promise<void> {
+  const { scratch } = editor.state;
+  const outline = scratch && (await draftStopsFromStart(scratch));
+  if (scratch === null || outline === null || scratch !== editor.state.scratch) return;
+  const style = shownStyleOf(scratch.store.getState());
+  const opening = outline.stops.map((stop) => withStyle(stop, style));
+  setStops(editor, withOpening(stopsOf(scratch), opening), 0, 'openingRestored');
 }

@@ -63,6 +63,22 @@ export function trimStops(stops: Stops, index: number): Stops {
   return arrange([{ ...start, at, ...(events !== undefined && { events }) }, ...rest]);
 }
 
+/** True if something happens in a run before its first stop. */
+export const lacksOpening = ([first]: Stops): boolean =>
+  first !== undefined && (first.at > 0 || (first.events ?? 0) > 0);
+
+/** Adds the drafted stops that come before all others. The start keeps its text, and moves to the drafted start. */
+export function withOpening(stops: Stops, drafted: Stops): Stops {
+  const [{ at, events }, own] = [drafted[0]!, stops.filter(({ place }) => place !== 'start')];
+  const start = stops
+    .filter(({ place }) => place === 'start')
+    .map((stop) => ({ ...stop, at, events }));
+  const earlier = drafted.filter(
+    (stop) => stop.place !== 'start' && compareRunPoints(stop, own[0]!) < 0,
+  );
+  return arrange([...start, ...earlier, ...own]);
+}
+
 /** Types over one of a stop's texts. An explanation may be empty, but an empty headline is restored. */
 export function withTypedText(stop: StoryStop, field: 'title' | 'why', text: string): StoryStop {
   if (field === 'why' || text.trim() !== '') return { ...stop, [field]: text };

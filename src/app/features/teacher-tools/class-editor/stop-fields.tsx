@@ -16,6 +16,7 @@ import { renameItem } from './item-actions.js';
 import { editableStopsOf } from './scratch-item.js';
 import {
   deleteStop,
+  restoreOpening,
   saveStop,
   startAtStop,
   applyViewToItem,
@@ -24,6 +25,7 @@ import {
 import {
   hasTypedText,
   indexOfStop,
+  lacksOpening,
   stopKeyOf,
   withTypedText,
   withRestoredText,
@@ -77,14 +79,13 @@ export function StopFields({
   return (
     <>
       <b>{stopLabelOf(stop, stops, words)}</b>
-      {/* The keys keep the browser's own undo from bringing in another stop's text. */}
       <label className="stack">
         {words.headline}
-        <textarea key={stopKeyOf(stop, stops)} rows={2} {...title} />
+        <textarea rows={2} {...title} />
       </label>
       <label className="stack">
         {words.explanation}
-        <textarea key={stopKeyOf(stop, stops)} rows={3} {...why} />
+        <textarea rows={3} {...why} />
       </label>
       <PictureField editor={editor} stop={stop} />
       <div className="row">
@@ -101,14 +102,20 @@ export function StopFields({
         <button type="button" onClick={() => deleteStop(editor, index)}>
           {words.deleteStop}
         </button>
-        <button
-          type="button"
-          title={words.startHereHint}
-          disabled={stop.number <= 1}
-          onClick={() => startAtStop(editor, index)}
-        >
-          {words.startHere}
-        </button>
+        {index === 0 && lacksOpening(stops) ? (
+          <button type="button" onClick={() => void restoreOpening(editor)}>
+            {words.restoreOpening}
+          </button>
+        ) : (
+          <button
+            type="button"
+            title={words.startHereHint}
+            disabled={stop.number <= 1}
+            onClick={() => startAtStop(editor, index)}
+          >
+            {words.startHere}
+          </button>
+        )}
         <CopyPictureButton page={scratch} stop={stop} />
       </div>
       {(stop.watch ?? stop.name) !== undefined && (

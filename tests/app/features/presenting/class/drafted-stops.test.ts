@@ -18,18 +18,21 @@ import {
 } from '../../../../../src/teaching/scenarios/scenario-names.js';
 import type { StoryStop } from '../../../../../src/teaching/scenarios/story-items.js';
 import {
-  byHand,
-  deliverAll,
   openAsItem,
-  originOfLogs,
   TIMER_RACE,
   VOTE_SURVIVES_RESTART,
   openItemNamed,
   openMovesAsItem,
   statesAtStops,
   textAtStop,
-  type StagedMove,
 } from '../../../../support/drafted-class.js';
+import {
+  byHand,
+  deliverAll,
+  onMessage,
+  originOfLogs,
+  type StagedMove,
+} from '../../../../support/staged-run.js';
 import {
   crash,
   heal,
@@ -55,7 +58,7 @@ describe('The drafted stops of a run', () => {
     [
       'the causes of only the first write',
       [...ELECT, write(1), 150, write(2)],
-      /sent x = 1.*\n.*store entry 1.*\n.*committed x = 1.*\n.*sent x = 2.*\n.*committed x = 2/,
+      /sent x = 1.*\n.*store entry 1.*\n.*committed x = 1.*\n.*committed x = 2/,
     ],
     ['a forwarded write on its way', [...ELECT, write(1, 'S2')], /forwarded.*\nS1 stores x = 1/],
     ['the followers knowing the last commit', [...ELECT, write(1)], /S2 and S3 learn.*committed.$/],
@@ -122,9 +125,19 @@ describe('The drafted stops of a run', () => {
       /sent x = 2.*\nS2 and S3 store entry 2.*\n.*committed x = 2.$/,
     ],
     [
-      'only the result of Deliver all',
+      'the same deliveries in the listed order',
       [...ELECT, write(1), 50, write(2), deliverAll, deliverAll],
-      /sent x = 2.*\n.*committed x = 2.$/,
+      /sent x = 2.*\nS2 and S3 store entry 2.*\n.*committed x = 2.$/,
+    ],
+    [
+      'a resend and its duplicate after lost replies',
+      [...ELECT, write(1), 10, byHand('S2 → S1', 'drop'), byHand('S3 → S1', 'drop'), 200],
+      /2 messages are dropped.*\nS1 sends heartbeats, with entry 1.*\nS3 stores nothing new.\n.*committed/,
+    ],
+    [
+      'a commit that must wait',
+      [...ELECT, isolate('S1'), write(1), crash('S1'), heal, restart('S1'), timeOut('S1')],
+      /S1 does not mark x = 1 as committed, although it counts 2 of 3 copies.$/,
     ],
     ['no heartbeat at the end', [...ELECT, crash('S1')], /took over.*$/],
     [
@@ -166,6 +179,20 @@ describe('The drafted stops of a run', () => {
         .map(({ why }) => why)
         .join('\n'),
     ).toMatch(pattern);
+  });
+
+  it('show a snapshot being taken, sent and installed', async () => {
+    const snapshot: Move = { do: 'compact', node: 'S1' };
+    const moves = [...ELECT, crash('S3'), write(1), 50, snapshot, 150, restart('S3')];
+    const texts = textsOf(await openMovesAsItem(moves, { capabilities: ['snapshots'] }));
+    expect(texts.map(({ title }) => title).join('\n')).toMatch(
+      /S1 replaces entry 1 with a snapshot.*S1 sends S3 its snapshot.*S3 installs/s,
+    );
+  });
+
+  it('reach a message that was delayed beyond the cluster’s last change', async () => {
+    const delay = onMessage('S1 → S3', { do: 'delay', by: 600 });
+    expect(await titlesOf([...ELECT, write(1), delay])).toMatch(/S3 stores nothing new.(\n.*)?$/);
   });
 
   it('give several timers one stop with all countdowns, and then show their race', async () => {

@@ -11,6 +11,7 @@ import {
 import {
   addStopAtPlayhead,
   deleteStop,
+  restoreOpening,
   saveStop,
   startAtStop,
 } from '../../../../../src/app/features/teacher-tools/class-editor/stop-actions.js';
@@ -139,7 +140,10 @@ it('names runs after their outcome, and numbers equal titles', async () => {
   editor.page.seekBy(500);
   await addCurrentRun(editor);
   await addCurrentRun(editor);
-  expect(editor.entries.map((entry) => entry.item.title)).toEqual(['Election', 'Election (2)']);
+  expect(editor.entries.map((entry) => entry.item.title)).toEqual([
+    'Committed write',
+    'Committed write (2)',
+  ]);
 });
 
 it('keeps the opening sentence of a copied scenario', async () => {
@@ -153,22 +157,45 @@ it('keeps the opening sentence of a copied scenario', async () => {
   });
 });
 
-it('starts a continued run after the previous item, unless that is undone', async () => {
+it('starts a continued run after the previous item, and can bring the opening back', async () => {
   const editor = await editRun();
   editor.page.seekBy(1000);
   editor.page.dispatch({ do: 'restart', node: 'S1' });
   await addCurrentRun(editor);
   expect([shownStops(editor)[0]?.place, timesOf(editor)[1]]).toEqual(['start', 1500]);
-  await editor.step('undo');
-  expect(timesOf(editor)).toEqual(expect.arrayContaining([0, 500, 1500]));
+  expect(editor.state.notice).toBe('openingLeftOut');
+  typeAt(editor, 1, 'Mine');
+  await restoreOpening(editor);
+  const reloaded = await reload();
+  expect(timesOf(reloaded)).toEqual(expect.arrayContaining([0, 500, 1500]));
+  expect(shownStops(reloaded).filter(({ title }) => title)).toMatchObject([{ at: 1500 }]);
 });
 
-it('adds all stops of a run that departs from the previous item', async () => {
+it('starts a run that departs from the previous item just before its fault', async () => {
   const editor = await editRun();
   editor.page.seekBy(-100);
   editor.page.dispatch({ do: 'kill', node: 'S2' });
   await addCurrentRun(editor);
-  expect(timesOf(editor)[0]).toBe(0);
+  expect(timesOf(editor).slice(0, 2)).toEqual([345, 400]);
+});
+
+it('keeps the opening if a note was typed there', async () => {
+  const editor = await editRun();
+  editor.page.seekBy(-100);
+  editor.page.dispatch({ do: 'kill', node: 'S2' });
+  editor.page.seekEvent(1);
+  await addCurrentRun(editor, 'Look here');
+  expect([timesOf(editor)[0], editor.state.notice]).toEqual([0, null]);
+});
+
+it('keeps a title page that differs from the item’s title when a stop is edited', async () => {
+  const editor = await editRun();
+  await addItem(editor, { ...editor.state.selected!.item, title: 'Corrected' });
+  typeAt(editor, 1, 'Who?');
+  expect((await reload()).state.scratch?.store.getState().runDescription).toMatchObject({
+    title: 'Corrected',
+    headline: 'Crash S1',
+  });
 });
 
 it('presents a run at the default speed if it was prepared faster', async () => {

@@ -1,0 +1,18 @@
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { isAction, recentFacts } from '../explain/recent-facts.js';
+
+/** Lists the actions in a moment's event. */
+export const actionsAt = (moment: Moment): readonly TimedFact[] =>
+  [...recentFacts(moment, moment.world.events - 1)].filter(isAction);
+
+/** True at an action that disturbs the cluster. That is any action but a request, a new cluster, and the timeout that elects the first leader. */
+export function isAtFault(moment: Moment): boolean {
+  const isFirstElection = moment.world.servers.every(
+    ({ node }) => node.currentTerm <= 1 && node.leadership === null,
+  );
+  return actionsAt(moment).some(({ fact: { kind } }) =>
+    kind === 'timed-out-by-hand'
+      ? !isFirstElection
+      : kind !== 'client-asked' && kind !== 'cluster-begun',
+  );
+}
