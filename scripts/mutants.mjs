@@ -59,6 +59,21 @@ const AREAS = {
     mutate: ['src/core/history/client-calls.ts'],
     testFiles: ['tests/core/history/client-calls.test.ts'],
   },
+  replication: {
+    mutate: [
+      'src/teaching/{replication/*,explain/restraints}.ts',
+      'src/app/diagrams/replication/{records,strip-content,strip-message}.ts',
+    ],
+    testFiles: ['tests/teaching/replication/*.test.ts', 'tests/app/diagrams/replication/*.test.ts'],
+  },
+  draft: {
+    mutate: ['src/teaching/story/{decision-kinds,faults,opening,repeated-stops,stop-draft}.ts'],
+    testFiles: ['tests/teaching/story/{opening,stop-draft}.test.ts'],
+  },
+  classes: {
+    mutate: ['src/app/features/presenting/my-classes/*.ts'],
+    testFiles: ['tests/app/features/presenting/my-classes/*.test.ts'],
+  },
 };
 
 const chosen = argv.slice(2).filter((arg) => arg !== '--force');

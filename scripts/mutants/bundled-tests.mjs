@@ -1,4 +1,4 @@
-/** Loads test files from one bundle, with Vitest's assertions but without its workers. Hooks are not supported. */
+/** Loads test files from one bundle, with Vitest's assertions but without its workers. Slow tests are left out. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
@@ -35,19 +35,34 @@ export async function bundleTests(files) {
 
   return async () => {
     vi.restoreAllMocks();
+    vi.unstubAllGlobals();
     /** @type {Test[]} */
     const declared = [];
+    /**
+     * The hooks of the file that is loading. They apply to all its tests, even if they are declared in a `describe`.
+     *
+     * @type {Record<'before' | 'after', (() => unknown)[]>}
+     */
+    let hooks = { before: [], after: [] };
+    const beforeEach = (/** @type {() => unknown} */ hook) => hooks.before.push(hook);
+    const afterEach = (/** @type {() => unknown} */ hook) => hooks.after.push(hook);
     const describe = withModifiers((_, declareTests) => declareTests());
-    const it = withModifiers((name, run) => declared.push({ name, run }));
+    const it = withModifiers((name, body) => {
+      const { before, after } = hooks;
+      async function run() {
+        for (const step of [...before, body, ...after]) await step();
+      }
+      declared.push({ name, run });
+    });
+    const api = { describe, it, expect, vi, beforeAll: beforeEach, beforeEach, afterEach };
     /** @type {Record<string, () => Promise<unknown>>} */
     const importers = {};
-    evaluate(importers, (/** @type {string} */ id) =>
-      id === 'vitest' ? { describe, it, expect, vi } : require(id),
-    );
+    evaluate(importers, (/** @type {string} */ id) => (id === 'vitest' ? api : require(id)));
     /** @type {Record<string, Test[]>} */
     const testsByFile = {};
     /** @type {TestLoader} */
     const load = async (file) => {
+      hooks = { before: [], after: [] };
       await importers[file]?.();
       return (testsByFile[file] ??= declared.splice(0));
     };
@@ -56,14 +71,21 @@ export async function bundleTests(files) {
   };
 }
 
+/** @typedef {(...row: unknown[]) => unknown} Body */
+/** @typedef {[body: Body] | [options: { tags?: string }, body: Body]} Declaration */
+
 /** @param {(name: string, body: () => unknown) => unknown} declare */
 function withModifiers(declare) {
-  /** @type {(rows: unknown[]) => (name: string, body: (...row: unknown[]) => unknown) => void} */
-  const each = (rows) => (name, body) =>
-    rows.forEach((row) =>
-      declare(name, () => body(...(rows.every(Array.isArray) ? [row].flat() : [row]))),
-    );
-  return Object.assign(declare, { each });
+  /** @type {(rows: unknown[]) => (name: string, ...rest: Declaration) => void} */
+  const each =
+    (rows) =>
+    (name, ...rest) => {
+      const [{ tags }, body] = rest.length === 1 ? [{ tags: undefined }, ...rest] : rest;
+      if (tags === 'slow') return;
+      for (const row of rows)
+        declare(name, () => body(...(rows.every(Array.isArray) ? [row].flat() : [row])));
+    };
+  return Object.assign(each([[]]), { each });
 }
 
 async function writeBundle(/** @type {string[]} */ files) {
