@@ -44,8 +44,7 @@ export function createStripMessageFinder(
       !isAtStop &&
       last?.source === source &&
       last.state.branch.id === branch.id &&
-      last.state.moment.world.events <= moment.world.events &&
-      last.state.moment.world.servers.length === moment.world.servers.length;
+      isSameClusterLater(last.state.moment, moment);
     last = { state, source };
     if (!isPlayingOn) shown = null;
     const past = pastOf(source, branch.id);
@@ -66,6 +65,12 @@ export function createStripMessageFinder(
     return shown?.at(moment) ?? null;
   };
 }
+
+/** True if a moment is not before an earlier one of its branch, and still has the same servers. */
+const isSameClusterLater = ({ world }: Moment, moment: Moment): boolean =>
+  world.events <= moment.world.events &&
+  world.servers.length === moment.world.servers.length &&
+  [...recentFacts(moment, world.events)].every(({ fact }) => fact.kind !== 'cluster-begun');
 
 const pastOf = (source: RunSource, branch: number): ReplayablePast => ({
   at: (events) => source.at(branch, events),

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { stripResultOf } from '../../../src/app/diagrams/replication/strip-content.js';
-import { createStripMessageFinder } from '../../../src/app/diagrams/replication/strip-message.js';
-import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import type { Entry } from '../../../src/core/raft/node.js';
-import type { AppendExchange } from '../../../src/core/simulation/exchange.js';
-import { enReplication } from '../../../src/i18n/en/replication.js';
-import { en } from '../../../src/i18n/en/words.js';
-import { returningVisitorPreferences } from '../../support/preferences.js';
-import { timeOut, write } from '../../support/short-runs.js';
+import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
+import { stripResultOf } from '../../../../src/app/diagrams/replication/strip-content.js';
+import { createStripMessageFinder } from '../../../../src/app/diagrams/replication/strip-message.js';
+import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
+import type { Entry } from '../../../../src/core/raft/node.js';
+import type { AppendExchange } from '../../../../src/core/simulation/exchange.js';
+import { enReplication } from '../../../../src/i18n/en/replication.js';
+import { en } from '../../../../src/i18n/en/words.js';
+import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { timeOut, write } from '../../../support/short-runs.js';
 
 const logOf = (terms: string): Entry[] =>
   Array.from(terms, (term, i) => ({ term: Number(term), command: `SET k${i} = ${term}` }));

@@ -1,0 +1,198 @@
+import { describe, expect, it } from 'vitest';
+import { visibleRecordNames } from '../../../../src/app/diagrams/replication/records.js';
+import {
+  stripRequestOf,
+  stripResultOf,
+} from '../../../../src/app/diagrams/replication/strip-content.js';
+import { createStripMessageFinder } from '../../../../src/app/diagrams/replication/strip-message.js';
+import { startManualMode } from '../../../../src/app/features/controls/faults/fault-tools.js';
+import {
+  answerLessonQuestion,
+  openLessonStep,
+} from '../../../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../../src/app/features/course/lesson/resume-lesson.js';
+import { mainViewOf, showsTermsAlone } from '../../../../src/app/store/modes/authored-picture.js';
+import {
+  openRunDocumentWithProgress,
+  toRunDocument,
+} from '../../../../src/app/store/runs/run-document.js';
+import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
+import { decodeRunLink, encodeRunLink } from '../../../../src/formats/run-link.js';
+import { enReplication as words } from '../../../../src/i18n/en/replication.js';
+import { enVerdicts } from '../../../../src/i18n/en/verdicts.js';
+import { repairTrailOf } from '../../../../src/teaching/replication/repair-trail.js';
+import {
+  scenarioToJson,
+  type ScenarioDocument,
+} from '../../../../src/teaching/scenarios/scenario-document.js';
+import { scenarioAt } from '../../../support/opened-scenario.js';
+import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { timeOut, write } from '../../../support/short-runs.js';
+
+const stripOf = (page: Raftarium) =>
+  createStripMessageFinder(page.runSource)(page.store.getState())!;
+const resultOf = (page: Raftarium) =>
+  stripResultOf(stripOf(page), { strip: words, verdicts: enVerdicts });
+const viewOf = (page: Raftarium) => mainViewOf(page.store.getState());
+const newPage = () => createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
+
+function pageWithWrite(): Raftarium {
+  const page = newPage();
+  page.dispatch(timeOut('S1'));
+  page.seekBy(100);
+  page.dispatch(write(1));
+  return page;
+}
+
+describe('The strip', () => {
+  it('has no decision before the request arrives', () => {
+    const message = stripOf(scenarioAt('conflicting-tail', 147));
+    expect(stripRequestOf(message, false)).toMatchObject({
+      checked: { index: 1, term: 1 },
+      entries: [{ command: 'SET x = 3' }],
+    });
+    expect(resultOf(scenarioAt('conflicting-tail', 147))).toEqual({
+      atReceiver: words.request.sent('S1'),
+      atSender: '',
+    });
+  });
+
+  it('gives the check, the deletion and the new entries, which the leader does not know yet', () => {
+    expect(resultOf(scenarioAt('conflicting-tail', 157))).toEqual({
+      atReceiver: {
+        isAccepted: true,
+        decision: 'accepts',
+        reason: 'entry 1 has term 1 in both logs',
+        deletion: 'deletes entries 2–3: conflict',
+        storage: 'stores entry 2',
+      },
+      atSender: words.reply.sent('S2'),
+    });
+  });
+
+  it('shows a selected message only until the run moves on', () => {
+    const page = pageWithWrite();
+    const { id, to } = stripOf(page).exchange;
+    const other = page
+      .playhead()
+      .moment.world.exchanges.findLast((one) => one.from === 'S1' && one.to !== to)!;
+    page.select({ kind: 'message', exchange: other, hasEnded: false });
+    expect(stripOf(page).exchange.id).toBe(other.id);
+    page.stepOver(1);
+    expect(stripOf(page).exchange.id).toBe(id);
+  });
+
+  it(
+    'stays with the request that a lesson asks about, and rests on its rejection',
+    { tags: 'slow' },
+    async () => {
+      const page = newPage();
+      await openLessonByName(page, 'five-logs');
+      openLessonStep(page, page.store.getState().runDescription!, 4);
+      const find = createStripMessageFinder(page.runSource);
+      const ids = new Set([stripOf(page).exchange.id]);
+      answerLessonQuestion(page, 1);
+      for (let realMs = 0; page.store.getState().playing; realMs += 200) {
+        page.tick(200, realMs);
+        ids.add(find(page.store.getState(), realMs)!.exchange.id);
+      }
+      expect([ids.size, stripOf(page).exchange.to]).toEqual([1, 'S1']);
+      expect(resultOf(page)).toMatchObject({
+        atReceiver: { decision: 'rejects: its entry 2 differs' },
+        atSender: { conclusion: 'resends from entry 2 on' },
+      });
+    },
+  );
+
+  it('shows a message of the server that a stop is about, even if other news came later', () => {
+    expect(stripOf(scenarioAt('figure-7', 410)).exchange.to).toBe('S4');
+  });
+
+  it(
+    'keeps each message for over a second of playback, and through routine heartbeats',
+    { tags: 'slow' },
+    () => {
+      const page = pageWithWrite();
+      const find = createStripMessageFinder(page.runSource);
+      page.play();
+      const changes: { id: number; realMs: number; time: number }[] = [];
+      for (let realMs = 0; page.playhead().time < 600; realMs += 50) {
+        page.tick(50, realMs);
+        const { id } = find(page.store.getState(), realMs)!.exchange;
+        if (id !== changes.at(-1)?.id) changes.push({ id, realMs, time: page.playhead().time });
+      }
+      expect(changes.length).toBeGreaterThan(1);
+      expect(
+        changes.filter(({ realMs }, i) => i > 0 && realMs - changes[i - 1]!.realMs < 1000),
+      ).toEqual([]);
+      expect(changes.at(-1)!.time).toBeLessThan(350);
+    },
+  );
+});
+
+it.each([
+  ['figure-7', 259, [11, 10, 9, 8, 7, 6]],
+  ['with-fast-backup', 60, [12, 2]],
+  ['conflicting-tail', 320, []],
+] as const)('The trail in %s at %i ms is %j', (name, time, trail) => {
+  const page = scenarioAt(name, time);
+  expect(repairTrailOf(page.playhead().moment, stripOf(page).exchange)).toEqual(trail);
+});
+
+describe('The records', () => {
+  it('are both shown outside a lesson', () => {
+    expect(visibleRecordNames(newPage().store.getState())).toEqual(['nextIndex', 'matchIndex']);
+  });
+
+  it('obey the steps of a lesson, as the view does', async () => {
+    const page = newPage();
+    await openLessonByName(page, 'five-logs');
+    const shown = [0, 2, 3, 4].map((step) => {
+      openLessonStep(page, page.store.getState().runDescription!, step);
+      return [viewOf(page), ...visibleRecordNames(page.store.getState())].join();
+    });
+    expect(shown).toEqual([
+      'replication',
+      'replication,matchIndex',
+      'replication',
+      'replication,nextIndex',
+    ]);
+  });
+});
+
+async function throughLink(document: ScenarioDocument): Promise<Raftarium> {
+  const parsed = await decodeRunLink((await encodeRunLink(document))!);
+  const page = newPage();
+  if (parsed.ok) await openRunDocumentWithProgress(page, parsed.value);
+  return page;
+}
+
+describe('The view', () => {
+  it('travels in a link with its switch, which then needs version 12', async () => {
+    const page = newPage();
+    expect(scenarioToJson(toRunDocument(page))).toMatchObject({ raftarium: 1 });
+    page.showView('replication');
+    page.chooseEntries('terms');
+    expect(scenarioToJson(toRunDocument(page))).toMatchObject({ raftarium: 12 });
+    const opened = await throughLink(toRunDocument(page));
+    expect([viewOf(opened), showsTermsAlone(opened.store.getState())]).toEqual([
+      'replication',
+      true,
+    ]);
+  });
+
+  it('is Cluster in a file that was saved without one, even if its scenario now has another', async () => {
+    const saved = toRunDocument(scenarioAt('conflicting-tail'));
+    const { picture: _, ...earlier } = saved;
+    expect(viewOf(await throughLink(saved))).toBe('replication');
+    expect(viewOf(await throughLink(earlier))).toBe('cluster');
+  });
+
+  it('stays for By hand, but is not chosen by an embed with parts', () => {
+    const page = scenarioAt('conflicting-tail');
+    startManualMode(page);
+    expect(viewOf(page)).toBe('replication');
+    page.setEmbedding('parts');
+    expect(viewOf(page)).toBe('cluster');
+  });
+});
