@@ -25,14 +25,14 @@ const UNNAMED = { ...CLASS, name: '' };
 const problemsOf = (json: object) =>
   parseClassFile(JSON.stringify({ raftarium: 12, name: 'A', ...json }));
 
+const withStops = (title: string) => ({
+  title: 'Election',
+  run: { raftarium: 11, seed: 1, title, end: { at: 300, explains: 'result' } },
+});
+
 describe('The file of a class', () => {
   it('keeps the whole class, including the start of a handwritten run', () => {
     expect(parseClassFile(formatClassFile(CLASS))).toEqual({ ok: true, value: CLASS });
-  });
-
-  const withStops = (title: string) => ({
-    title: 'Election',
-    run: { raftarium: 11, seed: 1, title, end: { at: 300, explains: 'result' } },
   });
 
   it('holds a title once, so that one correction changes the list and the title page', () => {

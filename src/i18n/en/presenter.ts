@@ -98,7 +98,7 @@ export const enPresenter = {
       stopDeleted: 'The stop was deleted.',
       openingLeftOut:
         'This item starts after the opening of your run. The title page has a button that brings the opening back.',
-      openingRestored: 'The item now starts at the beginning of its run.',
+      openingRestored: 'The opening is back.',
       olderTabAdded:
         'A tab with an older version of Raftarium has changed its class. That class was added to My classes.',
       runTrimmed: 'The earlier stops were deleted.',

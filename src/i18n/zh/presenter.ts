@@ -95,7 +95,7 @@ export const zhPresenter: PresenterWords = {
       viewApplied: '这一项的所有站都已改用这种画面。',
       stopDeleted: '已删除这一站。',
       openingLeftOut: '这一项略去了运行的开头部分。标题页上有恢复开头的按钮。',
-      openingRestored: '这一项现在从运行的开头开始。',
+      openingRestored: '已恢复开头。',
       olderTabAdded: '一个旧版 Raftarium 的标签页修改了它的那堂课，已将其加入“我的备课”。',
       runTrimmed: '已删除之前的各站。',
       itemRemoved: '已移除这一项。',

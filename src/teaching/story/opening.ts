@@ -1,5 +1,6 @@
 /* Most runs open with an election and a write that only prepare their point. A class shows each of these once. */
 import type { Moment } from '../../core/history/moment.js';
+import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { Run } from '../../core/history/run.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import { recentFacts } from '../explain/recent-facts.js';
@@ -9,6 +10,14 @@ import { isAtFault } from './faults.js';
 /** Lists the kinds of decision after one moment of a run, up to another. */
 export const listDecisionKinds = (first: Moment, last: Moment): readonly string[] =>
   [...recentFacts(last, first.world.events)].flatMap(({ fact }) => decisionKindOf(fact) ?? []);
+
+/** Returns the number of the event that began the cluster of a later event. It is 0 for the run's first cluster. */
+export function startOfClusterAt(actions: readonly UserCommandAtEvent[], event: number): number {
+  const start = actions.findLast(
+    ({ after, timed }) => timed.command.do === 'cluster' && after < event,
+  );
+  return start === undefined ? 0 : start.after + 1;
+}
 
 /** True if a leader has committed its whole log, and knows that every follower has it. */
 function isQuiet(world: World): boolean {
@@ -30,14 +39,11 @@ export function findEndOfOpening(
   from: Moment,
   shown: ReadonlySet<string>,
 ): Moment {
-  const actions = run
-    .branch(branchId)
-    .actions.filter(({ timed }) => timed.command.do !== 'deliver');
-  const cluster = actions.findLast(({ timed }) => timed.command.do === 'cluster');
-  const isAbandoned = cluster !== undefined && cluster.after >= from.world.events;
-  let moment = isAbandoned ? run.at(branchId, cluster.after + 1) : from;
+  const { actions } = run.branch(branchId);
+  const last = actions.findLast(({ timed }) => timed.command.do !== 'deliver')?.after ?? 0;
+  let moment = run.at(branchId, Math.max(from.world.events, startOfClusterAt(actions, Infinity)));
   let end = moment;
-  while (moment.world.events < (actions.at(-1)?.after ?? 0)) {
+  while (moment.world.events < last) {
     const before = moment.world;
     moment = run.peek(branchId, moment);
     if (isAtFault(moment) || !decisionKindsAt(before, moment).every((kind) => shown.has(kind)))

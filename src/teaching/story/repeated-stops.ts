@@ -17,17 +17,14 @@ export interface DraftedStop {
 }
 
 /** Returns the values in which the decisions of two servers must agree, so that one sentence can describe both. */
-function valuesOf(fact: Fact): readonly (string | number)[] {
+function valuesOf(fact: Fact): readonly unknown[] {
   switch (fact.kind) {
-    case 'election-started':
-      return [fact.term];
     case 'vote-granted':
       return [fact.candidate, fact.term];
     case 'vote-refused':
-    case 'pre-vote-refused':
-      return [fact.term, fact.reason === 'already-voted' ? '' : fact.candidate];
+      return [fact.term, fact.reason !== 'already-voted' && fact.candidate];
     case 'append-refused':
-      return [fact.leader, fact.reason === 'stale-term' ? '' : fact.prevLogIndex];
+      return ['prevLogIndex' in fact && fact.prevLogIndex];
     case 'append-accepted':
       return [fact.leader, fact.from, fact.stored];
     case 'next-index-lowered':
@@ -72,8 +69,12 @@ function isRepeatedBy(stop: DraftedStop, next: DraftedStop): boolean {
   return lossAt(stop) !== null && lossAt(stop) === lossAt(next);
 }
 
-const isWrite = (stop: DraftedStop | undefined): boolean =>
-  stop?.reason === 'action' && stop.kinds.join() === 'entry-stored';
+/** True if a stop is a request that a leader has appended, and the next stop commits it. */
+function isCommittedBy({ reason, kinds, moment }: DraftedStop, next: DraftedStop): boolean {
+  const stored = moment.world.event.facts.find((fact) => fact.kind === 'entry-stored');
+  const commit = next.moment.world.event.facts.find((fact) => fact.kind === 'committed');
+  return reason === 'action' && kinds.join() === 'entry-stored' && stored?.index === commit?.to;
+}
 
 const isPlainCommit = (stop: DraftedStop | undefined): boolean =>
   stop?.reason === 'outcome' &&
@@ -84,7 +85,7 @@ const isPlainCommit = (stop: DraftedStop | undefined): boolean =>
 function withoutLaterWrites(stops: readonly DraftedStop[]): readonly DraftedStop[] {
   const first = stops.findIndex(isPlainCommit);
   const startsPlainWrite = (i: number): boolean =>
-    i > first && isWrite(stops[i]) && isPlainCommit(stops[i + 1]);
+    i > first && isPlainCommit(stops[i + 1]) && isCommittedBy(stops[i]!, stops[i + 1]!);
   return stops.filter(
     (_, i) => !startsPlainWrite(i) && !(startsPlainWrite(i - 1) && startsPlainWrite(i + 1)),
   );

@@ -32,11 +32,28 @@ const DECISIONS_OF_RACE = ['election-started', 'rivals', 'vote-granted', 'timer-
 
 /** The headline of an action or outcome states these decisions. Any other decision needs the words of stepping. */
 const STATED_BY_RESULTS: ReadonlySet<string> = new Set([
-  ...['election-started', 'pre-vote-started', 'rivals', 'tie-break', 'became-leader'],
-  ...['vote-refused', 'pre-vote-refused', 'term-adopted', 'leader-recognised'],
-  ...['client-forwarded', 'client-answered', 'read-taken', 'read-waits', 'entry-stored'],
-  ...['append-accepted', 'entries-deleted', 'committed', 'older-entry-committed'],
-  ...['transfer-started', 'timeout-now-sent', 'configured', 'command-refused'],
+  'election-started',
+  'pre-vote-started',
+  'rivals',
+  'tie-break',
+  'became-leader',
+  'vote-refused',
+  'pre-vote-refused',
+  'term-adopted',
+  'leader-recognised',
+  'client-forwarded',
+  'client-answered',
+  'read-taken',
+  'read-waits',
+  'entry-stored',
+  'append-accepted',
+  'entries-deleted',
+  'committed',
+  'older-entry-committed',
+  'transfer-started',
+  'timeout-now-sent',
+  'configured',
+  'command-refused',
 ]);
 
 /** Collects stops from a run's events, which it must be given in order. */
@@ -76,12 +93,16 @@ export class StopDraft {
     const kinds = decisionKindsAt(before.world, moment);
     const stop = this.#stopAt(before, moment, kinds);
     if (stop !== null) this.#stops.push(stop);
+    // The page after a resend shows what its receiver does with the entries.
+    if (stop !== null && kinds.includes('resend')) this.#shown.delete('append-accepted');
     for (const kind of kinds) this.#shown.add(kind);
     if (facts.some(({ kind }) => TIMER_SETTINGS.has(kind)))
       for (const kind of DECISIONS_OF_RACE) this.#shown.delete(kind);
     this.#hasFault ||= isAtFault(moment);
     const isStaged = isAtNews(moment) && moment.world.events <= this.#lastHandEvent;
-    if (isStaged && rolesAndLogsOf(before) !== rolesAndLogsOf(moment)) this.#latestChange = moment;
+    // A change with a decision has a stop already, or repeats one.
+    if (isStaged && rolesAndLogsOf(before) !== rolesAndLogsOf(moment))
+      this.#latestChange = kinds.length === 0 ? moment : null;
   }
 
   /** Returns all stops in order. The cluster's last change gets one, unless it follows the result of a fault. */

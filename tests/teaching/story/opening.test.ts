@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Origin } from '../../../src/core/simulation/world.js';
-import { findEndOfOpening, listDecisionKinds } from '../../../src/teaching/story/opening.js';
+import {
+  findEndOfOpening,
+  listDecisionKinds,
+  startOfClusterAt,
+} from '../../../src/teaching/story/opening.js';
 import { crash, timeOut, write } from '../../support/short-runs.js';
 import { byHand, deliverAll, stageRun, type StagedMove } from '../../support/staged-run.js';
 
@@ -53,6 +57,7 @@ it.each<[string, Moves, Moves, string]>([
     [...ELECT, write(1), deliverAll, deliverAll, deliverAll],
     '40 ms, log 0',
   ],
+  ['at its beginning if it has no action', WRITE, [400], '0 ms, log 0'],
   ['at an election that is its point', WRITE, ELECT, '0 ms, log 0'],
   ['at a contested election', WRITE, [timeOut('S2'), ...WRITE, crash('S1')], '0 ms, log 0'],
   ['at its beginning if it is the first item', [], [...WRITE, crash('S1')], '0 ms, log 0'],
@@ -78,6 +83,11 @@ it.each(['pre-vote', 'no-op'] as const)(
     expect(startOf(WRITE, [...WRITE, crash('S1')], { capabilities: [name] })).toBe('0 ms, log 0');
   },
 );
+
+it('An event belongs to the cluster that began last', () => {
+  const { actions } = stageRun([timeOut('S1'), NEW_CLUSTER, timeOut('S1'), NEW_CLUSTER]).branch(0);
+  expect([1, 2, 3, 4].map((event) => startOfClusterAt(actions, event))).toEqual([0, 2, 2, 4]);
+});
 
 it('A continued run does not go back to the start of its cluster', () => {
   const moves = [NEW_CLUSTER, ...WRITE, crash('S1'), 50, crash('S2')];

@@ -68,11 +68,12 @@ export function* draftStops(
   return { script: [...actions], recordedUntil: end.at, stops: numberStops(start, stops, last) };
 }
 
-/** Drafts the stops of a page's branch from the start of its run. Returns null if the user cancels. */
-export function draftStopsFromStart(page: Raftarium): Promise<ScenarioOutline | null> {
+/** Drafts the stops of a page's branch from an event on. Returns null if the user cancels. */
+export function draftStopsFrom(page: Raftarium, events: number): Promise<ScenarioOutline | null> {
   const { run, view, picture } = toRunDocument(page);
-  const fromStart = { run, view: { ...view, events: 0, time: 0 }, ...(picture && { picture }) };
-  return loadWithProgress(page, draftStops(page.run(), fromStart));
+  const { time } = page.run().at(page.branch().id, events).world;
+  const document = { run, view: { ...view, events, time }, ...(picture && { picture }) };
+  return loadWithProgress(page, draftStops(page.run(), document));
 }
 
 /** Returns the linked moment, or the run's start if the `saved` run has no news after the linked moment. */

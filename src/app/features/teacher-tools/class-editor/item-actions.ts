@@ -26,7 +26,7 @@ import {
   stopsOf,
   turnNoteIntoStop,
 } from './scratch-item.js';
-import { findStopsProblem, runTitleOf } from './stop-actions.js';
+import { findMissingOpening, findStopsProblem, runTitleOf } from './stop-actions.js';
 import {
   canonicalJson,
   hasTypedWords,
@@ -106,13 +106,10 @@ export async function addCurrentRun(
   const earlier = await Promise.all(entries.map((entry) => openForEditing(page, entry.item)));
   const taken = entries.map((entry) => runTitleOf(editor, entry.item));
   const { events } = page.playhead().moment.world;
-  let isShortened = false;
   const item = itemOfCurrentRun(page, taken, (start) => {
     const later = findItemStart(page, start, earlier);
     // The moment of the note must stay in the item.
-    isShortened =
-      later.world.events > start.world.events && (note === '' || later.world.events <= events);
-    return isShortened ? later : start;
+    return note === '' || later.world.events <= events ? later : start;
   });
   if (typeof item === 'string') return editor.notify(item);
   page.drafts.write(CONTINUED_ITEM, undefined);
@@ -123,6 +120,7 @@ export async function addCurrentRun(
   const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
   const isUntitled = 'run' in item && ownTitleOf(page) === '';
   const title = isUntitled ? titleOfDraft(added, taken) : runTitleOf(editor, item);
+  const isShortened = isUntitled && findMissingOpening(added) !== null;
   await addItem(
     editor,
     savesStops ? showStops(added, title, stopsOf(added)) : item,

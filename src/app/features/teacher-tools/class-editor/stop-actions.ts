@@ -5,7 +5,9 @@ import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-vali
 import type { StopView } from '../../../../teaching/scenarios/picture-needs.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
-import { draftStopsFromStart } from '../../presenting/class/own-run-stops.js';
+import { startOfClusterAt } from '../../../../teaching/story/opening.js';
+import type { Raftarium } from '../../../store/store.js';
+import { draftStopsFrom } from '../../presenting/class/own-run-stops.js';
 import type { ClassEditor, EditorNotice } from './class-editor.js';
 import { showStops, stopsOf, newStopAt } from './scratch-item.js';
 import {
@@ -98,11 +100,20 @@ export function startAtStop(editor: ClassEditor, index: number): void {
   );
 }
 
-/** Drafts the stops before the first one of the selected run, and moves its title page to the start of the run. */
+/** Returns the number of the event at which an open item's cluster begins, or null if the item starts there. */
+export function findMissingOpening(item: Raftarium): number | null {
+  const events = stopsOf(item)[0]?.events ?? 0;
+  const start = startOfClusterAt(item.branch().actions, events);
+  return start < events ? start : null;
+}
+
+/** Drafts the stops before the first one of the selected run, and moves its title page to the start of its cluster. */
 export async function restoreOpening(editor: ClassEditor): Promise<void> {
   const { scratch } = editor.state;
-  const outline = scratch && (await draftStopsFromStart(scratch));
-  if (scratch === null || outline === null || scratch !== editor.state.scratch) return;
+  const start = scratch && findMissingOpening(scratch);
+  if (scratch === null || start === null) return;
+  const outline = await draftStopsFrom(scratch, start);
+  if (outline === null || scratch !== editor.state.scratch) return;
   const style = shownStyleOf(scratch.store.getState());
   const opening = outline.stops.map((stop) => withStyle(stop, style));
   setStops(editor, withOpening(stopsOf(scratch), opening), 0, 'openingRestored');

@@ -63,10 +63,6 @@ export function trimStops(stops: Stops, index: number): Stops {
   return arrange([{ ...start, at, ...(events !== undefined && { events }) }, ...rest]);
 }
 
-/** True if something happens in a run before its first stop. */
-export const lacksOpening = ([first]: Stops): boolean =>
-  first !== undefined && (first.at > 0 || (first.events ?? 0) > 0);
-
 /** Adds the drafted stops that come before all others. The start keeps its text, and moves to the drafted start. */
 export function withOpening(stops: Stops, drafted: Stops): Stops {
   const [{ at, events }, own] = [drafted[0]!, stops.filter(({ place }) => place !== 'start')];

@@ -16,6 +16,7 @@ import { renameItem } from './item-actions.js';
 import { editableStopsOf } from './scratch-item.js';
 import {
   deleteStop,
+  findMissingOpening,
   restoreOpening,
   saveStop,
   startAtStop,
@@ -25,7 +26,6 @@ import {
 import {
   hasTypedText,
   indexOfStop,
-  lacksOpening,
   stopKeyOf,
   withTypedText,
   withRestoredText,
@@ -102,7 +102,7 @@ export function StopFields({
         <button type="button" onClick={() => deleteStop(editor, index)}>
           {words.deleteStop}
         </button>
-        {index === 0 && lacksOpening(stops) ? (
+        {index === 0 && findMissingOpening(scratch) !== null ? (
           <button type="button" onClick={() => void restoreOpening(editor)}>
             {words.restoreOpening}
           </button>
