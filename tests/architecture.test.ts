@@ -217,14 +217,26 @@ describe('the imports in src', () => {
   });
 });
 
-it('the initial bundle has only these catalogs, each with both languages', () => {
+function listInitialFiles(): readonly string[] {
   // A set also visits what is added during the loop.
   const loaded = new Set(['src/main.tsx']);
   const staticImports = imports.filter(({ isDynamic, typesOnly }) => !isDynamic && !typesOnly);
   for (const file of loaded) {
     for (const { target } of staticImports.filter((one) => one.file === file)) loaded.add(target);
   }
-  expect([...loaded].filter((file) => file.startsWith('src/i18n/zh/')).toSorted()).toEqual([
+  return [...loaded];
+}
+
+it('the initial bundle does not have the validators of run files', () => {
+  expect(listInitialFiles()).not.toContain('src/core/history/run-validators.ts');
+});
+
+it('the initial bundle has only these catalogs, each with both languages', () => {
+  expect(
+    listInitialFiles()
+      .filter((file) => file.startsWith('src/i18n/zh/'))
+      .toSorted(),
+  ).toEqual([
     'src/i18n/zh/between-stops.ts',
     'src/i18n/zh/capability-labels.ts',
     'src/i18n/zh/client-status.ts',

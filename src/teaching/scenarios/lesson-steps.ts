@@ -28,7 +28,8 @@ import { PAGE_PARTS_IN_COURSE_ORDER, type PagePart } from './hidden-page-parts.j
 import { claimValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { highlightTargetValidator, type HighlightTarget } from './highlight-target.js';
 import type { LocalizedText } from './localized-text.js';
-import { pictureNeedsValidator, type PictureNeeds } from './picture-needs.js';
+import type { PictureNeeds } from './picture-needs.js';
+import { pictureNeedsValidator } from './picture-validators.js';
 
 /** An answer to a question, with the feedback for a learner who chooses it. */
 export interface LessonAnswer {

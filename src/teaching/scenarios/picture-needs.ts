@@ -1,16 +1,9 @@
-import {
-  enumValidator,
-  listValidator,
-  optionalFieldsValidator,
-  type Validator,
-} from '../../core/history/json-validators.js';
-import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 
-const DIAGRAMS = ['cluster', 'logs'] as const;
+export const DIAGRAMS = ['cluster', 'logs'] as const;
 export const STOP_VIEWS = ['cluster', 'replication', 'space-time', 'text'] as const;
-const ENTRY_DETAILS = ['terms', 'commands'] as const;
-const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
+export const ENTRY_DETAILS = ['terms', 'commands'] as const;
+export const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
 
 export type DiagramName = (typeof DIAGRAMS)[number];
 
@@ -34,13 +27,6 @@ export interface PictureStyle {
   readonly entries?: EntryDetail;
 }
 
-const STYLE_FIELDS = {
-  view: enumValidator(STOP_VIEWS, 'picture-view'),
-  entries: enumValidator(ENTRY_DETAILS, 'entry-detail'),
-};
-
-export const pictureStyleValidator: Validator<PictureStyle> = optionalFieldsValidator(STYLE_FIELDS);
-
 /** The field `picture` of a lesson step or a scenario stop (docs/reference/scenarios.md). A missing field hides nothing. */
 export interface PictureNeeds extends PictureStyle {
   /** The diagram that gets all the room on a phone. */
@@ -55,15 +41,3 @@ export interface PictureNeeds extends PictureStyle {
 /** True if a picture lists its marks, and countdowns are not among them. */
 export const marksOmitCountdowns = (picture: PictureNeeds | undefined): boolean =>
   picture?.marks?.includes('countdowns') === false;
-
-/** Creates a validator for `picture`. `nodes` is the size of the run's largest cluster. */
-export function pictureNeedsValidator(nodes: number): Validator<PictureNeeds> {
-  const node = enumValidator(nodeIdsForSize(nodes), 'node');
-  return optionalFieldsValidator({
-    diagram: enumValidator(DIAGRAMS, 'diagram'),
-    ...STYLE_FIELDS,
-    messages: listValidator(nodes * nodes, optionalFieldsValidator({ from: node, to: node })),
-    marks: listValidator(MARKS.length, enumValidator(MARKS, 'picture-mark')),
-    clients: listValidator(nodes, node),
-  });
-}

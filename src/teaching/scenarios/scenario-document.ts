@@ -43,7 +43,8 @@ import {
   HIDDEN_COUNTDOWNS_VERSION,
   partOmitsCountdowns,
 } from './file-versions.js';
-import { marksOmitCountdowns, pictureStyleValidator, type PictureStyle } from './picture-needs.js';
+import { marksOmitCountdowns, type PictureStyle } from './picture-needs.js';
+import { pictureStyleValidator } from './picture-validators.js';
 
 /** A run with its optional description. */
 export interface ScenarioDocument extends RunWithSavedView {
