@@ -32,6 +32,12 @@ function claimsAbout(since: readonly Scene[]) {
     const { log } = since[0]!.is(candidate);
     return { lastLogIndex: log.length, lastLogTerm: termIn(log, log.length) ?? 0 };
   }
+  /** The servers that were not in a later term when the candidate started. */
+  function notAheadOf(candidate: string) {
+    const { is, after } = since[0]!;
+    const ids = after.servers.map(({ id }) => id);
+    return ids.filter((id) => is(id).currentTerm <= (is(candidate).candidacy?.term ?? Infinity));
+  }
   return [
     claim('not-elected', hasNotWon),
     claim('pre-vote-failed', (_, { candidate }) =>
@@ -77,6 +83,7 @@ function claimsAbout(since: readonly Scene[]) {
       'lost-without',
       (scene, { candidate, absent }) =>
         absent.every((id) => !isConnected(scene, candidate, id)) &&
+        isQuorum(configurationIn(scene.is(candidate)), notAheadOf(candidate)) &&
         absent.some((id) => since.some(({ is }) => !isLogBehind(logEndOf(candidate), is(id).log))),
     ),
     claim('lost-too-few-votes', hasNotWon),
