@@ -181,7 +181,7 @@ describe('The drafted stops of a run', () => {
     ).toMatch(pattern);
   });
 
-  it('show a snapshot being taken, sent and installed', async () => {
+  it('show a snapshot being taken, sent and installed', { tags: 'slow' }, async () => {
     const snapshot: Move = { do: 'compact', node: 'S1' };
     const moves = [...ELECT, crash('S3'), write(1), 50, snapshot, 150, restart('S3')];
     const texts = textsOf(await openMovesAsItem(moves, { capabilities: ['snapshots'] }));

@@ -180,17 +180,21 @@ it('starts a run that departs from the previous item just before its fault', asy
   expect(timesOf(editor).slice(0, 2)).toEqual([345, 400]);
 });
 
-it('never includes an abandoned cluster, even with the opening brought back', async () => {
-  const editor = await editRun();
-  editor.page.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
-  editor.page.seekBy(500);
-  editor.page.dispatch({ do: 'kill', node: 'S2' });
-  await addCurrentRun(editor);
-  expect(timesOf(editor)[0]).toBeGreaterThan(500);
-  await restoreOpening(editor);
-  expect(timesOf(await reload())[0]).toBe(500);
-  expect(findMissingOpening(editor.state.scratch!)).toBeNull();
-});
+it(
+  'never includes an abandoned cluster, even with the opening brought back',
+  { tags: 'slow' },
+  async () => {
+    const editor = await editRun();
+    editor.page.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
+    editor.page.seekBy(500);
+    editor.page.dispatch({ do: 'kill', node: 'S2' });
+    await addCurrentRun(editor);
+    expect(timesOf(editor)[0]).toBeGreaterThan(500);
+    await restoreOpening(editor);
+    expect(timesOf(await reload())[0]).toBe(500);
+    expect(findMissingOpening(editor.state.scratch!)).toBeNull();
+  },
+);
 
 it('keeps the opening if a note was typed there', async () => {
   const editor = await editRun();
