@@ -27,6 +27,9 @@ const PARTS = [
   ['.acts > button', '.page'],
 ] as const;
 
+/** A part counts as cut off if it does not fit after this many frames. */
+const MAX_FRAMES_TO_FIT = 10;
+
 /** The cluster and the timeline fill whatever room they get, and move nothing else. Drawing takes most of the time. */
 const WITHOUT_DRAWINGS = '#root :is(.stage, .timeline > *) { display: none } #root { opacity: 0 }';
 
@@ -49,7 +52,7 @@ export async function findCutOffParts(
 ) {
   await hideDrawings(page);
   return page.evaluate(
-    async ({ scenarios, lessons, parts, commands }) => {
+    async ({ scenarios, lessons, parts, commands, maxFrames }) => {
       // The page can only call functions that are defined here.
       // oxlint-disable unicorn/consistent-function-scoping
       const find = (selector: string) => document.querySelector<HTMLElement>(selector);
@@ -112,8 +115,8 @@ export async function findCutOffParts(
       async function check(place: string): Promise<void> {
         places++;
         await settle();
-        // A part that is being loaded or measured is in its place one frame later.
-        if (faults().length > 0) await frame();
+        // React draws a part that has just been measured in a later task, which can miss the next frame.
+        for (let left = maxFrames; left > 0 && faults().length > 0; left--) await frame();
         cutOff.push(...faults().map((fault) => `${place}: ${fault}`));
       }
 
@@ -163,6 +166,12 @@ export async function findCutOffParts(
       }
       return { places, cutOff };
     },
-    { scenarios: scenarioNames, lessons: lessonNames, parts: PARTS, commands: FREE_PLAY },
+    {
+      scenarios: scenarioNames,
+      lessons: lessonNames,
+      parts: PARTS,
+      commands: FREE_PLAY,
+      maxFrames: MAX_FRAMES_TO_FIT,
+    },
   );
 }
