@@ -39,7 +39,7 @@ import {
 import { MAX_RUN_FILE_BYTES, hasClassFields, parseVersionedJson } from './run-file.js';
 
 const CLASS_FILE_VERSION = 12;
-/** From this version on, a run with stops or steps takes its title from its item. */
+/** From this version on, a run with `end` or `steps` takes its title from its item. */
 const ONE_TITLE_VERSION = 13;
 const MAX_CLASS_ITEMS = 1000;
 

@@ -1,6 +1,7 @@
 /* Most runs open with an election and a write that only prepare their point. A class shows each of these once. */
+import { lastClusterAction } from '../../core/history/last-cluster-action.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { UserCommandAtEvent } from '../../core/history/run-source.js';
+import type { Branch } from '../../core/history/run-source.js';
 import type { Run } from '../../core/history/run.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import { recentFacts } from '../explain/recent-facts.js';
@@ -12,10 +13,8 @@ export const listDecisionKinds = (first: Moment, last: Moment): readonly string[
   [...recentFacts(last, first.world.events)].flatMap(({ fact }) => decisionKindOf(fact) ?? []);
 
 /** Returns the number of the event that began the cluster of a later event. It is 0 for the run's first cluster. */
-export function startOfClusterAt(actions: readonly UserCommandAtEvent[], event: number): number {
-  const start = actions.findLast(
-    ({ after, timed }) => timed.command.do === 'cluster' && after < event,
-  );
+export function startOfClusterAt(branch: Branch, event: number): number {
+  const start = lastClusterAction(branch, event);
   return start === undefined ? 0 : start.after + 1;
 }
 
@@ -39,9 +38,9 @@ export function findEndOfOpening(
   from: Moment,
   shown: ReadonlySet<string>,
 ): Moment {
-  const { actions } = run.branch(branchId);
-  const last = actions.findLast(({ timed }) => timed.command.do !== 'deliver')?.after ?? 0;
-  let moment = run.at(branchId, Math.max(from.world.events, startOfClusterAt(actions, Infinity)));
+  const branch = run.branch(branchId);
+  const last = branch.actions.findLast(({ timed }) => timed.command.do !== 'deliver')?.after ?? 0;
+  let moment = run.at(branchId, Math.max(from.world.events, startOfClusterAt(branch, Infinity)));
   let end = moment;
   while (moment.world.events < last) {
     const before = moment.world;

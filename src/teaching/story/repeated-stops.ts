@@ -81,7 +81,7 @@ const isPlainCommit = (stop: DraftedStop | undefined): boolean =>
   stop.kinds.join() === 'committed' &&
   outcomesAt(stop).every(({ kind }) => kind === 'committed-write');
 
-/** After the first write, writes that are simply committed share the page of the last commit in their row. */
+/** After the first write, consecutive writes that are committed without incident share one stop, at the last commit. */
 function withoutLaterWrites(stops: readonly DraftedStop[]): readonly DraftedStop[] {
   const first = stops.findIndex(isPlainCommit);
   const startsPlainWrite = (i: number): boolean =>

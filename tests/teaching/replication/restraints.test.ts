@@ -79,7 +79,7 @@ describe('A follower with four entries, after a request with entry 2,', () => {
   });
 });
 
-describe('A leader, after a reply that confirms entry 3 of term 2,', () => {
+describe('A leader, after a reply that confirms entry 3 from term 2,', () => {
   type Change = Partial<FactOfKind<'append-acknowledged'>>;
   const acknowledged = {
     kind: 'append-acknowledged',

@@ -85,8 +85,8 @@ it.each(['pre-vote', 'no-op'] as const)(
 );
 
 it('An event belongs to the cluster that began last', () => {
-  const { actions } = stageRun([timeOut('S1'), NEW_CLUSTER, timeOut('S1'), NEW_CLUSTER]).branch(0);
-  expect([1, 2, 3, 4].map((event) => startOfClusterAt(actions, event))).toEqual([0, 2, 2, 4]);
+  const branch = stageRun([timeOut('S1'), NEW_CLUSTER, timeOut('S1'), NEW_CLUSTER]).branch(0);
+  expect([1, 2, 3, 4].map((event) => startOfClusterAt(branch, event))).toEqual([0, 2, 2, 4]);
 });
 
 it('A continued run does not go back to the start of its cluster', () => {

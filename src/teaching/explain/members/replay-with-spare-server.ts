@@ -1,4 +1,5 @@
-import type { Branch, UserCommandAtEvent } from '../../../core/history/run-source.js';
+import { lastClusterAction } from '../../../core/history/last-cluster-action.js';
+import type { Branch } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { SavedRunReplayer } from '../../../core/history/saved-run-replayer.js';
 import { Run } from '../../../core/history/run.js';
@@ -70,13 +71,6 @@ export function* replayWithSpareServer(
     fingerprintOf(moment.world, ids.length) === fingerprintOf(world, ids.length);
   return isSame ? { run, branch, moment } : 'differs';
 }
-
-/**
- * Returns the last `cluster` command within a branch's first `events` events. Branches that fork after that command
- * return the same object.
- */
-const lastClusterAction = ({ actions }: Branch, events: number): UserCommandAtEvent | undefined =>
-  actions.findLast(({ after, timed }) => after < events && timed.command.do === 'cluster');
 
 const fingerprintOf = ({ time, servers }: World, count: number) =>
   JSON.stringify([

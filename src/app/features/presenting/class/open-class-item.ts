@@ -8,7 +8,6 @@ import {
 import { LESSON_LOADERS } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
-import { departureFromScript } from '../../../store/playback/scenario-stops.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../store/runs/default-run.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
@@ -17,7 +16,7 @@ import { openLessonStep } from '../../course/lesson/lesson-runner.js';
 import { countLessonSteps } from '../../course/progress/step-lookup.js';
 import { loadLessonFile } from '../../course/progress/syllabus.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
-import { draftStops } from './own-run-stops.js';
+import { draftStops, needsDraft } from './own-run-stops.js';
 
 /**
  * Opens an item's run, and then calls `onOpen`, unless the user has cancelled the loading. A lesson opens at its last
@@ -68,7 +67,7 @@ export async function addStopsToOwnRun(
   if (document === undefined || !('run' in item) || own?.lesson !== undefined) return true;
   const run = raftarium.run();
   const branch = run.branches[document.view.branch] ?? run.branch(0);
-  if (own?.outline && departureFromScript(own.outline, branch) === undefined) return true;
+  if (!needsDraft(own, branch)) return true;
   const outline = await loadWithProgress(raftarium, draftStops(run, document));
   if (outline === null) return false;
   const titled = { name: null, title: item.title, watch: null, expect: null };

@@ -5,10 +5,12 @@ import {
   isNextEventPast,
   type RunPoint,
 } from '../../../../core/history/run-point.js';
+import type { Branch } from '../../../../core/history/run-source.js';
 import type { Run } from '../../../../core/history/run.js';
 import { arrivalTimeOf, isInFlight } from '../../../../core/simulation/exchange.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
 import { findClusterSettleTime } from '../../../../teaching/scenarios/outcome-time.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
 import { scenarioStartOf } from '../../../../teaching/scenarios/scenario-start.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
@@ -20,12 +22,18 @@ import {
   pickEvenly,
 } from '../../../../teaching/story/scenario-outline.js';
 import { StopDraft } from '../../../../teaching/story/stop-draft.js';
+import { departureFromScript } from '../../../store/playback/scenario-stops.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
 
 /** A run with random faults can have thousands of outcomes. The draft leaves room for the lecturer's own stops. */
 const MAX_DRAFTED_STOPS = MAX_STOPS - 10;
+
+/** True if a branch follows no scenario's stops to its end, so that a class drafts stops for it. */
+export const needsDraft = (description: RunDescription | null, branch: Branch): boolean =>
+  description?.outline === undefined ||
+  departureFromScript(description.outline, branch) !== undefined;
 
 /** Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. */
 export function* draftStops(

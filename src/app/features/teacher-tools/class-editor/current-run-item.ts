@@ -6,19 +6,12 @@ import {
   type ClassItem,
 } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
-import { departureFromScript } from '../../../store/playback/scenario-stops.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
+import { needsDraft } from '../../presenting/class/own-run-stops.js';
 import { distinctTitle } from './distinct-title.js';
 import { ownTitleOf } from './scratch-item.js';
-
-/** True if the open run has no stops of its own, so that a class drafts them. */
-function needsDraft(page: Raftarium): boolean {
-  const { runDescription, branch } = page.store.getState();
-  const outline = runDescription?.outline;
-  return outline === undefined || departureFromScript(outline, branch) !== undefined;
-}
 
 /** Returns the moment at which the open run starts, and its time in ms. */
 function startOfRun(page: Raftarium): { readonly moment: Moment; readonly time: number } {
@@ -47,7 +40,9 @@ export function itemOfCurrentRun(
   const { says: _, ...document } = toRunDocument(page);
   const title = ownTitleOf(page) || presenterWords[preferences.language].editor.untitled;
   const start = startOfRun(page);
-  const { events, time } = (needsDraft(page) ? chooseStart(start.moment) : start.moment).world;
+  const { events, time } = (
+    needsDraft(runDescription, branch) ? chooseStart(start.moment) : start.moment
+  ).world;
   // At a high speed, the headline omits its questions and the class cannot follow the messages.
   const speed = Math.min(page.store.getState().speed, DEFAULT_PLAYBACK_SPEED);
   const item = runItemOf(distinctTitle(title, takenTitles), {

@@ -103,7 +103,7 @@ export function startAtStop(editor: ClassEditor, index: number): void {
 /** Returns the number of the event at which an open item's cluster begins, or null if the item starts there. */
 export function findMissingOpening(item: Raftarium): number | null {
   const events = stopsOf(item)[0]?.events ?? 0;
-  const start = startOfClusterAt(item.branch().actions, events);
+  const start = startOfClusterAt(item.branch(), events);
   return start < events ? start : null;
 }
 
