@@ -1,11 +1,20 @@
-import { type CaptureContext, clipRectNeededForBox, parseCssPaintColor } from './capture-styles.js';
+import { boxPath, boxSidePath, roundedRectPath, type BoxSize } from './box-paths.js';
+import {
+  type CaptureContext,
+  clipRectNeededForBox,
+  parseCssPaintColor,
+  withOpacityOf,
+} from './capture-styles.js';
 import { type Drawable, DEFAULT_PATH_STYLE } from './drawable.js';
+import type { PaintedBox } from './paint-order.js';
 
 /** Dash and gap lengths for each border style, as multiples of the border's width. */
 const BORDER_DASHES: Readonly<Record<string, readonly number[]>> = {
   dashed: [3, 2],
   dotted: [1, 1],
 };
+
+const NO_BORDER = { width: 0, stroke: null, dashes: [] };
 
 /** The computed background of a log entry with bands: a gradient of one colour. */
 const BAND = /^linear-gradient\((rgb\(.*?\)), \1\)/;
@@ -20,59 +29,41 @@ export function captureCssBox(
   const clip = clipRectNeededForBox(context.clip, box);
   if (clip === undefined || style.visibility === 'hidden') return [];
   const fill = parseCssPaintColor(style.backgroundColor, opacity);
-  const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({
-    width:
-      style[`border${side}Style`] === 'none' ? 0 : Number.parseFloat(style[`border${side}Width`]),
-    stroke: parseCssPaintColor(style[`border${side}Color`], opacity),
-  }));
-  const [top, right, bottom, left] = sides;
-  const hasUniformBorder = sides.every(({ width }) => width === top!.width) && top!.width > 0;
-  const width = hasUniformBorder ? top!.width : 0;
-  const stroke = hasUniformBorder ? top!.stroke : null;
+  const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => {
+    const width = Number.parseFloat(style[`border${side}Width`]);
+    return {
+      width,
+      stroke: parseCssPaintColor(style[`border${side}Color`], opacity),
+      dashes: (BORDER_DASHES[style[`border${side}Style`]] ?? []).map((length) => length * width),
+    };
+  });
   const isRotated = style.rotate !== 'none';
   const size = isRotated
     ? { width: Number.parseFloat(style.width), height: Number.parseFloat(style.height) }
     : box;
-  const middle = { x: box.left + box.width / 2, y: box.top + box.height / 2 };
   const angle = isRotated ? (Number.parseFloat(style.rotate) * Math.PI) / 180 : 0;
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const matrix = [cos, sin, -sin, cos, middle.x, middle.y];
-  const dashes = (BORDER_DASHES[style.borderTopStyle] ?? []).map((length) => length * width);
+  const matrix = [cos, sin, -sin, cos, box.left + box.width / 2, box.top + box.height / 2];
+  const common = { ...DEFAULT_PATH_STYLE, matrix, clip };
+  const radii = cornerRadii(style, size);
+  const top = sides[0]!;
+  const hasUniformBorder = sides.every(
+    ({ width, dashes, stroke }) =>
+      width === top.width && dashes[0] === top.dashes[0] && stroke?.color === top.stroke?.color,
+  );
+  const outline = hasUniformBorder && top.width > 0 ? top : NO_BORDER;
   const drawables: Drawable[] = [];
-  if (fill !== null || stroke !== null) {
-    const [w, h] = [size.width - width, size.height - width];
-    const radius = Math.max(0, cornerRadius(style, size) - width / 2);
-    const path = roundedRectPath(-w / 2, -h / 2, w, h, radius);
-    drawables.push({ ...DEFAULT_PATH_STYLE, matrix, path, fill, stroke, width, dashes, clip });
-  }
+  if (fill !== null || outline.stroke !== null)
+    drawables.push({ ...common, ...outline, path: boxPath(size, radii, outline.width / 2), fill });
   const [, color] = BAND.exec(style.backgroundImage) ?? [];
   if (color !== undefined) {
-    const path = bandsPath(style, size.width - cornerRadius(style, size), size.height - 2 * width);
-    drawables.push({
-      ...DEFAULT_PATH_STYLE,
-      matrix,
-      path,
-      fill: parseCssPaintColor(color, opacity),
-      clip,
-    });
+    const path = bandsPath(style, size.width - radii[0]!, size.height - 2 * outline.width);
+    drawables.push({ ...common, path, fill: parseCssPaintColor(color, opacity) });
   }
   if (hasUniformBorder) return drawables;
-  const lines = [
-    { side: top!, path: (w: number) => `M${box.left},${box.top + w}H${box.right}` },
-    { side: right!, path: (w: number) => `M${box.right - w},${box.top}V${box.bottom}` },
-    { side: bottom!, path: (w: number) => `M${box.left},${box.bottom - w}H${box.right}` },
-    { side: left!, path: (w: number) => `M${box.left + w},${box.top}V${box.bottom}` },
-  ];
-  for (const { side, path } of lines) {
-    if (side.width === 0 || side.stroke === null) continue;
-    drawables.push({
-      ...DEFAULT_PATH_STYLE,
-      path: path(side.width / 2),
-      stroke: side.stroke,
-      width: side.width,
-      clip,
-    });
-  }
+  for (const [i, side] of sides.entries())
+    if (side.width > 0 && side.stroke !== null)
+      drawables.push({ ...common, ...side, path: boxSidePath(size, radii, side.width / 2, i) });
   return drawables;
 }
 
@@ -81,54 +72,40 @@ function bandsPath(style: CSSStyleDeclaration, width: number, height: number): s
   const band = Number.parseFloat(style.backgroundSize.split(' ')[1] ?? '');
   return Array.from(new Set(style.backgroundPositionY.split(', ')), (percent) => {
     const top = (Number.parseFloat(percent) / 100) * (height - band) - height / 2;
-    return roundedRectPath(-width / 2, top, width, band, 0);
+    return roundedRectPath(-width / 2, top, width, band, []);
   }).join('');
 }
 
-function cornerRadius(
-  style: CSSStyleDeclaration,
-  { width, height }: { width: number; height: number },
-) {
-  const radius = Number.parseFloat(style.borderTopLeftRadius);
+/** Returns the radii of a box's corners, clockwise from the top left. */
+function cornerRadii(style: CSSStyleDeclaration, { width, height }: BoxSize): readonly number[] {
   const maxRadius = Math.min(width, height) / 2;
-  return Math.min(
-    maxRadius,
-    style.borderTopLeftRadius.endsWith('%') ? (radius / 50) * maxRadius : radius,
-  );
-}
-
-export function roundedRectPath(
-  x: number,
-  y: number,
-  width: number,
-  height: number,
-  r: number,
-): string {
-  if (r === 0) return `M${x},${y}h${width}v${height}h${-width}Z`;
-  const corner = (dx: number, dy: number) => `a${r},${r} 0 0 1 ${dx * r},${dy * r}`;
-  const [w, h] = [width - 2 * r, height - 2 * r];
-  return `M${x + r},${y}h${w}${corner(1, 1)}v${h}${corner(-1, 1)}h${-w}${corner(-1, -1)}v${-h}${corner(1, -1)}Z`;
+  return (['TopLeft', 'TopRight', 'BottomRight', 'BottomLeft'] as const).map((corner) => {
+    const value = style[`border${corner}Radius`];
+    const radius = Number.parseFloat(value);
+    return Math.min(maxRadius, value.endsWith('%') ? (radius / 50) * maxRadius : radius);
+  });
 }
 
 /**
- * Captures `::before` and `::after` if they have no text, and are positioned absolutely or come first in a flex row.
+ * Captures `::before` or `::after` if it has no text, and is positioned absolutely or comes first in a flex row.
+ * Otherwise it returns null.
  */
-export function capturePseudoElements(
+export function capturePseudoElement(
   element: Element,
-  elementStyle: CSSStyleDeclaration,
-  box: DOMRect,
+  name: '::before' | '::after',
   context: CaptureContext,
-): Drawable[] {
-  return ['::before', '::after'].flatMap((name): Drawable[] => {
-    const style = getComputedStyle(element, name);
-    const isFirst = name === '::before' && elementStyle.display === 'flex';
-    const isPlaced = style.position === 'absolute' || isFirst;
-    if (style.content !== '""' || style.display === 'none' || !isPlaced) return [];
-    const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(
-      (length) => Number.parseFloat(length) || 0,
-    ) as [number, number, number, number];
-    const x = box.left + Number.parseFloat(elementStyle.borderLeftWidth) + left;
-    const y = box.top + Number.parseFloat(elementStyle.borderTopWidth) + top;
-    return captureCssBox(style, new DOMRect(x, y, width, height), context);
-  });
+): Pick<PaintedBox, 'style' | 'background'> | null {
+  const style = getComputedStyle(element, name);
+  if (style.content !== '""' || style.display === 'none') return null;
+  const elementStyle = getComputedStyle(element);
+  const isFirst = name === '::before' && elementStyle.display === 'flex';
+  if (style.position !== 'absolute' && !isFirst) return null;
+  const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(
+    (length) => Number.parseFloat(length) || 0,
+  ) as [number, number, number, number];
+  const box = element.getBoundingClientRect();
+  const x = box.left + Number.parseFloat(elementStyle.borderLeftWidth) + left;
+  const y = box.top + Number.parseFloat(elementStyle.borderTopWidth) + top;
+  const ownBox = new DOMRect(x, y, width, height);
+  return { style, background: captureCssBox(style, ownBox, withOpacityOf(style, context)) };
 }

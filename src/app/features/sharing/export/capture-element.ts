@@ -1,65 +1,81 @@
-import { capturePseudoElements, captureCssBox } from './capture-css-boxes.js';
+import { capturePseudoElement, captureCssBox } from './capture-css-boxes.js';
 import { svgElementToPath, captureSvgShape, captureSvgText } from './capture-svg.js';
-import { type CaptureContext, intersectClipRectWithBox } from './capture-styles.js';
+import { type CaptureContext, intersectClipRectWithBox, withOpacityOf } from './capture-styles.js';
 import type { Drawable } from './drawable.js';
 import { isHtmlNode, isInlineElement, captureHtmlText } from './capture-html-text.js';
+import {
+  NOTHING_TO_PAINT,
+  paintStackingContext,
+  paintStepsOf,
+  type PaintSteps,
+} from './paint-order.js';
 
 /**
  * Captures an element and its content as paths and lines of text, from back to front, as the browser laid them out. It
  * supports the CSS that the page uses: no shadows or images, and no gradients but the bands of entries.
  */
 export function captureDrawables(element: Element, measurer: CanvasRenderingContext2D): Drawable[] {
-  return captureElement(element, { opacity: 1, clip: null, measurer });
+  const context = { opacity: 1, clip: null, measurer };
+  return paintStackingContext([], [captureBox(element, false, context)]);
 }
 
-function captureElement(element: Element, context: CaptureContext): Drawable[] {
+/** Captures an HTML element or an outermost `<svg>`. `isItem` is true in a flex or grid container. */
+function captureBox(element: Element, isItem: boolean, outerContext: CaptureContext): PaintSteps {
   const style = getComputedStyle(element);
-  if (style.display === 'none' || style.opacity === '0' || style.clipPath !== 'none') return [];
-  const ownContext = { ...context, opacity: context.opacity * Number(style.opacity) };
-  if (element instanceof windowOf(element).SVGElement)
-    return captureSvgElement(element, style, ownContext);
+  if (isHidden(style)) return NOTHING_TO_PAINT;
+  const context = withOpacityOf(style, outerContext);
   const box = element.getBoundingClientRect();
-  const childContext = { ...ownContext, clip: intersectClipRectWithBox(context.clip, style, box) };
-  // Inline elements are drawn with their parent's text.
-  const blockChildren = Array.from(element.children).filter(
-    (child) => !isHtmlNode(child) || !isInlineElement(child),
-  );
-  const children = blockChildren.map((child) => ({
-    child,
-    zIndex: Number.parseInt(getComputedStyle(child).zIndex, 10) || 0,
-  }));
-  return [
-    ...captureCssBox(style, box, ownContext),
-    ...capturePseudoElements(element, style, box, childContext),
-    ...captureHtmlText(element, style, childContext),
-    ...children
-      .toSorted((a, b) => a.zIndex - b.zIndex)
-      .flatMap(({ child }) => captureElement(child, childContext)),
+  const background = captureCssBox(style, box, context);
+  if (!isHtmlNode(element)) {
+    const content = captureSvgElement(element as SVGElement, outerContext);
+    return paintStepsOf({
+      style,
+      isItem,
+      background,
+      children: [{ ...NOTHING_TO_PAINT, content }],
+    });
+  }
+  const childContext = { ...context, clip: intersectClipRectWithBox(context.clip, style, box) };
+  const hasItems = style.display === 'contents' ? isItem : /flex|grid/.test(style.display);
+  const capturePseudo = (name: '::before' | '::after'): PaintSteps[] => {
+    const pseudo = capturePseudoElement(element, name, childContext);
+    return pseudo === null ? [] : [paintStepsOf({ ...pseudo, isItem: hasItems, children: [] })];
+  };
+  const children = [
+    ...capturePseudo('::before'),
+    { ...NOTHING_TO_PAINT, content: captureHtmlText(element, style, childContext) },
+    ...childBoxesOf(element).map((child) => captureBox(child, hasItems, childContext)),
+    ...capturePseudo('::after'),
   ];
+  return paintStepsOf({ style, isItem, background, children });
 }
 
-/** Returns an element's own window, because `instanceof` works only with that window's DOM classes. */
-function windowOf(element: Element) {
-  return element.ownerDocument.defaultView as Window & typeof globalThis;
+/** Returns the children that have boxes of their own. Inline elements are drawn with their parent's text. */
+function childBoxesOf(element: Element): readonly Element[] {
+  return Array.from(element.children).flatMap((child) =>
+    isHtmlNode(child) && isInlineElement(child) ? childBoxesOf(child) : child,
+  );
 }
 
-function captureSvgElement(
-  element: SVGElement,
-  style: CSSStyleDeclaration,
-  context: CaptureContext,
-): Drawable[] {
+function isHidden({ display, opacity, clipPath }: CSSStyleDeclaration): boolean {
+  return display === 'none' || opacity === '0' || clipPath !== 'none';
+}
+
+/** Captures the content of an `<svg>`, which is painted in document order. */
+function captureSvgElement(element: SVGElement, outerContext: CaptureContext): Drawable[] {
   const name = element.localName;
   if (['defs', 'pattern', 'marker', 'title', 'clipPath'].includes(name)) return [];
+  const style = getComputedStyle(element);
+  if (isHidden(style)) return [];
+  const context = withOpacityOf(style, outerContext);
   if (name === 'text') return captureSvgText(element as SVGTextElement, style, context);
   const path = svgElementToPath(element);
-  if (path === null) {
-    const clip =
-      name === 'svg'
-        ? intersectClipRectWithBox(context.clip, style, element.getBoundingClientRect())
-        : context.clip;
-    return Array.from(element.children).flatMap((child) =>
-      captureElement(child, { ...context, clip }),
-    );
-  }
-  return captureSvgShape(element as SVGGraphicsElement, path, style, context);
+  if (path !== null) return captureSvgShape(element as SVGGraphicsElement, path, style, context);
+  const clip =
+    name === 'svg'
+      ? intersectClipRectWithBox(context.clip, style, element.getBoundingClientRect())
+      : context.clip;
+  return Array.from(element.children).flatMap((child) =>
+    captureSvgElement(child as SVGElement, { ...context, clip }),
+  );
 }

@@ -2,11 +2,13 @@ import {
   clipRectNeededForBox,
   toCssFont,
   createTextLine,
+  measureInFontOf,
   readFontStyle,
   parseCssPaintColor,
   type CaptureContext,
 } from './capture-styles.js';
 import { captureCssBox } from './capture-css-boxes.js';
+import { findEllipsisLimit, withEllipsis } from './capture-ellipsis.js';
 import { captureTextFragments } from './capture-text-fragments.js';
 import { DEFAULT_PATH_STYLE, type StyledTextRun, type Drawable } from './drawable.js';
 
@@ -67,7 +69,7 @@ export function captureHtmlText(
         line?.standsAlone === false && !standsAlone && Math.abs(line.y - y) <= 2 && isAdjacent;
       if (!continuesLine) lines.push({ y, runs: [run], box, standsAlone });
       else if (gap < 1) line.runs.push(run);
-      else line.runs.push({ ...run, text: ` ${text}`, x: box.left - gap });
+      else line.runs.push(spaceBetween(last!, run, measurer), run);
     }
   }
   const anchor = ANCHOR_BY_TEXT_ALIGN[style.textAlign] ?? 'start';
@@ -76,11 +78,27 @@ export function captureHtmlText(
       captureCssBox(getComputedStyle(chip), box, context),
     ),
   );
-  const texts = lines.flatMap(({ y, runs, box }): Drawable[] => {
-    const visibleClip = clipRectNeededForBox(clip, box);
+  const ellipsisLimit = findEllipsisLimit(element, style);
+  const texts = lines.flatMap(({ y, runs: allRuns, box }): Drawable[] => {
+    const runs = withEllipsis(allRuns, ellipsisLimit, measurer);
+    const [left, right] = [runs[0]!.x, runs.at(-1)!.end];
+    const lineBox = new DOMRect(left, box.top, right - left, box.height);
+    const visibleClip = clipRectNeededForBox(clip, lineBox);
     return visibleClip === undefined ? [] : [createTextLine(runs, y, anchor, visibleClip)];
   });
   return [...fills, ...texts, ...strikes];
+}
+
+/** Returns the space between two runs, in the font of whichever run has a space of that width. */
+function spaceBetween(
+  before: StyledTextRun,
+  after: StyledTextRun,
+  measurer: CanvasRenderingContext2D,
+): StyledTextRun {
+  const misfit = (run: StyledTextRun): number =>
+    Math.abs(measureInFontOf(run, ' ', measurer) - (after.x - before.end));
+  const font = misfit(before) <= misfit(after) ? before : after;
+  return { ...font, text: ' ', x: before.end, end: after.x };
 }
 
 export const isInlineElement = (element: Element) => getComputedStyle(element).display === 'inline';

@@ -8,6 +8,10 @@ export interface CaptureContext {
   readonly measurer: CanvasRenderingContext2D;
 }
 
+export function withOpacityOf(style: CSSStyleDeclaration, context: CaptureContext): CaptureContext {
+  return { ...context, opacity: context.opacity * Number(style.opacity) };
+}
+
 /**
  * Parses a computed CSS colour and multiplies its alpha by `opacity`. Returns null if it is transparent or not an RGB
  * colour.
@@ -69,6 +73,16 @@ type FontStyle = ReturnType<typeof readFontStyle>;
 
 export function toCssFont({ family, size, weight }: FontStyle): string {
   return `${weight} ${size}px ${family}`;
+}
+
+/** Returns the width that a text has in the font of a run. */
+export function measureInFontOf(
+  run: StyledTextRun,
+  text: string,
+  measurer: CanvasRenderingContext2D,
+): number {
+  measurer.font = toCssFont(run);
+  return measurer.measureText(text).width + run.spacing * text.length;
 }
 
 /** Creates a drawable line from styled runs of text. `y` is its baseline. */

@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import { roundedRectPath } from './capture-css-boxes.js';
+import { roundedRectPath } from './box-paths.js';
 import {
   type CaptureContext,
   clipRectNeededForBox,
@@ -38,10 +38,20 @@ export function captureSvgShape(
     width,
     dashes: dashesOf(style),
     join: style.strokeLinejoin as CanvasLineJoin,
+    cap: style.strokeLinecap as CanvasLineCap,
+    fillRule: style.fillRule as CanvasFillRule,
     clip,
   };
-  const isVisible = drawable.fill !== null || drawable.stroke !== null;
-  return [...captureHatching(shape, style, drawable, context), ...(isVisible ? [drawable] : [])];
+  const parts = style.paintOrder.startsWith('stroke')
+    ? [
+        { ...drawable, fill: null },
+        { ...drawable, stroke: null },
+      ]
+    : [drawable];
+  return [
+    ...captureHatching(shape, style, drawable, context),
+    ...parts.filter((part) => part.fill !== null || part.stroke !== null),
+  ];
 }
 
 function matrixOf(element: SVGGraphicsElement): readonly number[] {
@@ -74,7 +84,7 @@ export function svgElementToPath(element: SVGElement): string | null {
       const r = Math.min(attribute('rx') || attribute('ry'), width / 2, height / 2);
       return width * height === 0
         ? ''
-        : roundedRectPath(attribute('x'), attribute('y'), width, height, r);
+        : roundedRectPath(attribute('x'), attribute('y'), width, height, [r, r, r, r]);
     }
     case 'line': {
       // Read the resolved coordinates, because the attributes can be percentages.
@@ -145,7 +155,7 @@ export function captureSvgText(
     const last = Math.min(charCount, first + node.data.length) - 1;
     if (last < first) continue;
     const style = getComputedStyle(node.parentElement as Element);
-    const paint = parseCssPaintColor(style.fill, context.opacity);
+    const paint = parseCssPaintColor(style.fill, context.opacity * Number(style.fillOpacity));
     const from = toScreen(element.getStartPositionOfChar(first));
     const to = toScreen(element.getEndPositionOfChar(last));
     first = last + 1;
@@ -171,7 +181,13 @@ export function captureSvgText(
  */
 function textBackground({ y, runs, clip }: DrawableTextLine, fill: PaintColor): DrawablePath {
   const [{ size, x: left }, { end: right }] = [runs[0]!, runs.at(-1)!];
-  const path = roundedRectPath(left - 2, y - 0.85 * size, right - left + 4, 1.1 * size, 2);
+  const path = roundedRectPath(
+    left - 2,
+    y - 0.85 * size,
+    right - left + 4,
+    1.1 * size,
+    [2, 2, 2, 2],
+  );
   return { ...DEFAULT_PATH_STYLE, path, fill: { ...fill, opacity: 0.85 * fill.opacity }, clip };
 }
 

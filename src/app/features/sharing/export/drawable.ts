@@ -17,6 +17,8 @@ export interface DrawablePath {
   readonly width: number;
   readonly dashes: readonly number[];
   readonly join: CanvasLineJoin;
+  readonly cap: CanvasLineCap;
+  readonly fillRule: CanvasFillRule;
   readonly clip: ClipRect;
 }
 
@@ -53,4 +55,6 @@ export const DEFAULT_PATH_STYLE = {
   width: 0,
   dashes: [],
   join: 'miter',
+  cap: 'butt',
+  fillRule: 'nonzero',
 } as const;

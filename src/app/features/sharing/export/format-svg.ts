@@ -47,17 +47,20 @@ export function formatSvg(
   ].join('\n');
 }
 
-function formatPath({ path, matrix, fill, stroke, width, dashes, join }: DrawablePath): string {
+function formatPath(drawable: DrawablePath): string {
+  const { path, matrix, fill, fillRule, stroke, width, dashes, join, cap } = drawable;
   const matrixText = matrix.map(formatNumber).join(' ');
   return formatTag('path', {
     d: path.replaceAll(/-?\d+\.\d+/g, (number) => formatNumber(Number(number))),
     transform: matrixText === '1 0 0 1 0 0' ? null : `matrix(${matrixText})`,
     ...paintAttributes('fill', fill),
+    'fill-rule': fillRule === 'nonzero' ? null : fillRule,
     ...(stroke && {
       ...paintAttributes('stroke', stroke),
       'stroke-width': width,
       'stroke-dasharray': dashes.length === 0 ? null : dashes.map(formatNumber).join(' '),
       'stroke-linejoin': join === 'miter' ? null : join,
+      'stroke-linecap': cap === 'butt' ? null : cap,
     }),
   });
 }

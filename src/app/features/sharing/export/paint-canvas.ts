@@ -24,12 +24,13 @@ export function paintOnCanvas(
       const path = new Path2D(drawable.path);
       if (drawable.fill !== null) {
         context.fillStyle = toHexColor(drawable.fill);
-        context.fill(path);
+        context.fill(path, drawable.fillRule);
       }
       if (drawable.stroke !== null) {
         context.strokeStyle = toHexColor(drawable.stroke);
         context.lineWidth = drawable.width;
         context.lineJoin = drawable.join;
+        context.lineCap = drawable.cap;
         context.setLineDash([...drawable.dashes]);
         context.stroke(path);
       }

@@ -23,6 +23,8 @@ const shape: DrawablePath = {
   width: 0,
   dashes: [],
   join: 'miter',
+  cap: 'butt',
+  fillRule: 'nonzero',
   clip: null,
 };
 const textRun: StyledTextRun = {
