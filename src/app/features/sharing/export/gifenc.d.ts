@@ -4,8 +4,10 @@ declare module 'gifenc' {
   type Palette = [number, number, number][];
 
   interface Frame {
-    /** The colour palette. If given with the first frame, it applies to all frames. */
-    readonly palette?: Palette;
+    /** The frame's own colours. */
+    readonly palette: Palette;
+    /** The number of bits in an index into the palette, from 2 to 8. */
+    readonly colorDepth: number;
     /** How long the frame is shown, in ms. */
     readonly delay: number;
     readonly transparent?: boolean;
@@ -19,6 +21,4 @@ declare module 'gifenc' {
     finish(): void;
     bytes(): Uint8Array<ArrayBuffer>;
   };
-  export function quantize(rgba: Uint8ClampedArray, maxColors: number): Palette;
-  export function applyPalette(rgba: Uint8ClampedArray, palette: Palette): Uint8Array;
 }

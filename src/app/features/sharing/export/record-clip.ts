@@ -45,17 +45,11 @@ export async function recordClip(
   let encoder: VideoClipEncoder | undefined;
   try {
     const { canvas, draw } = page.createCanvas(width);
-    const drawFrame = async (frame: ClipFrame | undefined) => {
-      signal.throwIfAborted();
-      draw(await page.capture(frame));
-    };
-    encoder = await createEncoder(canvas, rate, (fraction) =>
-      drawFrame(frames[Math.round(fraction * (frames.length - 1))]),
-    );
+    encoder = await createEncoder(canvas, rate);
     for (const [i, frame] of frames.entries()) {
       // A repeated frame needs no drawing, but yield to the browser anyway, so that the page stays responsive.
       if (frame === frames[i - 1]) await new Promise((resolve) => setTimeout(resolve));
-      else await drawFrame(frame);
+      else draw(await page.capture(frame));
       signal.throwIfAborted();
       await encoder.add();
       onProgress?.((i + 1) / frames.length);

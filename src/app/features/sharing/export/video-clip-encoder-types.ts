@@ -7,9 +7,8 @@ export interface VideoClipEncoder {
   readonly cancel?: () => Promise<void>;
 }
 
-/** Creates an encoder for frames drawn on a canvas. `drawFrameAt` draws the frame at a position from 0 to 1. */
+/** Creates an encoder for frames drawn on a canvas. */
 export type ClipEncoderFactory = (
   canvas: HTMLCanvasElement,
   framesPerSecond: number,
-  drawFrameAt: (fraction: number) => Promise<void>,
 ) => Promise<VideoClipEncoder>;
