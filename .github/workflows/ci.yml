@@ -58,9 +58,9 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      # The runner has Chromium and Firefox. Tests that need etcd or WebKit are skipped without them.
+      # The runner has Chromium and Firefox. Tests that need etcd, pdftoppm or WebKit are skipped without them.
       # It has no Chinese font. Without one, Chinese text is too narrow for the tests of overflow to fail.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server fonts-wqy-microhei webkit2gtk-driver xvfb
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server fonts-wqy-microhei poppler-utils webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm run test:browser -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 

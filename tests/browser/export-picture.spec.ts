@@ -1,8 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { ConsoleApi } from '../../src/app/store/console-api.js';
 import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
+import { downloadWith } from './support/download.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 
@@ -168,13 +168,6 @@ test('Stopping a video closes its encoder', async ({ app, page }) => {
   await expect(page.getByRole('button', { name: clip.make })).toBeVisible();
   await expect.poll(countOpenEncoders).toBe(0);
 });
-
-/** The file that a button downloads. */
-async function downloadWith(page: Page, button: string): Promise<Buffer> {
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: button }).click();
-  return readFile(await (await download).path());
-}
 
 test('A saved picture of a scenario shows what is on the screen', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?play=no');
