@@ -2,7 +2,9 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Page } from '@playwright/test';
+import { downloadWith } from '../browser/support/download.js';
 import { RaftariumPage } from '../browser/support/raftarium-page.js';
+import { words } from '../support/words.js';
 import { watchLoading } from './loading.js';
 import { takeScreenshot } from './screenshot.js';
 import { WINDOWS, type Tour } from './tour.js';
@@ -23,17 +25,23 @@ export async function drawTour(page: Page, tour: Tour, folder: string): Promise<
   const errors = collectErrors(page);
   const waitUntilLoaded = watchLoading(app);
 
+  function savePicture(name: string, png: Buffer): void {
+    pictures[name] = join(folder, `${name}.png`);
+    writeFileSync(pictures[name], png);
+  }
+
+  async function exportPicture(name: string): Promise<void> {
+    await app.openShare('picture');
+    savePicture(name, await downloadWith(page, words.export.png));
+  }
+
   /** Takes screenshots until two in a row are equal, and saves the last one. */
   async function takePicture(name: string): Promise<void> {
     let previous: Buffer | undefined;
     for (let count = 0; count < MAX_SCREENSHOTS; count++) {
       await waitUntilLoaded();
       const picture = await takeScreenshot(page);
-      if (previous?.equals(picture) === true) {
-        pictures[name] = join(folder, `${name}.png`);
-        writeFileSync(pictures[name], picture);
-        return;
-      }
+      if (previous?.equals(picture) === true) return savePicture(name, picture);
       previous = picture;
     }
     throw new Error(`The page kept changing at ${name}.`);
@@ -49,7 +57,7 @@ export async function drawTour(page: Page, tour: Tour, folder: string): Promise<
     await page.setViewportSize(WINDOWS[tour.window]);
     await app.open(url.href);
     await waitUntilLoaded();
-    await tour.visit(app, { waitUntilLoaded, takePicture });
+    await tour.visit(app, { waitUntilLoaded, takePicture, exportPicture });
   } catch (error) {
     errors.push(stripVTControlCharacters(String(error)).trim());
   }

@@ -25,6 +25,15 @@ function waitFor(selector: string): Setup {
   return (app) => app.page.locator(selector).first().waitFor();
 }
 
+/** Replaces the page with one that embeds it, because an embed has a layout of its own. */
+const showInFrame: Setup = async ({ page }) => {
+  const style = 'position: fixed; inset: 0; width: 100%; height: 100%; border: 0';
+  const body = `<iframe src="${page.url()}" style="${style}"></iframe>`;
+  await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('/course');
+  await page.frameLocator('iframe').locator('h1').waitFor();
+};
+
 const partitionFiveServers: Setup = async (app) => {
   await app.setNextSeed(1);
   await app.changeSetting('Servers', '5');
@@ -51,6 +60,8 @@ const VIEWS: readonly View[] = [
   ['lesson-question', 'laptop', '/lesson/leader/', waitFor('.answers')],
   ['lesson-question', 'phone', '/lesson/leader/?lang=zh', waitFor('.answers')],
   ['embed', 'frame', '/scenario/figure-8/?parts=stage,log', seek(1500)],
+  ['figure-7', 'embed', '/scenario/figure-7/', showInFrame],
+  ['write', 'narrow-embed', '/scenario/replication/?theme=dark', showInFrame],
   ['space-time', 'laptop', '/', seek(652), press('v'), waitFor('.space-time')],
   [
     'tab-inspect',
@@ -70,17 +81,33 @@ const VIEWS: readonly View[] = [
   ['sheet-logs', 'laptop', '/#logs=1,2,4/1,2/1,2/1/1,3&terms=4&leader=1', waitFor('.log-safety')],
 ];
 
-/** A sample of the page's layouts and features, with one view in each tour. */
-export const MAIN_TOURS = VIEWS.map(([subject, window, address, ...setups]): Tour => ({
-  subject,
-  window,
-  address,
-  async visit(app, camera) {
-    for (const setup of setups) {
-      await setup(app);
-      await camera.waitUntilLoaded();
-    }
-    await app.page.mouse.move(-1, -1);
-    await camera.takePicture('view');
-  },
-}));
+const EXPORTS: readonly View[] = [
+  ['export-cluster', 'laptop', '/scenario/first-election/', seek(197)],
+  ['export-replication', 'laptop', '/scenario/conflicting-tail/', seek(157)],
+  ['export-space-time', 'laptop', '/?theme=dark', seek(652), press('v'), waitFor('.space-time')],
+];
+
+function toTour(
+  [subject, window, address, ...setups]: View,
+  save: 'takePicture' | 'exportPicture',
+): Tour {
+  return {
+    subject,
+    window,
+    address,
+    async visit(app, camera) {
+      for (const setup of setups) {
+        await setup(app);
+        await camera.waitUntilLoaded();
+      }
+      await app.page.mouse.move(-1, -1);
+      await camera[save]('view');
+    },
+  };
+}
+
+/** A sample of the page's layouts, features and exports, with one view in each tour. */
+export const MAIN_TOURS = [
+  ...VIEWS.map((view) => toTour(view, 'takePicture')),
+  ...EXPORTS.map((view) => toTour(view, 'exportPicture')),
+];

@@ -7,6 +7,8 @@ export const WINDOWS = {
   phone: { width: 390, height: 664 },
   sideways: { width: 844, height: 340 },
   frame: { width: 640, height: 400 },
+  embed: { width: 700, height: 420 },
+  'narrow-embed': { width: 360, height: 480 },
 } as const;
 
 export interface Camera {
@@ -14,6 +16,8 @@ export interface Camera {
   readonly waitUntilLoaded: () => Promise<void>;
   /** Saves a picture of the page. The name must be unique in the tour, and the same at every commit. */
   readonly takePicture: (name: string) => Promise<void>;
+  /** Saves the PNG that Share exports for the page. */
+  readonly exportPicture: (name: string) => Promise<void>;
 }
 
 /** One page load, and the views that are drawn from it. */
