@@ -27,14 +27,19 @@ export function buildSite(/** @type {string} */ source, /** @type {string} */ si
   return site;
 }
 
+/** Writes the files of a commit into a folder. */
+export function extractCommit(/** @type {string} */ commit, /** @type {string} */ folder) {
+  mkdirSync(folder, { recursive: true });
+  const archive = execFileSync('git', ['archive', commit], { maxBuffer: Infinity });
+  execFileSync('tar', ['-xf', '-'], { cwd: folder, input: archive });
+}
+
 /** Builds the page at a commit with the currently installed packages, and returns its folder. The build is cached. */
 export function buildCommit(/** @type {string} */ commit) {
   const site = join(FOLDER, commit);
   if (existsSync(site)) return site;
   const source = `${site}-source`;
-  mkdirSync(source, { recursive: true });
-  const archive = execFileSync('git', ['archive', commit], { maxBuffer: Infinity });
-  execFileSync('tar', ['-xf', '-'], { cwd: source, input: archive });
+  extractCommit(commit, source);
   renameSync(buildSite(source, join(source, 'dist')), site);
   rmSync(source, { recursive: true });
   return site;

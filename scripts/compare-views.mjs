@@ -4,12 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { buildCommit, buildSite, fail, findCommit } from './build-commit.mjs';
 import { buildProgram } from './bundle.mjs';
+import { compareTranscripts } from './compare-transcripts.mjs';
 
-const USAGE = `npm run compare-views -- [BEFORE] [AFTER] [--stops [--lang zh]] [--grep NAME]
+const USAGE = `npm run compare-views -- [BEFORE] [AFTER] [--stops [--lang zh] | --transcript] [--grep NAME]
 
 BEFORE and AFTER are commits. They default to HEAD and the working tree.
 --stops draws every scenario stop and lesson step on a projector, a laptop and a phone.
 --lang sets the language of those views. The default is en.
+--transcript draws nothing, and prints what the page says differently in scenarios, lessons and random runs.
 --grep picks the names that match a regular expression. With --stops, names look like
   scenario-figure-8-projector-en or lesson-write-phone-en.`;
 
@@ -19,21 +21,23 @@ function readArguments() {
       options: {
         grep: { type: 'string', short: 'g', default: '.' },
         stops: { type: 'boolean', default: false },
+        transcript: { type: 'boolean', default: false },
         lang: { type: 'string' },
       },
       allowPositionals: true,
     });
-    const { grep, stops, lang } = values;
+    const { grep, stops, transcript, lang } = values;
     const [before = 'HEAD', after, ...rest] = positionals;
-    if (rest.length > 0 || (lang !== undefined && !stops)) fail(USAGE);
+    if (rest.length > 0 || (lang !== undefined && !stops) || (stops && transcript)) fail(USAGE);
     const selection = { stops, language: lang ?? 'en', grep: new RegExp(grep, 'i') };
-    return { before: findCommit(before), after: after && findCommit(after), selection };
+    return { before: findCommit(before), after: after && findCommit(after), selection, transcript };
   } catch {
     return fail(USAGE);
   }
 }
 
-const { before, after, selection } = readArguments();
+const { before, after, selection, transcript } = readArguments();
+if (transcript) process.exit(compareTranscripts(before, after, selection.grep) ? 0 : 1);
 console.log('Building both pages…');
 const afterSite = {
   folder: after ? buildCommit(after) : buildSite('.', resolve('.cache/views/working-tree')),

@@ -1,28 +1,20 @@
 import { Suspense } from 'react';
-import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
-import { currentStop } from '../../../store/playback/scenario-stops.js';
 import { currentLessonStep, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
-import { useWords, useAppState } from '../../../ui/app-context.js';
+import { useAppState } from '../../../ui/app-context.js';
 import { FastForwardNote } from '../../../ui/fast-forward-note.js';
 import { LogPanel } from '../../../diagrams/log/log-panel.js';
-import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
-import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
-import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
-import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
 import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
 import { textDirectionOf } from '../../../ui/text-direction.js';
 import { CapabilityComparison } from '../../course/comparison/lazy.js';
-import { LessonHeadline } from '../../course/lesson/lesson-headline.js';
 import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
 import { useActiveStep } from '../../course/lesson/use-active-step.js';
 import { LogQuestionSheet } from '../../explore/log-questions/lazy.js';
-import { RunIntroHeadline } from '../../course/scenarios/run-intro-headline.js';
-import { useStopHeadline } from '../../course/scenarios/stop-headline.js';
 import { StateMachineValuesView } from '../../panels/values/lazy.js';
 import { pictureOfStep, showsRun } from '../../course/lesson/step-picture.js';
 import { mainViewOf, showsTextAlone } from '../../../store/modes/authored-picture.js';
 import { ReplicationView } from '../../../diagrams/replication/replication-view.js';
+import { PictureHeadline } from './picture-headline.js';
 import './picture-content.css';
 
 export const PICTURE_VIEWS = ['all', 'stage', 'log', 'replication', 'space-time'] as const;
@@ -117,25 +109,4 @@ function PictureLogs() {
       {showsValues ? <StateMachineValuesView /> : <LogPanel />}
     </Suspense>
   );
-}
-
-function PictureHeadline() {
-  const isLessonStep = useAppState((state) => chooseHeadlineKind(state) === 'lesson');
-  const isScenarioStart = useAppState(
-    (state) => !state.playing && currentStop(state)?.place === 'start',
-  );
-  if (isLessonStep) return <LessonHeadline />;
-  return isScenarioStart ? <RunIntroHeadline /> : <RunHeadline />;
-}
-
-function RunHeadline() {
-  const words = useWords();
-  const moment = useAppState((state) => state.moment);
-  const current = useHeadlineContent();
-  const stop = useStopHeadline();
-  // A violation stays in the headline, because it could otherwise fall between two frames of a clip.
-  const violation = moment.safety.violations.at(-1);
-  const { title, why, section }: HeadlineContent =
-    stop ?? (violation === undefined ? current : formatViolationHeadline(words.facts, violation));
-  return <HeadlineText title={title} why={why} cite={section && words.sections(section)} />;
 }
