@@ -1,6 +1,6 @@
 /* Takes lessons as a student would, and checks when the run's headline is shown and announced. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { chooseHeadlineKind } from '../../src/app/diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../src/app/diagrams/headline/headline-source.js';
 import {
   describeMomentChange,
   describeNewHeadline,
@@ -56,7 +56,7 @@ function takeLesson(lesson: RunDescription) {
     if (text) heard[now.playing ? 'playing' : 'paused'].push(text);
   });
   let clock = 0;
-  const kind = () => chooseHeadlineKind(page.store.getState());
+  const kind = () => headlineKindOf(page.store.getState());
   /** Answers, and returns the kinds of headline that follow one another until playback stops. */
   function answer(index: number): readonly string[] {
     const kinds = [kind()];
@@ -104,7 +104,7 @@ describe('A teacher’s lesson', () => {
   it('keeps an open question in the headline when the student moves through the run', () => {
     const { page, heard } = takeLesson(teachersLesson());
     page.seekEvent(page.store.getState().moment.world.events - 1);
-    expect(chooseHeadlineKind(page.store.getState())).toBe('lesson');
+    expect(headlineKindOf(page.store.getState())).toBe('lesson');
     expect(heard.paused).toEqual([]);
   });
 
@@ -123,7 +123,7 @@ it(
       for (const step of steps.keys()) {
         openLessonStep(page, description, step);
         answerLessonQuestion(page, 0);
-        expect(chooseHeadlineKind(page.store.getState())).not.toBe('run');
+        expect(headlineKindOf(page.store.getState())).not.toBe('run');
       }
     }
   },

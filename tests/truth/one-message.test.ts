@@ -4,7 +4,7 @@
  */
 import { beforeAll, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { chooseHeadlineKind } from '../../src/app/diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../src/app/diagrams/headline/headline-source.js';
 import { layOutStage } from '../../src/app/diagrams/stage/stage-layout.js';
 import { listDrawnMessages } from '../../src/app/diagrams/stage/messages/drawn-messages.js';
 import { findWorldsAroundStep } from '../../src/app/diagrams/stage/messages/step-messages.js';
@@ -117,7 +117,7 @@ const SENDER_TITLES = [/^(S\d) (?:commits|counts|sends|becomes the leader|starts
 function faultsOfHeadline(page: Raftarium, strip: Strip): string[] {
   const state = page.store.getState();
   const { span, skipped, playing } = state;
-  if (playing || span === null || skipped || chooseHeadlineKind(state) !== 'run') return [];
+  if (playing || span === null || skipped || headlineKindOf(state) !== 'run') return [];
   const title = currentHeadline(state, en).title.replaceAll(/\s/g, ' ');
   const names = (patterns: RegExp[], server: string) =>
     patterns.every(

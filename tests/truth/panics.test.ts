@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { chooseHeadlineKind } from '../../src/app/diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../src/app/diagrams/headline/headline-source.js';
 import { openRerunWithoutBug } from '../../src/app/features/panels/violations/rerun-without-bug.js';
 import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
@@ -126,7 +126,7 @@ describe.each([
   it('stops playback with an explanation', () => {
     const page = open(origin);
     expect(panicIn(play(page))).toBeDefined();
-    expect(chooseHeadlineKind(page.store.getState())).toBe('broken');
+    expect(headlineKindOf(page.store.getState())).toBe('broken');
     const { title, why } = currentHeadline(page.store.getState(), en);
     expect(`${title} ${why}`).toMatch(text);
   });

@@ -1,7 +1,7 @@
 /* Reads what one screen says and emphasises, without a browser. */
 import { createElement } from 'react';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { chooseHeadlineKind } from '../../src/app/diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../src/app/diagrams/headline/headline-source.js';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
 import { stripResultOf } from '../../src/app/diagrams/replication/strip-content.js';
 import { createStripMessageFinder } from '../../src/app/diagrams/replication/strip-message.js';
@@ -46,7 +46,7 @@ export function createScreenRecorder(page: Raftarium): (nowMs: number) => Record
     const state = page.store.getState();
     const message = findStripMessage(state, nowMs);
     const parts: Record<string, string> = {
-      kind: chooseHeadlineKind(state),
+      kind: headlineKindOf(state),
       annotations: JSON.stringify(
         visibleHighlight(state)?.events.map(({ annotations }) => annotations) ?? [],
       ),

@@ -29,7 +29,7 @@ import { NextClassItemTitle } from '../features/presenting/class/class-menu.js';
 import { PresenterNotes } from '../features/presenting/presenter/presenter-notes.js';
 import { activePanelToolName, lessonProgressOf } from '../store/state/app-state.js';
 import { installUndoKeys } from './undo-keys.js';
-import { chooseHeadlineKind, type HeadlineKind } from '../diagrams/headline/headline-kind.js';
+import { headlineKindOf, type HeadlineKind } from '../diagrams/headline/headline-source.js';
 import { ScenarioButtons } from '../features/course/scenarios/lazy.js';
 import { currentPageMode } from '../store/modes/page-modes.js';
 import { panelVisibilityOf } from '../store/modes/story-layout.js';
@@ -175,7 +175,7 @@ function NowAndNext() {
   const coming = useAppState(nextStop);
   const hasEnded = useAppState((state) => state.lastStop?.place === 'end');
   const language = useAppState((state) => state.preferences.language);
-  const kind = useAppState(chooseHeadlineKind);
+  const kind = useAppState(headlineKindOf);
   const isByHand = useAppState((state) => state.tool?.name === 'by-hand');
   const hasLeftScenario = useAppState(
     (state) => state.runDescription?.outline !== undefined && currentPageMode(state) === 'detour',

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { chooseHeadlineKind } from '../../../src/app/diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../../src/app/diagrams/headline/headline-source.js';
 import { activeLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { memberSelectionOf } from '../../../src/app/features/controls/members/member-selection.js';
 import { lessonProgressOf, type SuspendedRun } from '../../../src/app/store/state/app-state.js';
@@ -169,7 +169,7 @@ const reload: Step = async (_, tab) => {
 /** Each kind of headline needs the thing that it describes. */
 function expectHeadline(page: Raftarium): void {
   const state = page.store.getState();
-  const kind = chooseHeadlineKind(state);
+  const kind = headlineKindOf(state);
   expect(state.problems).toEqual([]);
   if (lessonProgressOf(state.tool) !== undefined) expect(activeLessonStep(state)).not.toBeNull();
   if (kind === 'description' || kind === 'stop') expect(state.runDescription).not.toBeNull();

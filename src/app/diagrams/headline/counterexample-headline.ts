@@ -1,26 +1,29 @@
 import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
 import type { HeadlineContent } from './episode-headline.js';
 
-/**
- * Introduces a counterexample that is paused at its start, which is how it opens with reduced motion. The headline names
- * the bug or the edit, and says how to go on. Returns null at any other time.
- */
+const findScheduledBug = ({ agenda }: World) =>
+  agenda.flatMap(({ command }) => (command.do === 'mistake' && command.mistake) || [])[0];
+
+/** True if a counterexample is paused at its start, which is how it opens with reduced motion. */
+export const isAtCounterexampleStart = ({ modeStack, playing, moment }: AppState): boolean =>
+  !playing &&
+  moment.world.events === 0 &&
+  findMode(modeStack, 'counterexample') !== undefined &&
+  (findScheduledBug(moment.world) !== undefined || Object.keys(moment.world.edits).length > 0);
+
+/** Introduces a counterexample. The headline names the bug or the edit, and says how to go on. */
 export function counterexampleHeadline(
-  { modeStack, playing, moment: { world } }: AppState,
+  world: World,
   { counterexample: texts, bugNames }: Words,
-): HeadlineContent | null {
-  if (playing || world.events > 0 || findMode(modeStack, 'counterexample') === undefined)
-    return null;
-  for (const { command } of world.agenda) {
-    if (command.do === 'mistake' && command.mistake !== null)
-      return { title: texts.ofBug(bugNames[command.mistake]), why: texts.howToGoOn };
-  }
+): HeadlineContent {
+  const bug = findScheduledBug(world);
+  if (bug !== undefined) return { title: texts.ofBug(bugNames[bug]), why: texts.howToGoOn };
   const rules = Object.entries(world.edits).map(
     ([name, text]) => `${EDITABLE_LINES[name as EditableLineName].label} ${text}`,
   );
-  if (rules.length === 0) return null;
   return { title: texts.ofEdits(rules.length), why: texts.editsSay(rules) + texts.howToGoOn };
 }

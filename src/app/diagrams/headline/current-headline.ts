@@ -1,14 +1,3 @@
-/*
- * The headline is the sentence that says what is happening in the run. It is derived from the app state, and the first
- * of these sources that applies is used:
- * 1. The first-visit greeting, the introduction to a counterexample, or the progress of a "Make leader" action.
- *    For a real server's log file, its latest line.
- * 2. While paused, the summary of the span of events or of the fold that led there, unless a conclusion is kept.
- * 3. An event that an edited rule changed, while it is animated.
- * 4. The text that was typed for the last stop, or a line that says what to watch for (`nextStopHint`).
- * 5. The current episode, such as a write or an election.
- * Before that, `chooseHeadlineKind` decides whether to show something else, such as an error or a lesson.
- */
 import { findAllLeaders, type World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -16,18 +5,15 @@ import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/state/app-state.js';
-import {
-  pausesForAnimations,
-  pausesToExplainEditedRule,
-} from '../../store/playback/visible-highlight.js';
+import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
-import { currentStop, explainsLatestMove } from '../../store/playback/scenario-stops.js';
-import { nextStopHint, textAfterEditedStop } from '../../store/playback/stop-hint.js';
+import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { headlineForMoment } from './headline-content.js';
-import { makeLeaderStatusHeadline } from './leader-attempt-headline.js';
+import { headlineSourceOf, type HeadlineEvents, type HeadlineRemark } from './headline-source.js';
+import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
 import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
@@ -36,10 +22,7 @@ import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/riva
 /** The headline and the announcements both ask for the headline of the same state. */
 const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>();
 
-/**
- * Returns the headline that describes the run. While playing, it follows the current episode or the scenario's stops.
- * When paused, it explains the span of events that led there.
- */
+/** Returns the run's own headline, whether or not the headline area shows it. */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const [cachedWords, cached] = headlineCache.get(state) ?? [];
   const headline = (cachedWords === words && cached) || chooseHeadline(state, words);
@@ -53,34 +36,55 @@ export function chooseHeadline(
   words: Words,
   omittedReasons: readonly string[] = [],
 ): HeadlineContent {
-  const step = currentGreetingStep(state);
-  if (step !== null) return greetingHeadline(step, state.playing, words);
-  const special =
-    loggedHeadline(state.moment, words, state.playing ? undefined : state.skipped?.ms) ??
-    counterexampleHeadline(state, words) ??
-    makeLeaderStatusHeadline(state, words);
-  if (special !== null) return special;
-  if (explainsLatestMove(state))
-    return withClusterNotes(latestMoveHeadline(state, words), state, words);
+  const { remark, events } = headlineSourceOf(state);
+  return remark === null
+    ? withClusterNotes(describeEvents(events, state, words, omittedReasons), state, words)
+    : describeRemark(remark, state, words);
+}
+
+function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): HeadlineContent {
+  const { moment, playing, cellsShowCommands } = state;
+  switch (remark.kind) {
+    case 'greeting':
+      return greetingHeadline(currentGreetingStep(state)!, playing, words);
+    case 'logged':
+      return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
+    case 'counterexample':
+      return counterexampleHeadline(moment.world, words);
+    case 'make-leader':
+      return leaderAttemptHeadline(remark.status, state, words);
+    case 'deviation':
+      return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
+    case 'edited-stop':
+      return typedTextOfStop(remark.stop, words.language);
+    case 'hint':
+      return { title: hintBeforeStop(remark.stop, words.language) };
+  }
+}
+
+function describeEvents(
+  events: HeadlineEvents,
+  state: AppState,
+  words: Words,
+  omittedReasons: readonly string[],
+): HeadlineContent {
   const { moment, cellsShowCommands } = state;
-  if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
-    return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
-  const kept = textAfterEditedStop(state, words);
-  if (kept !== null) return kept;
-  const title = state.playing && !currentStop(state)?.explains ? nextStopHint(state, words) : null;
-  return title === null
-    ? withClusterNotes(
-        episodeHeadline(
-          currentEpisode(state),
-          withoutBrokenRules(words, moment.deviations.lines),
-          !pausesForAnimations(state),
-          cellsShowCommands,
-          omittedReasons,
-        ),
-        state,
-        words,
-      )
-    : { title };
+  switch (events.kind) {
+    case 'fold':
+      return skippedHeadline(events.skipped, words);
+    case 'span':
+      return spanHeadline(events.span, words, cellsShowCommands);
+    case 'between-events':
+      return headlineForMoment(moment, words, [], cellsShowCommands);
+    case 'episode':
+      return episodeHeadline(
+        currentEpisode(state),
+        withoutBrokenRules(words, moment.deviations.lines),
+        !pausesForAnimations(state),
+        cellsShowCommands,
+        omittedReasons,
+      );
+  }
 }
 
 /** Appends what holds for the whole cluster: which of several leaders can commit, and that nothing will change. */
@@ -107,21 +111,11 @@ function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeader
   // The diagram reveals a winner before the text does.
   if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
   const rivals = skipped === null ? findRivalLeaders(moment) : null;
-  if (rivals !== null && !explainsLatestMove(state))
+  if (rivals !== null && headlineSourceOf(state).events.kind === 'episode')
     return areRivalsNews(moment, rivals.able) ? rivals : null;
   const before = span?.events[0]?.before;
   const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
   return isKnown ? null : rivals;
-}
-
-function latestMoveHeadline(
-  { moment, span, skipped, cellsShowCommands }: AppState,
-  words: Words,
-): HeadlineContent {
-  if (skipped !== null) return skippedHeadline(skipped, words);
-  return span === null
-    ? headlineForMoment(moment, words, [], cellsShowCommands)
-    : spanHeadline(span, words, cellsShowCommands);
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {

@@ -7,9 +7,9 @@ import { findClosedEpisode, type EpisodeReport } from '../../../teaching/episode
 import { conclusionOf, type Episode } from '../../../teaching/episodes/episode-types.js';
 import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
-import { explainsLatestMove } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
+import { headlineSourceOf } from '../headline/headline-source.js';
 
 /** What a text needs in the picture, in addition to the highlight. */
 export interface TextSubject {
@@ -22,13 +22,15 @@ export interface TextSubject {
 
 /** Returns the subject of the run's own headline, from the span or the episode that the headline describes. */
 export function headlineSubjectOf(state: AppState): TextSubject {
-  const { span, moment } = state;
-  if (!explainsLatestMove(state)) return subjectOfEpisode(currentEpisode(state), moment);
-  if (span === null)
+  const { moment } = state;
+  const { events } = headlineSourceOf(state);
+  if (events.kind === 'episode') return subjectOfEpisode(currentEpisode(state), moment);
+  if (events.kind !== 'span')
     return subjectOfEpisode(
       { ...currentEpisode(state), episode: findClosedEpisode(moment) },
       moment,
     );
+  const { span } = events;
   const facts = [
     ...span.mainEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),
     ...span.changes.flatMap((change) => change.facts),

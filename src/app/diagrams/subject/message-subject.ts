@@ -4,9 +4,10 @@ import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-ty
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
-import { currentStop, explainsLatestMove } from '../../store/playback/scenario-stops.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { lessonToolOf, predictionStateOf, type AppState } from '../../store/state/app-state.js';
+import { headlineSourceOf } from '../headline/headline-source.js';
 import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
 
@@ -62,7 +63,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
-  const main = isAtStop || explainsLatestMove(state) ? latest : first;
+  const main = !isAtStop && headlineSourceOf(state).events.kind === 'episode' ? first : latest;
   return [...new Set([main, ...events.toReversed()])].flatMap(messagesOfEvent);
 }
 

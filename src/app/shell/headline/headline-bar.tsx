@@ -8,7 +8,7 @@ import { isInClass } from '../../store/modes/class-item.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
-import { chooseHeadlineKind, type HeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import { headlineKindOf, type HeadlineKind } from '../../diagrams/headline/headline-source.js';
 import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
@@ -34,7 +34,7 @@ const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
  */
 export function HeadlineBar() {
   const { label } = useWords().headline;
-  const kind = useAppState(chooseHeadlineKind);
+  const kind = useAppState(headlineKindOf);
   const inClass = useAppState(isInClass);
   const followsScenario =
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&

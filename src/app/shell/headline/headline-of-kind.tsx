@@ -15,7 +15,7 @@ import { PredictionHeadline } from '../../features/controls/predict/lazy.js';
 import { NodeViewHeadline } from '../../features/panels/server-knowledge/lazy.js';
 import { ClickedEntryHeadline } from '../../features/controls/why/lazy.js';
 import { ClassSlideHeadline } from '../../features/presenting/class/lazy.js';
-import type { HeadlineKind } from '../../diagrams/headline/headline-kind.js';
+import type { HeadlineKind } from '../../diagrams/headline/headline-source.js';
 import { NewcomerGreeting } from './newcomer-greeting.js';
 
 const HEADLINE_COMPONENTS = {

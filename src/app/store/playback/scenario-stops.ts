@@ -91,10 +91,6 @@ export function playheadPositionAmongStops(
 export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop | null =>
   isAtStop && tool === null ? lastStop : null;
 
-/** Returns whether the headline explains the latest events, and not the episode that they belong to. */
-export const explainsLatestMove = (state: AppState): boolean =>
-  (!state.playing && !state.keepsConclusion) || currentStop(state)?.explains === 'event';
-
 /** Returns the written text for which the current stop's picture was made, or null if the run decides the picture. */
 export function picturedStopText(state: AppState): StopText | null {
   const stop = currentStop(state);

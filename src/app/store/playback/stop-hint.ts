@@ -1,11 +1,10 @@
 import { betweenStopsWords } from '../../../i18n/catalogs/between-stops.js';
-import type { Words } from '../../../i18n/en/words.js';
 import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { Headline } from '../../../i18n/phrases.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { AppState } from '../state/app-state.js';
-import { nextStop } from './scenario-stops.js';
+import { currentStop, nextStop } from './scenario-stops.js';
 
 /**
  * Returns the headline shown while playback approaches a scenario stop. This is the author's `watch` text, or else a
@@ -17,27 +16,27 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
   return name === undefined ? words.unnamed : words.next(localizeText(name, language));
 }
 
-/** The headline while the run plays to the next stop; null if no stop follows, or if the run's own headline may show. */
-export function nextStopHint(state: AppState, { language }: Words): string | null {
-  const stop = nextStop(state);
+/** Returns the next stop while the run plays to it. Returns null if the run's own headline may show. */
+export function stopToHintAt(state: AppState): StoryStop | null {
+  const stop = state.playing && !currentStop(state)?.explains ? nextStop(state) : null;
   // The run's own headline could give away the answer to a question that was typed over a generated one.
-  const isUnedited = stop?.explains !== undefined && stop.title === undefined;
-  return stop === null || isUnedited ? null : hintBeforeStop(stop, language);
+  return stop?.explains !== undefined && stop.title === undefined ? null : stop;
 }
 
 /**
- * Returns the last stop's typed text while the run plays on to a generated stop, or else null. The run's own headline
- * would bring back the text that the author has replaced.
+ * Returns the last stop if its typed text stays while the run plays on to a generated stop, or else null. The run's own
+ * headline would bring back the text that the author has replaced.
  */
-export function textAfterEditedStop(state: AppState, { language }: Words): Headline | null {
+export function editedStopToKeep(state: AppState): StoryStop | null {
   const { playing, isAtStop, lastStop } = state;
   if (!playing || isAtStop || lastStop === null || lastStop.place === 'start') return null;
   const { title, why, picture } = lastStop;
   // A page of text would leave no room for the run.
   if (picture?.view === 'text') return null;
-  if ((title ?? why) === undefined || !nextStop(state)?.explains) return null;
-  return {
-    title: localizeText(title ?? betweenStopsWords[language].unnamed, language),
-    why: localizeText(why ?? '', language),
-  };
+  return (title ?? why) !== undefined && nextStop(state)?.explains ? lastStop : null;
 }
+
+export const typedTextOfStop = ({ title, why }: StoryStop, language: Language): Headline => ({
+  title: localizeText(title ?? betweenStopsWords[language].unnamed, language),
+  why: localizeText(why ?? '', language),
+});

@@ -7,7 +7,7 @@ import { listTurnNews } from '../../../../teaching/episodes/goal-turn-news.js';
 import { endOfTurn, nextWriteOf, type GoalTurn } from '../../../../teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS, type GoalMove } from '../../../../teaching/scenarios/lesson-goals.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import type { GoalAttempt } from '../../../store/state/app-state.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
@@ -57,7 +57,7 @@ export function GoalCard({ attempt, headline }: Props): Markup {
   const { yourTurn } = useLessonWords();
   const { card, challengeDescriptions } = useLocalizedCatalog(scenarioWords);
   const runDescription = useAppState((state) => state.runDescription);
-  const hasHeadline = useAppState((state) => chooseHeadlineKind(state) !== 'lesson');
+  const hasHeadline = useAppState((state) => headlineKindOf(state) !== 'lesson');
   const isTurnOver = useAppState(
     ({ moment }) => turn !== null && moment.world.events >= endOfTurn(turn).world.events,
   );

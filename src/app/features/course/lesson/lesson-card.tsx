@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
@@ -23,7 +23,7 @@ interface Props {
 /** The reading column. New text appears below what was read, and the buttons stay at its bottom. */
 export function LessonCard({ headline, children }: Props): Markup {
   const runDescription = useAppState((state) => state.runDescription);
-  const headlineKind = useAppState(chooseHeadlineKind);
+  const headlineKind = useAppState(headlineKindOf);
   const current = useActiveStep();
   const { modes } = useWords();
   const localize = useLocalizer();

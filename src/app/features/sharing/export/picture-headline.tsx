@@ -1,6 +1,6 @@
 import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
-import { chooseHeadlineKind } from '../../../diagrams/headline/headline-kind.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
@@ -10,7 +10,7 @@ import { useStopHeadline } from '../../course/scenarios/stop-headline.js';
 import { useWords, useAppState } from '../../../ui/app-context.js';
 
 export function PictureHeadline() {
-  const isLessonStep = useAppState((state) => chooseHeadlineKind(state) === 'lesson');
+  const isLessonStep = useAppState((state) => headlineKindOf(state) === 'lesson');
   const isScenarioStart = useAppState(
     (state) => !state.playing && currentStop(state)?.place === 'start',
   );

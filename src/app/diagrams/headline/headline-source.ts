@@ -1,0 +1,113 @@
+/*
+ * Decides what the headline is about, without any words. The text, the subject, the strip, pictures, the lecturer's
+ * window, announcements and embeds all read this one answer.
+ */
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
+import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
+import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
+import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
+import { currentStop } from '../../store/playback/scenario-stops.js';
+import { editedStopToKeep, stopToHintAt } from '../../store/playback/stop-hint.js';
+import { pausesToExplainEditedRule } from '../../store/playback/visible-highlight.js';
+import { visibleSenderNote } from '../../store/actions/view-actions.js';
+import {
+  followsLessonStep,
+  hidesRunHeadlines,
+  isTeachersStepPlaying,
+} from '../../store/modes/lesson-view.js';
+import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
+import { isAtCounterexampleStart } from './counterexample-headline.js';
+import { findLeaderAttemptStatus, type LeaderAttemptStatus } from './leader-attempt-headline.js';
+import { latestLoggedFact } from './logged-headline.js';
+
+export interface HeadlineSource {
+  /** What the headline area shows: a notice, a tool, an author's text, or the run's own headline. */
+  readonly kind: HeadlineKind;
+  /** What the run's own headline says instead of describing its events, or null. */
+  readonly remark: HeadlineRemark | null;
+  readonly events: HeadlineEvents;
+}
+
+export type HeadlineKind = ReturnType<typeof chooseKind>;
+
+/** While playing, the headline follows an episode. While paused, it explains the move that led there. */
+export type HeadlineEvents =
+  | { readonly kind: 'episode' | 'between-events' }
+  | { readonly kind: 'fold'; readonly skipped: QuietSummary }
+  | { readonly kind: 'span'; readonly span: SpanSummary };
+
+export type HeadlineRemark =
+  | { readonly kind: 'greeting' | 'logged' | 'counterexample' | 'deviation' }
+  | { readonly kind: 'make-leader'; readonly status: LeaderAttemptStatus }
+  | { readonly kind: 'edited-stop' | 'hint'; readonly stop: StoryStop };
+
+/** Many components and the animation loop ask about the same state. */
+const cache = new WeakMap<AppState, HeadlineSource>();
+
+export function headlineSourceOf(state: AppState): HeadlineSource {
+  let source = cache.get(state);
+  if (source === undefined) {
+    const events = chooseEvents(state);
+    source = { kind: chooseKind(state), remark: chooseRemark(state, events), events };
+    cache.set(state, source);
+  }
+  return source;
+}
+
+export const headlineKindOf = (state: AppState): HeadlineKind => headlineSourceOf(state).kind;
+
+function chooseEvents(state: AppState): HeadlineEvents {
+  const { playing, keepsConclusion, skipped, span } = state;
+  if ((playing || keepsConclusion) && currentStop(state)?.explains !== 'event')
+    return { kind: 'episode' };
+  if (skipped !== null) return { kind: 'fold', skipped };
+  return span === null ? { kind: 'between-events' } : { kind: 'span', span };
+}
+
+function chooseRemark(state: AppState, events: HeadlineEvents): HeadlineRemark | null {
+  if (state.showsGreeting) return { kind: 'greeting' };
+  if (latestLoggedFact(state.moment) !== null) return { kind: 'logged' };
+  if (isAtCounterexampleStart(state)) return { kind: 'counterexample' };
+  const status = findLeaderAttemptStatus(state);
+  if (status !== null) return { kind: 'make-leader', status };
+  if (events.kind !== 'episode') return null;
+  if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
+    return { kind: 'deviation' };
+  const edited = editedStopToKeep(state);
+  if (edited !== null) return { kind: 'edited-stop', stop: edited };
+  const next = stopToHintAt(state);
+  return next && { kind: 'hint', stop: next };
+}
+
+/** The conditions are checked in order of priority. */
+function chooseKind(state: AppState) {
+  const { loadProgress, problems, loadNotes, moment, tool, viewpoint, causalChain } = state;
+  if (loadProgress !== null) return 'load-progress';
+  if (problems.length > 0) return 'load-problems';
+  if (loadNotes !== null) return 'load-warnings';
+  if (visibleSenderNote(state) !== null) return 'sender-note';
+  const slide = state.activeClass?.slideAt(state);
+  if (slide === 'end') return 'class-slide';
+  const isInvestigating = viewpoint !== null || causalChain !== null;
+  if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating) return 'lesson';
+  const stop = currentStop(state);
+  // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
+  if ((stop?.title ?? stop?.why) !== undefined && !isInvestigating) return 'stop';
+  if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
+  if (tool?.name === 'partition') return 'tool';
+  const pending = predictionStateOf(tool)?.pending;
+  if (pending?.answer === null && pending.moment === moment) return 'question';
+  if (viewpoint !== null) return 'node-view';
+  if (causalChain?.entry?.events === moment.world.events) return 'entry';
+  if (moment.safety.violations.length > 0) return stop?.explains ? 'stop' : 'broken';
+  if (tool?.name === 'members') return 'members';
+  if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
+  if (followsLessonStep(state) && !isInvestigating)
+    return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
+  if (slide === 'title') return 'description';
+  if (stop !== null && stop.place !== 'start') return 'stop';
+  const isAtDescription = state.describedMoment === moment && state.lastStop === null;
+  const isAtStart = stop !== null || isAtDescription;
+  if (isAtStart && !state.playing && tool === null) return 'description';
+  return state.showsGreeting && tool?.name !== 'by-hand' ? 'greeting' : 'run';
+}
