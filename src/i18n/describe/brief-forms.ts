@@ -1,6 +1,7 @@
 import type { Fact } from '../../core/simulation/facts.js';
 import { clientPhrases } from './clients.js';
 import { phrase, type Phrase } from '../phrases.js';
+import { hasKeyIn, type HeadlineKey } from '../headline-keys.js';
 
 /**
  * Maps the key of a full sentence to the keys that replace it in the headline. Full sentences give the compared values
@@ -90,7 +91,7 @@ const BRIEF_FORMS = {
   'answers-overwritten': ['replies-overwritten'],
   'answers-unreachable': ['replies-unreachable'],
   'answers-unknown': ['replies-unknown'],
-} as const;
+} as const satisfies Partial<Record<HeadlineKey, readonly HeadlineKey[]>>;
 
 type Forms = typeof BRIEF_FORMS;
 
@@ -115,7 +116,37 @@ export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly P
   return [...brief.filter((item) => !isGeneralRule(item)), ...brief.filter(isGeneralRule)];
 }
 
-const isGeneralRule = ({ text }: Phrase): boolean => text.endsWith('-rule');
+const isGeneralRule = hasKeyIn([
+  'vote-rule',
+  'count-rule',
+  'support-rule',
+  'pre-vote-rule',
+  'pre-vote-term-rule',
+  'last-term-rule',
+  'log-length-rule',
+  'old-term-rule',
+  'new-term-rule',
+  'removed-leader-rule',
+  'heartbeat-rule',
+  'first-entry-rule',
+  'mismatch-rule',
+  'retry-rule',
+  'overwrite-rule',
+  'confirmation-rule',
+  'commit-rule',
+  'earlier-entries-rule',
+  'joint-rule',
+  'own-term-rule',
+  'apply-rule',
+  'snapshot-rule',
+  'send-snapshot-rule',
+  'old-snapshot-rule',
+  'read-rule',
+  'first-read-rule',
+  'session-rule',
+  'leader-rule',
+  'handover-rule',
+]);
 
 /** Describes an event's replies to clients. Several successful replies are combined into one sentence. */
 export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {

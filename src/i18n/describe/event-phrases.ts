@@ -6,6 +6,7 @@ import { phrase, type Phrase } from '../phrases.js';
 import { nodeProcessPhrases } from './node-processes.js';
 import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 import { restraintPhrases } from './restraints.js';
+import { hasKeyIn } from '../headline-keys.js';
 
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
@@ -109,8 +110,8 @@ const forcedTimerPhrases = ({ facts, setTimerMs: ms }: EventSummary) => [
   ),
 ];
 
-/** The keys of the reasons that say that a timer ran out by itself. */
-const EXPIRY_REASONS: ReadonlySet<string> = new Set([
+/** True for the reasons that say that a timer ran out by itself. */
+const isExpiryReason = hasKeyIn([
   'timer-ran-out',
   'timer-ran-out-at-once',
   'no-majority-within',
@@ -127,7 +128,7 @@ export function withForcedTimer(
   const forced = eventPhrases.forcedTimer(event);
   // If the timer had no effect, the title already says that it was forced.
   if (forced.length === 0 || forced[0]?.text === phrases[0]?.text) return phrases;
-  const reasons = phrases.slice(1).filter(({ text }) => !EXPIRY_REASONS.has(text));
+  const reasons = phrases.slice(1).filter((one) => !isExpiryReason(one));
   return [...phrases.slice(0, 1), ...forced, ...reasons];
 }
 

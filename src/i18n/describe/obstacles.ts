@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { Obstacle } from '../../teaching/spans/obstacle.js';
 import { phrase, type Phrase } from '../phrases.js';
+import { hasKeyIn } from '../headline-keys.js';
 
 const causeIfAny = <const Key extends string>(key: Key, nodes: readonly NodeId[]) =>
   nodes.length === 0 ? [] : [phrase(key, { nodes, count: nodes.length })];
@@ -43,7 +44,7 @@ export const endedMajorityPhrases = (obstacle: Obstacle | null) =>
   obstacle?.kind === 'no-majority' && obstacle.isNew ? [phrase('majority-ends')] : [];
 
 /** Reasons that describe the normal course of an event. An obstacle matters more, so it replaces them. */
-const ROUTINE_REASONS: ReadonlySet<string> = new Set([
+const isRoutineReason = hasKeyIn([
   'is-silent',
   'keeps-entries',
   'keeps-snapshot',
@@ -67,6 +68,6 @@ export function withObstacle(
 ): readonly Phrase[] {
   const [title, ...all] = phrases;
   if (obstacle === null || title === undefined) return phrases;
-  const reasons = all.filter(({ text }) => !ROUTINE_REASONS.has(text));
+  const reasons = all.filter((one) => !isRoutineReason(one));
   return [title, ...reasons, ...obstaclePhrases(obstacle)];
 }

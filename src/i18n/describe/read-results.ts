@@ -2,6 +2,7 @@ import type { ReadResult } from '../../core/history/read-results.js';
 import type { RecentRead } from '../../teaching/episodes/recent-reads.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { quotedIfChinese } from '../short-command-formats.js';
+import { hasKeyIn } from '../headline-keys.js';
 
 /** The number of results that fit below the headline's title on a phone. Story lists every result. */
 const MAX_RESULTS_BELOW_TITLE = 2;
@@ -30,8 +31,7 @@ export function earlierReadPhrase(read: ReadResult) {
     : phrase('earlier-read-returned-nothing', values);
 }
 
-const isReadResult = ({ text }: Phrase): boolean =>
-  text === 'read-returned' || text === 'read-returned-nothing';
+const isReadResult = hasKeyIn(['read-returned', 'read-returned-nothing']);
 
 /** Says what the latest of several reads returned, for the line below `title`. Equal results are given once. */
 export const latestReadPhrases = (

@@ -17,6 +17,7 @@ import type { HeadlineContent } from './episode-headline.js';
 import { formatStopNote } from './format-stop-note.js';
 import { headlineForMoment } from './headline-content.js';
 import { settingsHeadline } from './settings-headline.js';
+import type { HeadlineKey } from '../../../i18n/headline-keys.js';
 
 /** The notes that come before the headline's own explanation, because they describe what led to the stop. */
 const LEADING_NOTES: ReadonlySet<StopNote['kind']> = new Set([
@@ -47,7 +48,8 @@ export function draftedHeadline(
   const format = (note: StopNote): readonly string[] =>
     formatStopNote(note, moment.deviations.lines.length === 0, words);
   const omitted = earlierNewsPhrases(currentEpisode(state), moment).map(({ text }) => text);
-  if (notes.some(({ kind }) => kind === 'voters')) omitted.push('majority-voted');
+  if (notes.some(({ kind }) => kind === 'voters'))
+    omitted.push('majority-voted' satisfies HeadlineKey);
   // A cluster at rest would ask the reader to act.
   const headline = chooseHeadline(
     state.isAtRest ? { ...state, isAtRest: false } : state,

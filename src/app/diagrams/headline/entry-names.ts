@@ -12,6 +12,7 @@ import {
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { isClientEntry } from '../../../teaching/explain/leader-log.js';
+import { hasKeyIn } from '../../../i18n/headline-keys.js';
 
 /** The values with which a phrase names one entry, or lists several in `names`. */
 interface EntryValues {
@@ -57,7 +58,7 @@ export function withEntryNamedAsInLogCell(
 }
 
 /** The phrases without a `fromTerm` that would seem to contradict the outcome of another entry with the same command. */
-const WRITE_OUTCOME_PHRASES: ReadonlySet<string> = new Set([
+const isWriteOutcome = hasKeyIn([
   'write-blocked',
   'write-pending',
   'write-unsure',
@@ -82,7 +83,7 @@ export function withDisambiguatedCommands(
         names: names.map((one) => withDisambiguatedCommands(one, stored, disks)),
       },
     };
-  const describesOutcome = fromTerm !== undefined || WRITE_OUTCOME_PHRASES.has(item.text);
+  const describesOutcome = fromTerm !== undefined || isWriteOutcome(item);
   if (!describesOutcome || index < 1 || index > stored.length) return item;
   const [entry, rival] = stored
     .at(index)

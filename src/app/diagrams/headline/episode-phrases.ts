@@ -38,12 +38,12 @@ import {
   factHeadlinePhrases,
   outcomeHeadlinePhrases,
   situationHeadlinePhrases,
-  type HeadlinePhrase,
 } from '../../../i18n/format-headlines.js';
 import { lateWinPhrases } from '../../../i18n/describe/election-outcomes.js';
 import { timerResultPhrases } from '../../../i18n/describe/timer-results.js';
 import { findTimerResult } from '../../../teaching/episodes/timer-result.js';
 import { phrase, type Phrase } from '../../../i18n/phrases.js';
+import { hasKeyIn } from '../../../i18n/headline-keys.js';
 
 export interface HeadlinePhrases {
   readonly title: readonly Phrase[];
@@ -83,15 +83,13 @@ function withNews(
   return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...why] };
 }
 
-const isAboutWin = ({ text }: Phrase): boolean =>
-  text === 'majority-voted' || text === 'heartbeats';
+const isVoteCount = hasKeyIn(['majority-voted']);
+const isAboutWin = hasKeyIn(['majority-voted', 'heartbeats']);
 
 /** True for the reason why nobody replaces a stuck leader, or for how a split vote ends. It accompanies that news. */
-const isOutlook = (key: string): boolean =>
-  key === 'heartbeats-prevent-election' || key === 'timeouts-break-tie';
+const isOutlook = hasKeyIn(['heartbeats-prevent-election', 'timeouts-break-tie']);
 
-const namesMissingWrites = ({ text }: Phrase): boolean =>
-  text === 'entry-left-behind' || text === 'entries-left-behind';
+const namesMissingWrites = hasKeyIn(['entry-left-behind', 'entries-left-behind']);
 
 /**
  * Returns the first reason, and how a split vote will end. A win is also told with the writes that the winner lacks,
@@ -101,8 +99,8 @@ function mainReasonsOf(why: readonly Phrase[], episode: Episode): readonly Phras
   const conclusion = episode.phase === 'open' ? null : conclusionOf(episode);
   if (conclusion?.kind === 'took-over' && why.slice(1).some(namesMissingWrites))
     return why.filter((one, i) => i === 0 || namesMissingWrites(one));
-  const main = why.filter(({ text }, i) => i === 0 || text === 'majority-voted' || isOutlook(text));
-  return main[0]?.text === 'majority-voted' ? [...main, phrase('heartbeats', conclusion)] : main;
+  const main = why.filter((one, i) => i === 0 || isVoteCount(one) || isOutlook(one));
+  return main.slice(0, 1).some(isVoteCount) ? [...main, phrase('heartbeats', conclusion)] : main;
 }
 
 function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
@@ -131,10 +129,10 @@ function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases
 }
 
 /**
- * The keys of reasons that stay in the headline's second line, because they explain a surprising title. News of a side
+ * True for reasons that stay in the headline's second line, because they explain a surprising title. News of a side
  * effect, such as a deletion, is appended to these reasons. It normally replaces any other reason.
  */
-const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
+const isLastingReason = hasKeyIn([
   'forced-election',
   'waits-for-new-write',
   'each-waits-for-write',
@@ -145,8 +143,6 @@ const LASTING_REASONS: ReadonlySet<string> = new Set<HeadlinePhrase['text']>([
   'stored-without-majority',
   'leftovers-stay',
 ]);
-
-const isLastingReason = ({ text }: Phrase): boolean => LASTING_REASONS.has(text);
 
 function secondLinePhrases(
   { sideEffects, reads, settingsCause, electionCause, disagreement, news: inTitle }: EpisodeReport,
@@ -237,7 +233,7 @@ function phrasesAfterAction(
     };
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
-  const summary = [...state.title, ...state.why.filter(({ text }) => isOutlook(text))];
+  const summary = [...state.title, ...state.why.filter(isOutlook)];
   return status === undefined
     ? { title: named, why: isLoss(episode) ? state.why : summary }
     : { title: [...named, status], why: [...reasons, ...state.why] };
