@@ -187,8 +187,6 @@ describe('the imports in src', () => {
     expect(new Set(files.filter(isInside).map(partOf))).toEqual(new Set(order));
     const wrong = imports
       .filter(({ file, target }) => isInside(file) && isInside(target))
-      // This file lists the props of every diagram's layers, so it needs their types.
-      .filter(({ file, typesOnly }) => !(typesOnly && file.endsWith('/diagram-layers.ts')))
       .filter(({ file, target }) => order.indexOf(partOf(target)) > order.indexOf(partOf(file)));
     expect(wrong.map(named)).toEqual([]);
   });

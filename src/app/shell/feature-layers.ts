@@ -1,4 +1,6 @@
-import type { DiagramLayers } from '../diagrams/diagram-layers.js';
+import type { LogLayers } from '../diagrams/log/log-layers.js';
+import type { SpaceTimeLayers } from '../diagrams/space-time/space-time-layers.js';
+import type { StageLayers } from '../diagrams/stage/stage-layers.js';
 import { CapabilityStage } from '../features/controls/capabilities/lazy.js';
 import * as causes from '../features/controls/why/lazy.js';
 import * as faults from '../features/controls/faults/lazy.js';
@@ -7,7 +9,7 @@ import { SafetyPropertyList } from '../features/panels/safety/lazy.js';
 import { TimerHandles } from '../features/controls/timers/lazy.js';
 
 /** The layers that features draw in the diagrams. Each is loaded when a diagram first shows it. */
-export const FEATURE_LAYERS: DiagramLayers = {
+export const FEATURE_LAYERS: StageLayers & LogLayers & SpaceTimeLayers = {
   CapabilityStage,
   ClickableNetworkLinks: faults.ClickableNetworkLinks,
   FrozenNodeMarkers: faults.FrozenNodeMarkers,

@@ -14,7 +14,6 @@ import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useLogEm } from './use-log-em.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
-import { useDiagramLayers } from '../diagram-layers.js';
 import { AppliedValues } from './applied-values.js';
 import { MemoryOnlyFrame } from './disk-marks.js';
 import type { LessonAids } from './lesson-aids.js';
@@ -29,6 +28,7 @@ import {
 import { StruckOutEntry } from './struck-entry.js';
 import { layOutStruckOutEntries } from './struck-layout.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { useLogLayers } from './log-layers.js';
 
 interface Props extends LogRowProps, LessonAids {
   readonly memoryOnly?: MemoryOnlyState | null | undefined;
@@ -58,7 +58,7 @@ export const LogRow = memo(function LogRow(props: Props) {
   } = props;
   const words = useWords();
   const { raftarium } = useApp();
-  const { LogCauseHighlights } = useDiagramLayers();
+  const { LogCauseHighlights } = useLogLayers();
   const { id, node } = server;
   const role = roleOrStatusOf(server);
   const { log, commitIndex } = node;

@@ -3,12 +3,12 @@ import { visibleClientRequests } from '../../../core/history/tracked-client-requ
 import { checkedProperties } from '../../../core/safety/safety-state.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
-import { useDiagramLayers } from '../diagram-layers.js';
+import { useLogLayers } from './log-layers.js';
 
 /** Says whether the safety properties of Figure 3, and those that capabilities add, have held. Opens their list. */
 export function SafetyMenu() {
   const { safety } = useWords();
-  const { SafetyPropertyList } = useDiagramLayers();
+  const { SafetyPropertyList } = useLogLayers();
   const violations = useAppState((state) => state.moment.safety.violations);
   const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
   const broken = properties.filter((name) => violations.some(({ property }) => property === name));

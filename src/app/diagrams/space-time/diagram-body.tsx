@@ -25,10 +25,10 @@ import { LaneNames } from './lane-names.js';
 import { placeSpaceTimeElements, NO_STEP } from './element-placement.js';
 import { isLongWindow, nextRenderTime } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
-import { useDiagramLayers } from '../diagram-layers.js';
 import type { SpaceTimeView } from './space-time-view.js';
 import { withEarlierMessagesUnrelated } from './earlier-messages.js';
 import { bendsWithin } from '../timeline/timeline-layout.js';
+import { useSpaceTimeLayers } from './space-time-layers.js';
 
 interface DiagramProps {
   /** The branch, as far as it may be shown. */
@@ -60,7 +60,7 @@ export function DiagramBody({
   renderTime,
   onRenderTime,
 }: DiagramProps): Markup {
-  const { SpaceTimeCauseHighlights, SpaceTimeCauseNumbers, loadCauses } = useDiagramLayers();
+  const { SpaceTimeCauseHighlights, SpaceTimeCauseNumbers, loadCauses } = useSpaceTimeLayers();
   const { raftarium } = useApp();
   const words = useSpaceTimeWords();
   const selection = useAppState((state) => state.selection);

@@ -13,7 +13,6 @@ import {
 import { useRootFontSizePx } from '../../ui/use-root-font-size.js';
 import { useElementSize } from '../../ui/use-element-size.js';
 import { RenderWhenIdle } from '../../ui/render-when-idle.js';
-import { useDiagramLayers } from '../diagram-layers.js';
 import { useNodePerspective } from '../../ui/use-node-view.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useSubject } from '../subject/use-subject.js';
@@ -32,6 +31,7 @@ import { useServerGroups } from './use-server-groups.js';
 import { useStageLabels } from './labels/use-stage-labels.js';
 import { SelectableClients } from './clients/selectable-clients.js';
 import { StageScreenReaderLists } from './screen-reader-lists.js';
+import { useStageLayers } from './stage-layers.js';
 
 const NO_SERVERS: readonly RaftServer[] = [];
 const NO_GROUPS: readonly ServerGroup[] = [];
@@ -56,7 +56,7 @@ export function ClusterDiagram({
 }: Props) {
   const words = useWords();
   const { raftarium } = useApp();
-  const layers = useDiagramLayers();
+  const layers = useStageLayers();
   const world = useWorldIgnoringTimers();
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : null,

@@ -2,11 +2,11 @@ import { Suspense } from 'react';
 import { hasFixedMembers } from '../../../core/raft/node.js';
 import { useAppState } from '../../ui/app-context.js';
 import { ClusterDiagram } from './cluster-diagram.js';
-import { useDiagramLayers } from '../diagram-layers.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
+import { useStageLayers } from './stage-layers.js';
 
 export function Stage() {
-  const { CapabilityStage } = useDiagramLayers();
+  const { CapabilityStage } = useStageLayers();
   // A recorded run can have snapshots or changing members without naming capabilities.
   const hasCapabilities = useAppState(
     ({ moment: { world }, tool }) =>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type MouseEvent, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
-import type { TimerHandlesProps } from '../../../diagrams/diagram-layers.js';
+import type { TimerHandlesProps } from '../../../diagrams/stage/stage-layers.js';
 import { pointOnCircle } from '../../../diagrams/stage/messages/message-lanes.js';
 import { createTimerArcScale } from '../../../diagrams/stage/timer-display.js';
 import { useApp } from '../../../ui/app-context.js';

@@ -1,5 +1,5 @@
 import { findServer } from '../../../../core/simulation/world.js';
-import type { TimerHandlesProps } from '../../../diagrams/diagram-layers.js';
+import type { TimerHandlesProps } from '../../../diagrams/stage/stage-layers.js';
 import { longestTimeoutOf, remainingTimerMs } from '../../../diagrams/stage/timer-display.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
