@@ -57,7 +57,10 @@ export async function drawTour(page: Page, tour: Tour, folder: string): Promise<
     await page.setViewportSize(WINDOWS[tour.window]);
     await app.open(url.href);
     await waitUntilLoaded();
-    await tour.visit(app, { waitUntilLoaded, takePicture, exportPicture });
+    await tour.visit(app, {
+      waitUntilLoaded,
+      takePicture: tour.isExported ? exportPicture : takePicture,
+    });
   } catch (error) {
     errors.push(stripVTControlCharacters(String(error)).trim());
   }

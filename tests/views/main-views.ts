@@ -87,10 +87,7 @@ const EXPORTS: readonly View[] = [
   ['export-space-time', 'laptop', '/?theme=dark', seek(652), press('v'), waitFor('.space-time')],
 ];
 
-function toTour(
-  [subject, window, address, ...setups]: View,
-  save: 'takePicture' | 'exportPicture',
-): Tour {
+function toTour([subject, window, address, ...setups]: View): Tour {
   return {
     subject,
     window,
@@ -101,13 +98,13 @@ function toTour(
         await camera.waitUntilLoaded();
       }
       await app.page.mouse.move(-1, -1);
-      await camera[save]('view');
+      await camera.takePicture('view');
     },
   };
 }
 
 /** A sample of the page's layouts, features and exports, with one view in each tour. */
 export const MAIN_TOURS = [
-  ...VIEWS.map((view) => toTour(view, 'takePicture')),
-  ...EXPORTS.map((view) => toTour(view, 'exportPicture')),
+  ...VIEWS.map(toTour),
+  ...EXPORTS.map((view) => ({ ...toTour(view), isExported: true })),
 ];

@@ -16,8 +16,6 @@ export interface Camera {
   readonly waitUntilLoaded: () => Promise<void>;
   /** Saves a picture of the page. The name must be unique in the tour, and the same at every commit. */
   readonly takePicture: (name: string) => Promise<void>;
-  /** Saves the PNG that Share exports for the page. */
-  readonly exportPicture: (name: string) => Promise<void>;
 }
 
 /** One page load, and the views that are drawn from it. */
@@ -25,6 +23,8 @@ export interface Tour {
   readonly subject: string;
   readonly window: keyof typeof WINDOWS;
   readonly address: string;
+  /** If true, its pictures are the PNG files that Share saves, instead of screenshots. */
+  readonly isExported?: boolean;
   readonly visit: (app: RaftariumPage, camera: Camera) => Promise<void>;
 }
 
