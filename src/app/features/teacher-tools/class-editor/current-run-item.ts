@@ -38,7 +38,8 @@ export function itemOfCurrentRun(
   const scenario = findBuiltInItem(`scenario/${runDescription?.name}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const { says: _, ...document } = toRunDocument(page);
-  const title = ownTitleOf(page) || presenterWords[preferences.language].editor.untitled;
+  const { untitled } = presenterWords[preferences.language].editor;
+  const title = ownTitleOf(page) || untitled(takenTitles.length + 1);
   const start = startOfRun(page);
   const { events, time } = (
     needsDraft(runDescription, branch) ? chooseStart(start.moment) : start.moment

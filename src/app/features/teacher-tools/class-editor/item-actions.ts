@@ -18,7 +18,6 @@ import type { ClassEditor, ClassEntry, EditorNotice } from './class-editor.js';
 import { itemOfCurrentRun } from './current-run-item.js';
 import { distinctTitle } from './distinct-title.js';
 import { findItemStart } from './item-start.js';
-import { titleOfDraft } from './item-topics.js';
 import {
   openForEditing,
   ownTitleOf,
@@ -119,11 +118,10 @@ export async function addCurrentRun(
   const isBuiltIn = 'scenario' in item && note === '' && chosen.chosenView === null;
   const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
   const isUntitled = 'run' in item && ownTitleOf(page) === '';
-  const title = isUntitled ? titleOfDraft(added, taken) : runTitleOf(editor, item);
   const isShortened = isUntitled && findMissingOpening(added) !== null;
   await addItem(
     editor,
-    savesStops ? showStops(added, title, stopsOf(added)) : item,
+    savesStops ? showStops(added, runTitleOf(editor, item), stopsOf(added)) : item,
     isShortened ? 'openingLeftOut' : null,
   );
 }
