@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { formatRunFile } from '../../src/formats/run-file.js';
 import { runJudgeCommand } from '../../src/node/cli/judge-command.js';
 import { runLogsCommand } from '../../src/node/cli/logs-command.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
@@ -11,6 +12,8 @@ import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/wal-writer.js';
 import { createTempFolder } from '../node/http/in-process-cluster.js';
+import { crash, timeOut, write } from '../support/short-runs.js';
+import { playStagedMoves } from '../support/staged-run.js';
 import { listFieldPaths } from './field-paths.js';
 
 /* Other programs read this JSON. A field may be added to a snapshot, but never renamed or removed. */
@@ -47,6 +50,16 @@ describe('raftarium scenario', () => {
       { item: 3, kind: 'lesson', title: 'Homework, part 1' },
       { item: 4, kind: 'comparison' },
     ]);
+  });
+
+  // No built-in scenario has this field, so the snapshot of all fields lacks it.
+  it('prints `fullRequests` when a request has no room for a new entry', async () => {
+    const moves = [timeOut('S1'), 50, crash('S2'), write(1), 110, write(2)];
+    const { document } = playStagedMoves(moves, { settings: { entriesPerRequest: 1 } });
+    const file = join(createTempFolder(), 'run.json');
+    writeFileSync(file, formatRunFile(document));
+    const lines = (await collectJson(runScenarioCommand, [[file]])) as { facts: object[] }[];
+    expect(lines.at(-1)?.facts.at(-1)).toMatchObject({ kind: 'entry-stored', fullRequests: 1 });
   });
 });
 

@@ -1,5 +1,4 @@
 import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { HeadlineText } from '../../src/app/diagrams/headline/headline-text.js';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
@@ -9,24 +8,23 @@ import {
 } from '../../src/app/features/explore/open-files/open-files.js';
 import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { openClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-actions.js';
-import { ClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-editor.js';
 import { openRunFromUrl } from '../../src/app/navigation/open-url.js';
-import {
-  mainViewOf,
-  showsTermsAlone,
-  showsTextAlone,
-} from '../../src/app/store/modes/authored-picture.js';
-import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
-import type { AppState } from '../../src/app/store/state/app-state.js';
-import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { AppProvider, type AppContextValue } from '../../src/app/ui/app-context.js';
+import type { Raftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { logSheetOfItem, type LogsItem } from '../../src/formats/class-document.js';
-import { decodeRunLink } from '../../src/formats/run-link.js';
 import { loadAllLanguages, loadedWords } from '../../src/i18n/languages.js';
 import { statesAtStops, textAtStop } from '../support/drafted-class.js';
-import { returningVisitorPreferences } from '../support/preferences.js';
-import { documentOf, installSamplesOf, openWithoutNotes, stubAddress } from './stored-samples.js';
+import {
+  goToItem,
+  namesIn,
+  openEditor,
+  openPage,
+  openSampleLink,
+  pictureOf,
+  renderOnPage,
+  visitStops,
+} from './sample-pages.js';
+import { installSamplesOf } from './stored-samples.js';
 
 /* Files, links and browser storage of release aa3d412d. Every later release must read them in the same way. */
 
@@ -41,18 +39,6 @@ const LONG_EXPLANATION =
   'Three rules:\n• a majority stores it\n• it is of the leader’s term\n• <b>then</b> it is applied.' +
   ' The leader waits for a majority before it answers the client.'.repeat(5);
 
-/** Opens something on a new page with the given address. The page must report no problem. */
-async function openPage(
-  open: (page: Raftarium) => Promise<boolean>,
-  address = '',
-): Promise<Raftarium> {
-  stubAddress(address);
-  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  expect(await open(page)).toBe(true);
-  expect(page.store.getState()).toMatchObject({ problems: [], loadNotes: null });
-  return page;
-}
-
 const dropFile = (name: string) => openPage((page) => openUserFiles(page, [sampleFile(name)]));
 const openClassLink = () => openPage(openRunFromUrl, classLink());
 
@@ -60,32 +46,6 @@ function openHostedClass(): Promise<Raftarium> {
   vi.stubGlobal('fetch', async () => new Response(readSample(CLASS_FILE)));
   return openPage(openRunFromUrl, `?lesson=https://school.example/${CLASS_FILE}`);
 }
-
-function pictureOf(state: AppState): string {
-  if (showsTextAlone(state)) return 'text';
-  return showsTermsAlone(state) ? `${mainViewOf(state)}, terms` : mainViewOf(state);
-}
-
-/** Returns the headline and explanation that the author typed. Generated text differs between languages, and is left out. */
-function typedTextsOf(state: AppState): readonly string[] {
-  const [en, zh] = (['en', 'zh'] as const).map((language) =>
-    stopHeadlineOf(
-      { ...state, preferences: { ...state.preferences, language } },
-      loadedWords(language),
-    ),
-  );
-  return (['title', 'why'] as const).flatMap(
-    (field) => (en?.[field] === zh?.[field] && en?.[field]) || [],
-  );
-}
-
-/** Visits each stop, and returns its time, event, picture and typed texts. */
-const visitStops = (page: Raftarium): readonly (readonly unknown[])[] =>
-  activeStops(page.store.getState()).map((stop) => {
-    page.goToStop(stop);
-    const [state, { time, moment }] = [page.store.getState(), page.playhead()];
-    return [time, moment.world.events, pictureOf(state), ...typedTextsOf(state)];
-  });
 
 beforeAll(loadAllLanguages);
 
@@ -103,27 +63,7 @@ it.each([
   'opens the link "%s" with its state and picture',
   { tags: 'slow' },
   async (name, picture) => {
-    const links = JSON.parse(readSample('links.json')) as Record<
-      string,
-      { link: string; must: object }
-    >;
-    const { link, must } = links[name]!;
-    const page = openWithoutNotes(documentOf(await decodeRunLink(link.replace('#run=', ''))));
-    const { time, events, servers } = page.playhead().moment.world;
-    expect({
-      time,
-      events,
-      servers: servers.map(({ id, status, node }) => ({
-        id,
-        up: status,
-        role:
-          node.leadership !== null ? 'leader' : node.candidacy !== null ? 'candidate' : 'follower',
-        term: node.currentTerm,
-        commit: node.commitIndex,
-        log: [...node.log].map(({ term, command }) => `${term}:${command}`),
-      })),
-      values: servers.map(({ machine }) => machine),
-    }).toEqual(must);
+    const page = await openSampleLink(readSample('links.json'), name);
     expect(pictureOf(page.store.getState())).toBe(picture);
   },
 );
@@ -133,13 +73,8 @@ describe.each([
   ['a hosted file', openHostedClass],
   ['a link', openClassLink],
 ])('the class in %s', { tags: 'slow' }, (_, open) => {
-  /** Presents an item, counted from 1. */
-  async function presentItem(number: number): Promise<AppState> {
-    const { store } = await open();
-    store.getState().activeClass!.openItem(number - 1);
-    await expect.poll(() => store.getState().activeClass?.at).toBe(number - 1);
-    return store.getState();
-  }
+  const presentItem = async (number: number) =>
+    (await goToItem(await open(), number)).store.getState();
 
   it('is presented with its name and four items', async () => {
     expect((await open()).store.getState()).toMatchObject({
@@ -224,13 +159,7 @@ async function linesAtStop(number: number): Promise<readonly (readonly string[])
   const raftarium = await openClassLink();
   const state = statesAtStops(raftarium)[number - 1]!;
   const { title, why = '' } = stopHeadlineOf(state, loadedWords('en'))!;
-  const html = renderToStaticMarkup(
-    createElement(
-      AppProvider,
-      { value: { raftarium } as AppContextValue },
-      createElement(HeadlineText, { title, why }),
-    ),
-  );
+  const html = renderOnPage(raftarium, createElement(HeadlineText, { title, why }));
   return html
     .slice(html.indexOf('</h1>'))
     .split('<span class="headline-line" dir="')
@@ -266,15 +195,6 @@ it('keeps the pictures of the scenario file', { tags: 'slow' }, async () => {
   ]);
 });
 
-async function openEditor(): Promise<ClassEditor> {
-  stubAddress('');
-  const editor = new ClassEditor(createRaftarium({ seed: 1 }, returningVisitorPreferences));
-  editor.page.toggleSheet('class');
-  await openClassEditor(editor);
-  return editor;
-}
-
-const namesIn = ({ library }: ClassEditor) => library.list().map(({ stored }) => stored.name);
 const WEEK_6 = { name: 'Week 6', items: [{ lesson: 'leader' }] };
 
 describe('the stored classes', () => {
