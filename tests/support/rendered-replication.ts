@@ -21,8 +21,14 @@ export function renderInPage(page: Raftarium, part: ReactElement): string {
   );
 }
 
-/** Returns the text of the first element with a class, or an empty text. Such elements must not be nested in their own kind. */
+/** Returns the text of the first element with a class, including its descendants. Returns an empty text if there is none. */
 export function textOfClass(html: string, name: string): string {
-  const inner = new RegExp(`<(\\w+) class="${name}[" ].*?</\\1>`, 's').exec(html)?.[0] ?? '';
-  return inner.replaceAll(/<.*?>/g, ' ').replaceAll(/\s+/g, ' ').trim();
+  const start = new RegExp(`<(\\w+) class="${name}[" ]`).exec(html);
+  if (start === null) return '';
+  const rest = html.slice(start.index);
+  let depth = 0;
+  const end = [...rest.matchAll(new RegExp(`<(/?)${start[1]}\\b`, 'g'))].find(
+    ([, slash]) => (depth += slash ? -1 : 1) === 0,
+  );
+  return rest.slice(0, end?.index).replaceAll(/<.*?>/g, ' ').replaceAll(/\s+/g, ' ').trim();
 }

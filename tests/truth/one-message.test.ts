@@ -38,8 +38,25 @@ beforeAll(() => loadLanguage('en'));
 const worldOf = (page: Raftarium) => page.store.getState().moment.world;
 const isBetweenServers = ({ from }: Exchange) => from !== 'client';
 const serversIn = (text = '') => text.match(/S\d/g) ?? ([] as string[]);
-const numberAfter = (name: string, text: string) =>
-  Number(new RegExp(`${name} (\\d+)`).exec(text)?.[1]);
+
+/** Reads a printed field. A field that is missing or has no number fails the test. */
+function numberAfter(name: string, text: string): number {
+  const [, digits] = new RegExp(`${name} (\\d+)`).exec(text) ?? [];
+  if (digits === undefined) throw new Error(`Cannot read ${name} in "${text}".`);
+  return Number(digits);
+}
+
+/** The patterns that have matched, so that a reworded sentence cannot silently disable its check. */
+const matchedPatterns = new Set<RegExp>();
+
+function valuesIn(pattern: RegExp, text: string): string[] | undefined {
+  const match = pattern.exec(text);
+  if (match !== null) matchedPatterns.add(pattern);
+  return match?.slice(1);
+}
+
+const TERM_IN_TITLE = /· term (\d+)/;
+const STORED_RANGE = /entr\w+ (\d+)(?:–(\d+))? to store/;
 
 function readStrip(page: Raftarium) {
   const html = renderReplication(page);
@@ -48,59 +65,68 @@ function readStrip(page: Raftarium) {
   ) as [string, string, string];
   const [from, to] = serversIn(title);
   if (from === undefined || to === undefined) return null;
-  const [, first, last = first] = /entr\w+ (\d+)(?:–(\d+))? to store/.exec(fields) ?? [];
-  const previous = numberAfter('(?:prevLogIndex|check index)', fields);
+  const [first, last = first] = valuesIn(STORED_RANGE, fields) ?? [];
+  const isAppend = html.includes('strip-entries');
+  const previous = isAppend ? numberAfter('(?:prevLogIndex|check index)', fields) : null;
   return {
     from,
     to,
     title,
     result,
     previous,
+    term: valuesIn(TERM_IN_TITLE, title)?.[0],
     end: first === undefined ? previous : Number(last),
-    leaderCommit: numberAfter('leaderCommit', textOfClass(html, 'strip-commit')),
-    sentAt: numberAfter('sent at', title.replaceAll(',', '')),
+    // A lesson that has not taught the paper's names leaves this field out.
+    leaderCommit: title.startsWith('AppendEntries') ? numberAfter('leaderCommit', fields) : null,
   };
 }
 
 type Strip = NonNullable<ReturnType<typeof readStrip>>;
 
 /** True if an exchange has every field that the strip prints. */
-function fits({ from, to, request, sentAt }: Exchange, strip: Strip): boolean {
-  const previous = 'entries' in request ? request.prevLogIndex : NaN;
-  const pairs = [
-    [strip.leaderCommit, 'entries' in request ? request.leaderCommit : NaN],
-    [strip.sentAt, sentAt],
-  ];
+function fits({ from, to, request }: Exchange, strip: Strip): boolean {
+  if (from !== strip.from || to !== strip.to) return false;
+  if (strip.term !== undefined && !('term' in request && request.term === +strip.term))
+    return false;
+  if (!('entries' in request)) return strip.previous === null;
   return (
-    from === strip.from &&
-    to === strip.to &&
-    Object.is(previous, strip.previous) &&
-    Object.is(previous + ('entries' in request ? request.entries.length : 0), strip.end) &&
-    pairs.every(([shown, sent]) => Number.isNaN(shown) || shown === sent)
+    request.prevLogIndex === strip.previous &&
+    request.prevLogIndex + request.entries.length === strip.end &&
+    request.leaderCommit === (strip.leaderCommit ?? request.leaderCommit)
   );
 }
 
+const RESULT_CLAIMS: [RegExp, (strip: Strip, ...values: string[]) => boolean][] = [
+  [/^\W*(S\d)/, ({ to }, server) => server === to],
+  [
+    /(S\d) (?:commits|notes|resends|counts|ignores|got the reply|has not got)/,
+    ({ from }, server) => server === from,
+  ],
+  [
+    /(\d+) (?:is|are) committed/,
+    ({ leaderCommit, end }, index) => +index <= Math.min(leaderCommit ?? Infinity, end!),
+  ],
+  [
+    /stores entr\w+ (\d+)(?:–(\d+))?/,
+    ({ previous, end }, first, last = first) => +first > previous! && +last <= end!,
+  ],
+  [/(?:lacks|its|no matching) entry (\d+)/, ({ previous }, index) => +index === previous],
+  [
+    /(?:deletes entries|replaces entry) (\d+)/,
+    ({ previous, end }, index) => +index > previous! && +index <= end!,
+  ],
+  [
+    /notes that (S\d) has entry (\d+)/,
+    ({ to, end }, server, index) => server === to && +index === (end ?? +index),
+  ],
+];
+
 /** Checks that the strip's result could follow from the strip's own request. */
-function faultsOfResult({ from, to, result, previous, end, leaderCommit }: Strip): string[] {
-  const claims: [RegExp, (...values: string[]) => boolean][] = [
-    [/^\W*(S\d)/, (server) => server === to],
-    [
-      /(S\d) (?:commits|notes|resends|counts|ignores|got the reply|has not got)/,
-      (server) => server === from,
-    ],
-    [/(\d+) (?:is|are) committed/, (index) => !(+index > leaderCommit) && +index <= end],
-    [/stores entr\w+ (\d+)(?:–(\d+))?/, (first, last = first) => +first > previous && +last <= end],
-    [/(?:lacks|its) entry (\d+)/, (index) => +index === previous],
-    [/deletes entries (\d+)/, (index) => +index > previous && +index <= end],
-    [
-      /notes that (S\d) has entry (\d+)/,
-      (server, index) => server === to && (+index === end || Number.isNaN(end)),
-    ],
-    [/not known/, () => false],
-  ];
-  return claims.flatMap(([pattern, holds]) => {
-    const values = pattern.exec(result)?.slice(1);
-    return values && !holds(...values) ? `the result breaks ${pattern}` : [];
+function faultsOfResult(strip: Strip): string[] {
+  if (strip.result.includes('not known')) return ['the result is unknown'];
+  return RESULT_CLAIMS.flatMap(([pattern, holds]) => {
+    const values = valuesIn(pattern, strip.result);
+    return values && !holds(strip, ...values) ? `the result breaks ${pattern}` : [];
   });
 }
 
@@ -114,21 +140,28 @@ const RECEIVER_TITLES = [
 ];
 const SENDER_TITLES = [/^(S\d) (?:commits|counts|sends|becomes the leader|starts an election)/];
 
-function faultsOfHeadline(page: Raftarium, strip: Strip): string[] {
+/** If a title lists several things that one server did, the strip has the most important. */
+const LATER_CLAUSE = /^(S\d) .* and (?:becomes the leader|commits)/;
+
+/** Titles that are about no message. */
+const OTHER_TITLES = [/^You crashed/, /^You restarted/, /^You froze/, /^You cut/];
+
+function faultsOfHeadline(page: Raftarium, strip: Strip | null): string[] {
   const state = page.store.getState();
-  const { span, skipped, playing } = state;
-  if (playing || span === null || skipped || headlineKindOf(state) !== 'run') return [];
+  const { span, skipped, playing, moment } = state;
+  if (playing || headlineKindOf(state) !== 'run') return [];
   const title = currentHeadline(state, en).title.replaceAll(/\s/g, ' ');
-  const names = (patterns: RegExp[], server: string) =>
-    patterns.every(
-      (pattern) => !pattern.test(title) || serversIn(pattern.exec(title)![1]).includes(server),
-    );
-  const isOfMessage = [...RECEIVER_TITLES, ...SENDER_TITLES].some((pattern) => pattern.test(title));
-  const agrees =
-    names(RECEIVER_TITLES, strip.to) &&
-    names(SENDER_TITLES, strip.from) &&
-    !(isOfMessage && strip.title.includes('sent at'));
-  return agrees ? [] : [`the headline is "${title}"`];
+  const fault = `the headline is "${title}"`;
+  if (skipped || OTHER_TITLES.some((pattern) => valuesIn(pattern, title)))
+    return strip === null ? [] : [fault];
+  if (span === null || moment.world.servers.length === 1) return [];
+  const names = (patterns: RegExp[], server = '') =>
+    patterns.every((pattern) => {
+      const [servers] = valuesIn(pattern, title) ?? [];
+      return servers === undefined || serversIn(servers).includes(server);
+    });
+  if (LATER_CLAUSE.test(title)) return names([LATER_CLAUSE], strip?.from) ? [] : [fault];
+  return names(RECEIVER_TITLES, strip?.to) && names(SENDER_TITLES, strip?.from) ? [] : [fault];
 }
 
 /** The cells that a request has checked, filled or deleted must include those of the strip's receiver. */
@@ -143,7 +176,7 @@ function faultsOfCells(page: Raftarium, { to, previous }: Strip): string[] {
   );
   const isLatest = events.at(-1)?.annotations.some((one) => cells.includes(one));
   const isViolation = cells.some(({ kind }) => kind === 'contradiction');
-  const agrees = own.length > 0 && (checked.length === 0 || checked.includes(previous));
+  const agrees = own.length > 0 && (checked.length === 0 || checked.includes(previous!));
   return agrees || !isLatest || isViolation ? [] : ['other cells are highlighted'];
 }
 
@@ -163,12 +196,17 @@ function faultsOfEmphasis(page: Raftarium, strip: Strip): string[] {
     isStopped: true,
   }).filter(({ part }) => part === 'cause' || part === 'effect');
   const isInFlight = world.exchanges.some(
-    (one) => fits(one, strip) && one.phase !== 'silent' && one.reply?.failure == null,
+    (one) =>
+      fits(one, strip) && ['request', 'reply'].includes(one.phase) && one.reply?.failure == null,
   );
   const isOfStrip = emphasised.some(({ exchange, count }) => count > 1 || fits(exchange, strip));
-  // A message that has ended cannot be drawn, but the strip must not call it old while Cluster emphasises another.
-  const agrees =
-    isOfStrip || emphasised.length === 0 || (!isInFlight && Number.isNaN(strip.sentAt));
+  // A message that has ended cannot be drawn, even if a duplicate of it is still in flight.
+  const hasEnded = state.span?.events.some(({ before, after }) =>
+    before.exchanges.some(
+      (one) => fits(one, strip) && after.exchanges.every(({ id }) => id !== one.id),
+    ),
+  );
+  const agrees = isOfStrip || emphasised.length === 0 || !isInFlight || hasEnded;
   return agrees ? [] : ['Cluster emphasises another message'];
 }
 
@@ -185,7 +223,9 @@ function createChecker(page: Raftarium) {
     sent.push(...worldOf(page).exchanges.filter(isBetweenServers));
     const strip = readStrip(page);
     if (strip === null)
-      return worldOf(page).exchanges.some(isBetweenServers) ? ['the strip is empty'] : [];
+      return (isAuthors ? [] : faultsOfHeadline(page, null)).map(
+        (fault) => `event ${events}: ${fault}; the strip is empty`,
+      );
     const isCorrect = page.store.getState().moment.deviations.lines.length === 0;
     const { selection } = page.store.getState();
     const isSelected = selection?.kind === 'message' && fits(selection.exchange, strip);
@@ -240,7 +280,7 @@ function playAtRandom(seed: number, actions: number): string[] {
   };
   const step = () => page.stepOver(1);
   const moves = [
-    ...Array.from({ length: 9 }, () => step),
+    ...Array.from({ length: 12 }, () => step),
     () => page.stepOver(-1),
     () => page.sendClientRequest(`SET x = ${integerBelow(100)}`, pick(worldOf(page).servers).id),
     () => page.dispatch({ do: 'request', to: 'leader', command: `SET y = ${integerBelow(100)}` }),
@@ -249,6 +289,19 @@ function playAtRandom(seed: number, actions: number): string[] {
       const { id: node, status } = servers.find((one) => one.status === 'down') ?? pick(servers);
       page.dispatch({ do: status === 'down' ? 'restart' : 'kill', node });
     },
+    () => {
+      const { servers } = worldOf(page);
+      const { id: node, status } = servers.find((one) => one.status === 'paused') ?? pick(servers);
+      page.dispatch({ do: status === 'paused' ? 'thaw' : 'freeze', node });
+    },
+    () => {
+      const { servers, cuts } = worldOf(page);
+      page.dispatch(
+        cuts.length > 0 ? { do: 'heal-all' } : { do: 'isolate', node: pick(servers).id },
+      );
+    },
+    () => page.dispatch({ do: 'time-out', node: pick(worldOf(page).servers).id }),
+    onSelected(({ id }) => page.dispatch({ do: 'duplicate', exchange: id })),
     select,
     onSelected(({ id }) => page.dispatch({ do: 'drop', exchange: id })),
     onSelected(({ id }) => page.dispatch({ do: 'delay', exchange: id, by: 150 })),
@@ -294,7 +347,19 @@ it(
   'The parts of the screen agree on one message in long random use',
   { tags: 'slow', timeout: 600_000 },
   () => {
+    matchedPatterns.clear();
     expect(Array.from({ length: RUNS }, (_, i) => playAtRandom(i + 4, 80)).flat()).toEqual([]);
+    const claims = RESULT_CLAIMS.map(([pattern]) => pattern);
+    const patterns = [
+      TERM_IN_TITLE,
+      LATER_CLAUSE,
+      STORED_RANGE,
+      ...claims,
+      ...RECEIVER_TITLES,
+      ...SENDER_TITLES,
+      ...OTHER_TITLES,
+    ];
+    expect(patterns.filter((pattern) => !matchedPatterns.has(pattern))).toEqual([]);
   },
 );
 

@@ -52,6 +52,11 @@ function momentsOf(worlds: Iterable<World>): Moment[] {
   return moments;
 }
 
+function endOfLog(world: World, id: string): string {
+  const { log } = nodeIn(world, id);
+  return `${log.length} ${log.last()?.term ?? log.snapshot?.lastIncludedTerm}`;
+}
+
 const statusIn = (world: World, id: string) => world.servers.find((one) => one.id === id)?.status;
 
 /** Returns whether the event that led to a world handed a request to a running server. */
@@ -115,7 +120,8 @@ function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[
   // A copy of a connection error comes after the crash.
   const hasFailed = wasDown(to) || states[0]!.reply?.failure != null;
   const requestFates: Record<string, boolean> = {
-    sent: now?.phase === 'request' && !now.held,
+    sent: now?.phase === 'request' && !now.held && statusIn(worlds.at(-1)!, to) !== 'down',
+    down: now?.phase === 'request' && statusIn(worlds.at(-1)!, to) === 'down',
     held: now?.phase === 'request' && statusIn(worlds.at(-1)!, to) === 'paused',
     lost: !hasArrived && last.lost !== null,
     'was-down': !hasArrived && hasFailed,
@@ -144,6 +150,9 @@ function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[
   expect(isAccepted).toBe(body?.['success'] ?? body?.['voteGranted'] ?? isAccepted);
   if (typeof atReceiver !== 'string') {
     const { isAccepted: _, ...parts } = atReceiver;
+    const [then, today] = [worlds[arrival], worlds.at(-1)].map((one) => one && endOfLog(one, to));
+    const isPast = /^(?:accepted|rejected|voted)/.test(parts.decision);
+    expect(isPast).toBe(arrival > 0 && path !== '/request' && then !== today);
     if (arrival > 0 && !hasBugs(worlds[arrival]!))
       checkReasons(Object.values(parts).join(), last, worlds[arrival - 1]!, worlds[arrival]!);
   }
@@ -187,6 +196,12 @@ function checkReasons(text: string, { to, request }: Exchange, before: World, af
   const termAt = (index: number) =>
     index === log.start ? (log.snapshot?.lastIncludedTerm ?? 0) : log.at(index).term;
   const claims: readonly (readonly [RegExp, (...numbers: number[]) => boolean])[] = [
+    [
+      /no matching entry (\d+)/,
+      (index) =>
+        index === previous && (index > log.length || termAt(index) !== fields['prevLogTerm']),
+    ],
+    [/voted yes/, () => now.votedFor === (request as { candidateId: string }).candidateId],
     [/lacks entry (\d+)/, (index) => index === previous && index > log.length],
     [
       /term (\d+) here, term (\d+)/,
@@ -328,6 +343,7 @@ it(
     const kinds = [
       'trail',
       'request lost',
+      'request down',
       'request held',
       'request was-down',
       'reply lost',

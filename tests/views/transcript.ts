@@ -40,10 +40,10 @@ const STORY_WORDS = { en: enStory, zh: zhStory };
 const eventOf = (page: Raftarium): number => page.playhead().moment.world.events;
 
 /** Returns a function that gives a line for each part of the screen, with the activity and the place in the run. */
-function createScreenLines(page: Raftarium, activity: string): (nowMs?: number) => string[] {
+function createScreenLines(page: Raftarium, activity: string): () => string[] {
   const readScreen = createScreenRecorder(page);
-  return (nowMs = 0) =>
-    Object.entries(readScreen(nowMs)).map(
+  return () =>
+    Object.entries(readScreen()).map(
       ([part, text]) => `${activity}\t${eventOf(page)}\t${part}\t${text}`,
     );
 }
@@ -83,7 +83,7 @@ function* playingLines(
     if (!before.playing) page.play();
     page.tick(FRAME_MS, frame * FRAME_MS);
     if (page.store.getState() === before) continue;
-    const lines = screenLines(frame * FRAME_MS);
+    const lines = screenLines();
     for (const line of lines) if (!previous.has(line)) yield line;
     previous = new Set(lines);
   }

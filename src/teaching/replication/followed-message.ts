@@ -6,6 +6,7 @@ import { annotateEvent } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import type { PastMoments } from '../spans/span-events.js';
+import { hasLogChanged } from '../spans/summarize-span.js';
 
 export interface FollowedMessage {
   /** The exchange as it was last seen. */
@@ -21,6 +22,9 @@ export interface FollowedMessage {
   readonly answer: RunEvent | null;
   /** True once no message of the exchange is left in the network. */
   readonly hasEnded: boolean;
+  /** True if the receiver's log has changed since it got the request. */
+  readonly isOvertaken: boolean;
+  readonly isReceiverDown: boolean;
 }
 
 export interface ReplayablePast extends PastMoments {
@@ -44,6 +48,8 @@ export function followMessage(
     isAnswered: false,
     answer: null,
     hasEnded: false,
+    isOvertaken: false,
+    isReceiverDown: false,
   };
   return (now) => {
     while (!message.hasEnded && cursor.world.events < now.world.events) {
@@ -52,8 +58,18 @@ export function followMessage(
       message = afterEvent(message, cursor, next);
       cursor = next;
     }
+    message = withReceiverIn(now.world, message);
     return message;
   };
+}
+
+function withReceiverIn(world: World, message: FollowedMessage): FollowedMessage {
+  const { exchange, receipt } = message;
+  const isOvertaken = receipt !== null && hasLogChanged(exchange.to, receipt.after, world);
+  const isReceiverDown = isDown(world, exchange.to);
+  return isOvertaken === message.isOvertaken && isReceiverDown === message.isReceiverDown
+    ? message
+    : { ...message, isOvertaken, isReceiverDown };
 }
 
 /** Returns a moment before the exchange's current message was sent. For a reply, that is before the request arrived. */
@@ -86,6 +102,7 @@ function afterEvent(message: FollowedMessage, before: Moment, after: Moment): Fo
   const failure = isDown(before.world, to) ? 'was-down' : 'crashed';
   const isAbandoned = !isAnswered && (is === undefined || is.abandoned);
   return {
+    ...message,
     exchange,
     receipt: received?.phase === 'request' && !hasFailed ? event : message.receipt,
     receiverFailure: hasFailed ? failure : message.receiverFailure,
@@ -106,6 +123,8 @@ export type RequestProgress =
   | 'sent'
   /** The request waits for a frozen receiver. */
   | 'held'
+  /** The request is on its way to a server that is down. */
+  | 'down'
   | 'lost'
   | 'was-down'
   | 'crashed'
@@ -123,6 +142,7 @@ export function requestProgressOf(message: FollowedMessage): RequestProgress {
   if (receipt !== null || reply !== null) return 'received';
   if (lost !== null) return 'lost';
   if (hasEnded) return 'unknown';
+  if (message.isReceiverDown) return 'down';
   return held ? 'held' : 'sent';
 }
 

@@ -57,7 +57,7 @@ function findSeriesStart(moment: Moment): number {
 }
 
 /**
- * Derives the span that ends at a moment, for a link or a jump, which do not say how the user got there. A round
+ * Derives the span that ends at a moment, for a jump, which does not say how the user got there. A round
  * consists of messages that were in flight together, so it is what one click on Deliver all or Drop all covers. Returns
  * the events of the latest round so far, or none if the user did not deliver or drop a message in the moment's event.
  */

@@ -9,8 +9,8 @@ import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findObstacle, type Obstacle } from './obstacle.js';
 import { listSpanChanges, type SpanChange } from './span-changes.js';
-import { findServer } from '../../core/simulation/world.js';
-import type { Log } from '../../core/raft/log.js';
+import { findServer, type World } from '../../core/simulation/world.js';
+import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */
@@ -46,13 +46,16 @@ export function markedEventsOf({ events, mainEvents, changes }: SpanSummary): re
   const refusals = events.filter(
     ({ fact, after }) =>
       (fact.kind === 'append-refused' || isRefusedVote(fact)) &&
-      hasSameEnd(findServer(after, fact.node)?.node.log, findServer(end, fact.node)?.node.log),
+      !hasLogChanged(fact.node, after, end),
   );
   return [...refusals.filter((event) => !mainEvents.includes(event)), ...mainEvents];
 }
 
-const hasSameEnd = (a?: Log, b?: Log): boolean =>
-  a?.length === b?.length && a?.last()?.term === b?.last()?.term;
+/** True if a server's log ends differently in two worlds. A snapshot alone changes nothing. */
+export function hasLogChanged(id: NodeId, before: World, after: World): boolean {
+  const [a, b] = [before, after].map((world) => findServer(world, id)?.node.log);
+  return a?.length !== b?.length || (a && lastLogTerm(a)) !== (b && lastLogTerm(b));
+}
 
 /** Returns the change with the highest rank. Of equal changes, it prefers one that more servers made, or a later one. */
 export const mainChangeOf = (changes: readonly SpanChange[]): SpanChange | undefined =>

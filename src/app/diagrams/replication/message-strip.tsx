@@ -1,4 +1,3 @@
-import { formatMs } from '../../../i18n/format-ms.js';
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
 import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
@@ -21,18 +20,16 @@ interface Props {
   /** The request's place in a repair, from 1. It is 0 outside a repair. */
   readonly attempt: number;
   readonly geometry: LogGeometry;
-  /** True if the message has ended, and the headline is about something later. */
-  readonly isOver: boolean;
 }
 
 const shown = (value: number): number | '?' => (value < 0 ? '?' : value);
 
 /** The message under discussion, followed by the receiver's decision and by what the sender knows of it. */
-export function MessageStrip({ message, request, attempt, geometry, isOver }: Props): Markup {
+export function MessageStrip({ message, request, attempt, geometry }: Props): Markup {
   const words = useReplicationWords();
   const plain = usePlainNames();
   const [cells, { height }] = useElementSize<HTMLDivElement>();
-  const { path, from, to, sentAt, request: body } = message.exchange;
+  const { path, from, to, request: body } = message.exchange;
   const which = 'term' in body ? words.term(shown(body.term)) : shortCommand(body.command);
   const hidesResult = useAppState(
     (state) => hasOpenLessonQuestion(state) || partsHiddenByLesson(state).includes('commit'),
@@ -43,7 +40,7 @@ export function MessageStrip({ message, request, attempt, geometry, isOver }: Pr
         <b>{path === '/request' ? words.forwarded : (plain?.request ?? RPC_NAMES[path])}</b>{' '}
         <span>
           <b translate="no">{`${from} → ${to}`}</b>
-          <span>{` · ${isOver ? words.sentAt(formatMs(sentAt)) : attempt > 0 ? words.attempt(attempt) : which}`}</span>
+          <span>{` · ${attempt > 0 ? words.attempt(attempt) : which}`}</span>
         </span>
       </p>
       <div className="log-cells strip-cells" aria-hidden="true" ref={cells}>

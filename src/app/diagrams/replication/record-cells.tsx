@@ -81,7 +81,7 @@ export function useRecordDescriptions({
   };
 }
 
-/** The two cells beside a server's log: the leader's records or, in an election, its counted vote and its time left. */
+/** The two cells beside a server's log: the leader's records or, in an election, its counted vote and the time left. */
 export function RecordCells({
   server,
   owner,
@@ -123,7 +123,9 @@ function ElectionCells({
 }): Markup {
   const words = useReplicationWords();
   const { raftarium } = useApp();
-  const hidesTimers = useAppState(areElectionsScripted);
+  // A candidate does not know the other servers' timers.
+  const hidesTimers =
+    useAppState(areElectionsScripted) || (candidate !== null && candidate.id !== id);
   const timeLeft = useCallback(
     (time: number) => {
       const server = findServer(raftarium.visiblePlayhead().moment.world, id);

@@ -22,7 +22,6 @@ import { LogScaleContext } from '../log/use-log-em.js';
 import { LogPanel, type LogPanelLayers } from '../log/log-panel.js';
 import { CaptionEntries } from '../log/log-verdicts.js';
 import { StageScreenReaderLists } from '../stage/screen-reader-lists.js';
-import { subjectMessagesOf } from '../subject/message-subject.js';
 import { LatestClient } from './latest-client.js';
 import { MessageStrip } from './message-strip.js';
 import { RecordsHeading, useRecordDescriptions, type ShownRecords } from './record-cells.js';
@@ -128,7 +127,6 @@ const LayeredLogs = memo(function LayeredLogs({
   const isObserved = useShowsRealServers();
   const request = message && stripRequestOf(message, isObserved);
   const checked = request?.checked?.index ?? 0;
-  const isSubject = useAppState((state) => subjectMessagesOf(state)[0]?.id === exchange?.id);
 
   const renderBelow: LogPanelLayers['renderBelow'] = (geometry, entries) => {
     return (
@@ -148,7 +146,6 @@ const LayeredLogs = memo(function LayeredLogs({
           {message && request ? (
             <MessageStrip
               {...{ message, request, geometry }}
-              isOver={message.hasEnded && !isSubject}
               attempt={request.entries ? trail.indexOf(checked + 1) + 1 : 0}
             />
           ) : (
@@ -165,10 +162,7 @@ const LayeredLogs = memo(function LayeredLogs({
         heading: <RecordsHeading {...records} />,
         describeRow,
         renderOverRows: (geometry, usedWidth) => (
-          <ServerRows
-            {...{ records, geometry, usedWidth }}
-            discussed={message?.hasEnded && !isSubject ? undefined : exchange}
-          />
+          <ServerRows {...{ records, geometry, usedWidth }} discussed={exchange} />
         ),
         renderBelow,
       }}

@@ -92,7 +92,7 @@ export function stripResultOf(message: FollowedMessage, words: StripWords): Stri
 
 /** Reads the decision from the receiver's event. A copy of a reply has no such event, so its body decides. */
 function decisionOf(
-  { exchange, receipt }: FollowedMessage,
+  { exchange, receipt, isOvertaken }: FollowedMessage,
   words: StripWords,
 ): ReceiverDecision | null {
   const { accepts, rejects, returnsResult, returnsError } = words.strip;
@@ -108,6 +108,7 @@ function decisionOf(
       parts = { ...parts, ...partsOfFact(fact, receipt, words) };
   const isAccepted = parts.isAccepted ?? isPositive;
   if (isAccepted === undefined) return null;
+  if (isOvertaken && receipt !== null) return pastDecisionOf(receipt, isAccepted, words.strip);
   const plain = isAccepted ? accepts : rejects;
   return receipt?.isBug
     ? { isAccepted, decision: plain, reason: verdictOf(receipt, words).text }
@@ -117,6 +118,24 @@ function decisionOf(
         decision: parts.decision ?? plain,
         restraint: restraintOf(receipt, words),
       };
+}
+
+/** Words a decision in the past tense, because the log in the picture is no longer the one that decided. */
+function pastDecisionOf(
+  { after }: RunEvent,
+  isAccepted: boolean,
+  { past }: ReplicationWords,
+): ReceiverDecision {
+  const { facts } = after.event;
+  const refusal = facts.find((fact) => fact.kind === 'append-refused');
+  const isVote = facts.some(({ kind }) => kind === 'vote-granted' || kind === 'vote-refused');
+  const [yes, no] = isVote ? [past.votedYes, past.votedNo] : [past.accepted, past.rejected];
+  const isMismatch = refusal !== undefined && refusal.reason !== 'stale-term';
+  return {
+    isAccepted,
+    decision: isAccepted ? yes : no,
+    reason: isMismatch ? past.mismatch(refusal.prevLogIndex) : past.logHasChanged,
+  };
 }
 
 type DecisionParts = {

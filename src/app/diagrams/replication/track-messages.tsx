@@ -50,10 +50,13 @@ interface Props {
 export function TrackMessages({ server, owner, discussed, beat, track }: Props): Markup {
   const { raftarium, frames } = useApp();
   const formsOf = useMessageForms();
+  const isByHand = useAppState(({ tool }) => tool?.name === 'by-hand');
   const rankOf = (one: Exchange) =>
     (one.id === discussed ? 4 : 0) + (one.lost ? 0 : 2) + (isHeartbeat(one) ? 0 : 1);
   const candidates = useExchanges()
     .filter((one) => one.to === server && one.from !== CLIENT_SENDER_ID && !isConnectionError(one))
+    // Other messages would seem to come from the owner's records, but by hand the user must be able to choose them.
+    .filter(({ id, from, to }) => id === discussed || from === owner || to === owner || isByHand)
     // A message that the user has dropped stays only while it is discussed.
     .filter((one) =>
       one.id === discussed

@@ -68,7 +68,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
 }
 
 /** Returns a test for the messages that the author of a step or stop wants: by their routes, or else by their servers. */
-export function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean {
+function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean {
   const routes = pictureNeedsOf(state).messages;
   if (routes !== undefined)
     return (exchange) => {

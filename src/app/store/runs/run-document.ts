@@ -178,6 +178,9 @@ function* replayDocument(
     yield moment.world.time / from;
   }
   const time = Math.max(view.time, from, moment.world.time);
-  const playhead = { moment, time: Math.min(time, run.nextAt(branch, moment)) };
+  const paused = { moment, time: Math.min(time, run.nextAt(branch, moment)) };
+  // A run that was saved at an event is explained as if a step had led there.
+  const isAtEvent = moment.world.events > 0 && Math.floor(paused.time) === moment.world.time;
+  const playhead = isAtEvent ? { ...paused, spanLength: 1 } : paused;
   return { run, branch, playhead, difference: replay.difference };
 }

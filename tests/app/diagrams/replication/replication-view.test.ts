@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { visibleRecordNames } from '../../../../src/app/diagrams/replication/records.js';
 import {
@@ -27,7 +28,11 @@ import {
 } from '../../../../src/teaching/scenarios/scenario-document.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
-import { timeOut, write } from '../../../support/short-runs.js';
+import { crash, timeOut, write } from '../../../support/short-runs.js';
+import { renderReplication, textOfClass } from '../../../support/rendered-replication.js';
+import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
+import { openUserFiles } from '../../../../src/app/features/explore/open-files/open-files.js';
+import { en } from '../../../../src/i18n/en/words.js';
 
 const stripOf = (page: Raftarium) =>
   createStripMessageFinder(page.runSource)(page.store.getState())!;
@@ -94,7 +99,7 @@ describe('The strip', () => {
       answerLessonQuestion(page, 1);
       for (let realMs = 0; page.store.getState().playing; realMs += 200) {
         page.tick(200, realMs);
-        ids.add(find(page.store.getState(), realMs)!.exchange.id);
+        ids.add(find(page.store.getState())!.exchange.id);
       }
       expect([ids.size, stripOf(page).exchange.to]).toEqual([1, 'S1']);
       expect(resultOf(page)).toMatchObject({
@@ -104,30 +109,35 @@ describe('The strip', () => {
     },
   );
 
-  it('shows a message of the server that a stop is about, even if other news came later', () => {
-    expect(stripOf(scenarioAt('figure-7', 410)).exchange.to).toBe('S4');
+  it.each([crash('S1'), { do: 'isolate', node: 'S3' } as const])('is empty after %o', (command) => {
+    const page = pageWithWrite();
+    page.dispatch(command);
+    expect(textOfClass(renderReplication(page), 'strip')).toBe(words.noMessage);
   });
 
-  it(
-    'keeps each message for over a second of playback, and through routine heartbeats',
-    { tags: 'slow' },
-    () => {
-      const page = pageWithWrite();
-      const find = createStripMessageFinder(page.runSource);
-      page.play();
-      const changes: { id: number; realMs: number; time: number }[] = [];
-      for (let realMs = 0; page.playhead().time < 600; realMs += 50) {
-        page.tick(50, realMs);
-        const { id } = find(page.store.getState(), realMs)!.exchange;
-        if (id !== changes.at(-1)?.id) changes.push({ id, realMs, time: page.playhead().time });
-      }
-      expect(changes.length).toBeGreaterThan(1);
-      expect(
-        changes.filter(({ realMs }, i) => i > 0 && realMs - changes[i - 1]!.realMs < 1000),
-      ).toEqual([]);
-      expect(changes.at(-1)!.time).toBeLessThan(350);
-    },
-  );
+  it('says that the receiver is down', () => {
+    const page = pageWithWrite();
+    const { exchange } = stripOf(page);
+    page.dispatch(crash(exchange.to));
+    page.select({ kind: 'message', exchange, hasEnded: false });
+    expect(resultOf(page).atReceiver).toBe(words.request.down(exchange.to));
+  });
+
+  it('opens a file at a late rejection as stepping does, and words it in the past tense', async () => {
+    const page = newPage();
+    const file = readFileSync('tests/compat/stored-0789de0e/run-version-13.json');
+    await openUserFiles(page, [new File([file], 'run.json')]);
+    const screen = () => [currentHeadline(page.store.getState(), en), resultOf(page)];
+    const opened = screen();
+    expect(opened[1]).toMatchObject({
+      atReceiver: { decision: words.past.rejected },
+      atSender: { conclusion: words.ignoresReply },
+    });
+    page.stepOver(-1);
+    expect(screen()).not.toEqual(opened);
+    page.stepOver(1);
+    expect(screen()).toEqual(opened);
+  });
 });
 
 it.each([

@@ -135,7 +135,7 @@ describe('A rejection of an earlier attempt', () => {
         headline: expect.stringContaining(
           'S1 ignores S2’s rejection, which is out of date. It answers an earlier attempt, which checked entry 4.',
         ),
-        atReceiver: { decision: 'rejects: it lacks entry 4' },
+        atReceiver: { decision: 'rejected', reason: 'it had no matching entry 4 at the time' },
         atSender: { conclusion: 'ignores the late reply', reason: 'it answers an earlier attempt' },
         spots: ['S2 4'],
       },

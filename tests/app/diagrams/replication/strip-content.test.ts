@@ -105,7 +105,7 @@ const stored = accepts({ storage: 'stores entry 1' });
 describe('What has become of a message', () => {
   it.each<[keyof typeof request, string, Step[]]>([
     ['sent', 'nothing has happened', []],
-    ['sent', 'it is still on its way to a crashed server', [crash('S2'), crash('S1')]],
+    ['down', 'it is still on its way to a crashed server', [crash('S2'), crash('S1')]],
     ['held', 'its receiver is frozen', [freeze('S2'), 'deliver']],
     ['lost', 'it is dropped', ['drop', 10]],
     ['lost', 'it is dropped while both servers are down', [crash('S2'), crash('S1'), 'drop', 10]],
