@@ -22,14 +22,14 @@ import { renderInPage } from '../support/rendered-replication.js';
 const STRIP_WORDS = { en: enReplication, zh: zhReplication };
 
 /** Returns the headline that an embedding page is told. */
-function frameHeadlineOf({ store }: Raftarium): string {
+function frameHeadlineOf({ store, run }: Raftarium): string {
   let text = '';
   const parent = {
     postMessage: ({ sentence, why }: Record<string, string>) => (text = `${sentence} | ${why}`),
   } as unknown as Window;
   const stillStore = { ...store, subscribe: () => () => {} };
   Object.assign(globalThis, { window: new EventTarget() });
-  servePostMessageApi(parent, { store: stillStore }, {} as ConsoleApi, null);
+  servePostMessageApi(parent, { store: stillStore, run }, {} as ConsoleApi, null);
   Reflect.deleteProperty(globalThis, 'window');
   return text;
 }
@@ -39,12 +39,12 @@ const pictureHeadlineOf = (page: Raftarium): string =>
     .replace('</h1>', ' | ')
     .replaceAll(/<.*?>/g, '');
 
-/** Returns a function that gives the text of each part of the page's screen, at a real time in ms. */
-export function createScreenRecorder(page: Raftarium): (nowMs: number) => Record<string, string> {
+/** Returns a function that gives the text of each part of the page's screen. */
+export function createScreenRecorder(page: Raftarium): () => Record<string, string> {
   const findStripMessage = createStripMessageFinder(page.runSource);
-  return (nowMs) => {
+  return () => {
     const state = page.store.getState();
-    const message = findStripMessage(state, nowMs);
+    const message = findStripMessage(state);
     const parts: Record<string, string> = {
       kind: headlineKindOf(state),
       annotations: JSON.stringify(

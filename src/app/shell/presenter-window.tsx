@@ -3,7 +3,6 @@ import { createPortal } from 'react-dom';
 import { presenterWords } from '../../i18n/catalogs/presenter.js';
 import { mirrorStyleSheets } from '../features/presenting/presenter/mirror-style-sheets.js';
 import { isOnDetour } from '../store/modes/detour.js';
-import { useHeadlineContent } from '../diagrams/headline/use-headline-content.js';
 import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import {
   AppProvider,
@@ -15,7 +14,7 @@ import {
 } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from './run-title.js';
-import { useStopHeadline } from '../features/course/scenarios/stop-headline.js';
+import { useShownHeadline } from '../features/course/scenarios/stop-headline.js';
 import { StoryItemText } from '../features/panels/story/story-row.js';
 import { localizeText } from '../../i18n/localized-text.js';
 import { nextStop } from '../store/playback/scenario-stops.js';
@@ -163,7 +162,7 @@ function NowAndNext() {
   const pageWords = useWords();
   const { presenterWindow, end } = useLocalizedCatalog(presenterWords);
   const { raftarium } = useApp();
-  const { title } = useHeadlineContent();
+  const { title } = useShownHeadline();
   const playing = useAppState((state) => state.playing);
   const isInDetour = useAppState(isOnDetour);
   const isLesson =
@@ -171,7 +170,6 @@ function NowAndNext() {
   const isInClass = useAppState((state) => state.activeClass !== null) && !isInDetour;
   const slide = useAppState((state) => state.activeClass?.slideAt(state));
   const isOver = slide === 'end';
-  const stopTitle = useStopHeadline()?.title;
   const coming = useAppState(nextStop);
   const hasEnded = useAppState((state) => state.lastStop?.place === 'end');
   const language = useAppState((state) => state.preferences.language);
@@ -204,7 +202,7 @@ function NowAndNext() {
       {!isLesson && (
         <>
           <p className="note">{presenterWindow.now}</p>
-          <h1>{isOver ? end : (stopTitle ?? title)}</h1>
+          <h1>{isOver ? end : title}</h1>
         </>
       )}
       {!isLesson && !playing && !isOver && !isByHand && (

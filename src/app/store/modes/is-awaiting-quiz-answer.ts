@@ -9,7 +9,7 @@ export function isAwaitingQuizAnswer(state: AppState): boolean {
 }
 
 /** True while Predict or a lesson asks a question that has no answer yet. */
-function hasOpenQuestion(state: AppState): boolean {
+export function hasOpenQuestion(state: AppState): boolean {
   const { tool, moment } = state;
   const predicting = predictionStateOf(tool);
   if (predicting)

@@ -36,6 +36,7 @@ import type { Playhead } from './playhead.js';
 import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
+import type { Headline } from '../../../i18n/phrases.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -128,6 +129,8 @@ type ToolData =
   | { readonly name: 'predict'; readonly prediction: PredictionState };
 
 interface ToolHandlers {
+  /** Returns the text of a lesson's step or of a question. It never includes an answer that is still open. */
+  readonly headlineAt?: ((state: AppState) => Headline | null) | undefined;
   /** Handles a press on a server, or on its name in the logs. Returns false to let the default action happen. */
   readonly onNodePress?: (id: NodeId) => boolean;
   /** Returns the actions that replace the usual ones in a server's menu. */

@@ -21,6 +21,7 @@ import {
 import { predictionAtPlayhead } from '../../../store/state/prediction-at-playhead.js';
 import type { Raftarium } from '../../../store/store.js';
 import { loadMembers } from '../members/lazy.js';
+import { questionHeadlineOf } from './question-headline.js';
 
 /** Turns prediction on or off. While it is on, the run pauses before each decision and asks for its outcome. */
 export function togglePredictionMode(raftarium: Raftarium): void {
@@ -91,6 +92,7 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
   return {
     name: 'predict',
     prediction,
+    headlineAt: questionHeadlineOf,
     highlightTargetAt(moment) {
       const { pending } = prediction;
       return pending?.moment === moment && pending.answer === null

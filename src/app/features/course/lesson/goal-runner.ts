@@ -31,6 +31,7 @@ import { saveGoalAttempt, type SavedGoalAttempt } from './goal-storage.js';
 import { openStepOrAdjacentLesson, seekOnBranch } from './lesson-runner.js';
 import { resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
+import { headlineOfText } from './step-headline.js';
 
 /** Simulated ms per real ms. Playback pauses for highlights only at the slower speed, which suits a short turn. */
 const TURN_SPEEDS = { short: 1 / 25, long: 1 / 18 };
@@ -165,6 +166,8 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
     lessonProgress: progress,
     goal: attempt,
     shownTexts: () => [lessonGoalWords.en.goals[name].goal],
+    headlineAt: ({ preferences }) =>
+      headlineOfText(lessonGoalWords[preferences.language].goals[name].goal),
     actionsOfServer,
     stopAt({ world: { events } }) {
       if (events >= end) return 'before';

@@ -48,6 +48,7 @@ import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
+import { headlineOfActiveStep } from './step-headline.js';
 
 export interface ActiveLessonStep extends LocatedLessonStep {
   readonly lesson: Lesson;
@@ -332,6 +333,10 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       if (current === null) return [];
       const { say, ask, seen } = current.step;
       return current.phase === 'complete' ? [say, ask, seen] : [say, ask];
+    },
+    headlineAt(state) {
+      const current = activeLessonStep(state);
+      return current && headlineOfActiveStep(current, state);
     },
     worldAtStepStart: () => (worldAtStart ??= raftarium.run().at(progress.path, begins).world),
     ...(isByTeacher && {

@@ -2,14 +2,13 @@ import { shallow } from 'zustand/vanilla/shallow';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
-import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
-import { RunIntroHeadline } from './run-intro-headline.js';
+import { shownHeadlineOf } from './shown-headline.js';
+import { currentStop } from '../../../store/playback/scenario-stops.js';
 
-/** The author's text for the current stop, or else the headline of its episode or event. Null between stops and at the start. */
-export function useStopHeadline(): HeadlineContent | null {
+export function useShownHeadline(): HeadlineContent {
   const words = useWords();
-  return useAppState((state) => stopHeadlineOf(state, words), shallow);
+  return useAppState((state) => shownHeadlineOf(state, words), shallow);
 }
 
 /**
@@ -18,12 +17,13 @@ export function useStopHeadline(): HeadlineContent | null {
  */
 export function ScenarioHeadline() {
   const words = useWords();
-  const headline = useStopHeadline();
-  if (headline === null) return <RunIntroHeadline />;
-  const { title, why, section } = headline;
+  const { title, why, section } = useShownHeadline();
+  const isAtRunStop = useAppState(
+    (state) => currentStop(state) !== null && currentStop(state)?.place !== 'start',
+  );
   return (
     <HeadlineText title={title} why={why} cite={section && words.sections(section)} isAnnounced>
-      <WhyButton />
+      {isAtRunStop && <WhyButton />}
     </HeadlineText>
   );
 }

@@ -3,8 +3,9 @@ import { scenarioWords, scenarioTitle } from '../../../../i18n/catalogs/scenario
 import { localizeText } from '../../../../i18n/localized-text.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
-import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { PageTitle } from '../../../ui/page-title.js';
+import type { Language } from '../../../../i18n/languages.js';
 
 export function useScenarioWords(): ScenarioWords {
   return useLocalizedCatalog(scenarioWords);
@@ -17,15 +18,16 @@ export function useLocalizedText(wording: LocalizedText | null): string | undefi
 }
 
 /** Returns a run's title from its file or from the scenario library. An untitled run gets a generic title. */
-export function useRunTitle(runDescription: RunDescription | null): string {
-  const words = useScenarioWords();
-  const title = useLocalizedText(runDescription?.title ?? null);
-  if (runDescription === null) return '';
-  const general = runDescription.lesson === undefined ? words.card.own : words.card.untitledLesson;
-  return (
-    title ?? (runDescription.name === null ? general : scenarioTitle(runDescription.name, words))
-  );
+export function runTitleOf(description: RunDescription | null, language: Language): string {
+  if (description === null) return '';
+  const { title, name, lesson } = description;
+  const words = scenarioWords[language];
+  const general = lesson === undefined ? words.card.own : words.card.untitledLesson;
+  return localizeText(title ?? (name === null ? general : scenarioTitle(name, words)), language);
 }
+
+export const useRunTitle = (description: RunDescription | null): string =>
+  runTitleOf(description, useWords().language);
 
 /** Shows the title of a run whose file has none. */
 export function CatalogRunTitle() {

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, type ReactNode } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { PAPER_SECTION_BY_PROPERTY } from '../../../../teaching/explain/violations/violation-proof.js';
-import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../../../core/safety/check-safety.js';
 import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
@@ -11,6 +11,7 @@ import { usePrimaryViolation } from './use-primary-violation.js';
 import { RerunWithoutBugButton } from './rerun-button.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { PanicHeadline } from './panic-headline.js';
+import { violationNoticeOf } from './violation-notice.js';
 
 interface Props {
   /** In a challenge, this is shown instead of the usual button, which it gets as its child. */
@@ -34,25 +35,28 @@ export function ViolationHeadline({ ChallengeGoalButton }: Props) {
   const { violations } = moment.safety;
   const [first] = violations;
   const primary = usePrimaryViolation(violations);
-  const current = violations.findLast(({ event }) => event === moment.world.events);
-  const violation = current ?? primary;
-  const name = violation && words.safety.violatedAt(words.safety.properties[violation.property]);
+  const notice = useAppState(
+    (state) => primary && violationNoticeOf(state, primary, words),
+    shallow,
+  );
+  const current = notice?.violation.event === moment.world.events ? notice.violation : undefined;
+  const name = notice?.name;
   const { announcer } = useApp();
   // Announce the violated property, because the event's own announcement has only the headline.
   useEffect(() => {
     if (current !== undefined) announcer.announceNow(name ?? '');
   }, [announcer, current, name]);
-  if (first === undefined || violation === undefined || name === undefined)
+  if (first === undefined || notice === undefined)
     return <PanicHeadline event={moment.world.events} />;
+  const { violation, text } = notice;
   const rerunButton = <RerunWithoutBugButton event={first.event} />;
-  const { why = '' } = current ? headline : formatViolationHeadline(words.facts, violation);
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);
   const isInFigure3 = PAPER_SAFETY_PROPERTIES.some((one) => one === violation.property);
   return (
     <>
       <HeadlineText
         title={headline.title}
-        why={words.headline.broken(name, why)}
+        why={text}
         cite={isInFigure3 ? `${section}, Figure 3` : section}
       >
         <WhyButton />

@@ -3,11 +3,14 @@ import { findLeader } from '../../../../core/simulation/world.js';
 import type { ConsoleApi } from '../../../store/console-api.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
-import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
 import { describeVerdict } from '../../../diagrams/headline/describe-verdict.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { decodeIfEncoded } from '../../../../formats/decode-if-encoded.js';
 import { createRunEventCounter, type RunEventCounts } from './run-event-counts.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
+import { pendingMessageNoteOf } from '../../../diagrams/headline/pending-message-note.js';
+import { shownHeadlineOf } from '../../course/scenarios/shown-headline.js';
+import { primaryViolationOf, violationNoticeOf } from '../../panels/violations/violation-notice.js';
 
 /** The functions that an embedding page can call, named as in the console. */
 const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
@@ -18,7 +21,7 @@ const ALLOWED_CALLS = ['play', 'pause', 'advance', 'seek', 'dispatch'] as const;
  */
 export function servePostMessageApi(
   parentWindow: Window,
-  { store }: Pick<Raftarium, 'store'>,
+  { store, run }: Pick<Raftarium, 'store' | 'run'>,
   api: ConsoleApi,
   notLoaded: string | null,
 ): void {
@@ -26,9 +29,7 @@ export function servePostMessageApi(
   const post = (message: object) => parentWindow.postMessage(message, '*');
   const countTotals = createRunEventCounter();
   function describeState(state: AppState) {
-    const words = loadedWords(state.preferences.language);
-    const { title, why = '' } = currentHeadline(state, words);
-    const headline = { title, why: `${why} ${describeVerdict(state, words)}`.trim() };
+    const headline = frameHeadlineOf(state, state.liveSource === null && run().isRecorded);
     return toMessageFields(state, headline, countTotals(state.moment));
   }
 
@@ -64,6 +65,20 @@ export function servePostMessageApi(
     ...describeState(store.getState()),
     ...(notLoaded !== null && { notLoaded: decodeIfEncoded(notLoaded) }),
   });
+}
+
+/** Returns the headline with the second line that the page shows below it. */
+function frameHeadlineOf(state: AppState, isRecorded: boolean): HeadlineContent {
+  const { moment, runDescription, preferences } = state;
+  const words = loadedWords(preferences.language);
+  const kind = headlineKindOf(state);
+  const { title, why = '' } = shownHeadlineOf(state, words);
+  const violation = primaryViolationOf(moment.safety.violations, runDescription?.expect ?? []);
+  if (kind === 'broken' && violation !== undefined)
+    return { title, why: violationNoticeOf(state, violation, words).text };
+  if (kind !== 'run') return { title, why };
+  const reason = pendingMessageNoteOf(state, words, isRecorded) ?? why;
+  return { title, why: `${reason} ${describeVerdict(state, words)}`.trim() };
 }
 
 /** The state of the run as plain values. `facts` contains the last event, as described in src/core/simulation/facts.ts. */

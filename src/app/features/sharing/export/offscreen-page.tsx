@@ -189,11 +189,16 @@ function copyRun(
     ...chosenPictureOf(state),
     logView,
     comparison,
+    describedMoment: state.describedMoment,
   });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
-    const { name, lessonProgress, shownTexts, goal } = tool;
-    copy.store.setState({ tool: { name, lessonProgress, shownTexts, goal }, tab, modeStack });
+    const { name, lessonProgress, shownTexts, headlineAt, goal } = tool;
+    copy.store.setState({
+      tool: { name, lessonProgress, shownTexts, headlineAt, goal },
+      tab,
+      modeStack,
+    });
   }
   const logSheet = visibleLogSheet(raftarium.store.getState());
   if (logSheet !== null) copy.showLogSheet(logSheet);

@@ -1,0 +1,43 @@
+import { scenarioWords } from '../../../../i18n/catalogs/scenarios.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { Language } from '../../../../i18n/languages.js';
+import { localizeText } from '../../../../i18n/localized-text.js';
+import type { Headline } from '../../../../i18n/phrases.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
+import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
+import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
+import { hasOpenQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
+import type { AppState } from '../../../store/state/app-state.js';
+import { runTitleOf } from './words.js';
+
+/**
+ * Returns the headline as text, for the page, pictures, the lecturer's window and embeds. A notice or a tool has no such
+ * text, so this returns the text that it covers.
+ */
+export function shownHeadlineOf(state: AppState, words: Words): HeadlineContent {
+  const { runDescription, tool } = state;
+  const kind = headlineKindOf(state);
+  if (kind === 'lesson' || (kind !== 'broken' && hasOpenQuestion(state)))
+    return tool?.headlineAt?.(state) ?? { title: runTitleOf(runDescription, words.language) };
+  if (kind === 'stop' || kind === 'description')
+    return stopHeadlineOf(state, words) ?? introductionOf(runDescription, words.language);
+  return (kind !== 'broken' && stopHeadlineOf(state, words)) || currentHeadline(state, words);
+}
+
+/** Introduces a scenario, a challenge or a recording until it is played or stepped. */
+function introductionOf(description: RunDescription | null, language: Language): Headline {
+  const { descriptions, challengeDescriptions, recorded } = scenarioWords[language];
+  const { name = null, recording, headline, challenge, watch } = description ?? {};
+  if (recording !== undefined) return { title: recorded.descriptions[recording].about };
+  if (name !== null && isBuiltInChallenge(name))
+    return { title: challengeDescriptions[name].title, why: challengeDescriptions[name].goal };
+  const title = name === null ? runTitleOf(description, language) : descriptions[name].about;
+  const why = name === null ? (challenge?.goal ?? watch) : descriptions[name].watch;
+  return {
+    title: localizeText(headline ?? title, language),
+    why: localizeText(why ?? '', language),
+  };
+}
