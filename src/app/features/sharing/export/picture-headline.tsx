@@ -10,7 +10,9 @@ export function PictureHeadline() {
   const shown = useShownHeadline();
   // Unlike on the page, a violation stays in the title, because it could otherwise fall between two frames of a clip.
   const violation = useAppState((state) =>
-    headlineKindOf(state) === 'broken' ? state.moment.safety.violations.at(-1) : undefined,
+    headlineKindOf(state) === 'broken' && !state.isAtStop
+      ? state.moment.safety.violations.at(-1)
+      : undefined,
   );
   const { title, why, section }: HeadlineContent =
     violation === undefined ? shown : formatViolationHeadline(words.facts, violation);
