@@ -1,7 +1,7 @@
 import { createElement } from 'react';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
-import { RunIntroHeadline } from '../../src/app/features/course/scenarios/run-intro-headline.js';
+import { ScenarioHeadline } from '../../src/app/features/course/scenarios/stop-headline.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
 import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { openClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-actions.js';
@@ -83,7 +83,7 @@ describe.each([
   });
 
   it('shows the first item’s title as plain text on its title page', async () => {
-    const html = renderOnPage(await open(), createElement(RunIntroHeadline));
+    const html = renderOnPage(await open(), createElement(ScenarioHeadline));
     expect(textOf(html)).toContain('Late “no”, 迟到 &lt;i&gt;1/2&lt;/i&gt;');
   });
 

@@ -48,6 +48,9 @@ const messagesOfEvent = ({ before, after }: AnnotatedEvent): readonly Exchange[]
 /** Lists the messages of the events that the headline explains, or those between the servers that a text names. */
 function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
+  const { kind, events: described } = headlineSourceOf(state);
+  // An introduction is about the whole run.
+  if (kind === 'description') return [];
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.
   if (highlight === null)
@@ -63,7 +66,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
-  const main = !isAtStop && headlineSourceOf(state).events.kind === 'episode' ? first : latest;
+  const main = !isAtStop && described.kind === 'episode' ? first : latest;
   return [...new Set([main, ...events.toReversed()])].flatMap(messagesOfEvent);
 }
 

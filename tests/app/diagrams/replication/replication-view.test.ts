@@ -115,6 +115,13 @@ describe('The strip', () => {
     expect(textOfClass(renderReplication(page), 'strip')).toBe(words.noMessage);
   });
 
+  it('is empty under an introduction, even just after a message', () => {
+    const page = pageWithWrite();
+    page.stepOver(1);
+    page.showDescription();
+    expect(stripOf(page)).toBeNull();
+  });
+
   it('says that the receiver is down', () => {
     const page = pageWithWrite();
     const { exchange } = stripOf(page);

@@ -35,10 +35,10 @@ import { currentStop } from '../../../../../src/app/store/playback/scenario-stop
 
 installEditorStorage();
 
-it('names a run without an outcome after its last action, and ignores an empty title', async () => {
+it('ignores an empty title', async () => {
   const editor = await editRun();
   renameItem(editor, ' ');
-  expect(editor.state.selected!.item).toHaveProperty('title', 'Crash S1');
+  expect(editor.state.selected!.item).toHaveProperty('title', 'Example 1');
 });
 
 it('stays at the selected stop while the item is renamed', async () => {
@@ -136,15 +136,12 @@ it.each(['lesson/leader', 'comparison/pre-vote', 'scenario/replication'])(
   },
 );
 
-it('names runs after their outcome, and numbers equal titles', async () => {
+it('numbers new runs by their place in the class', async () => {
   const editor = await openTab();
   editor.page.seekBy(500);
   await addCurrentRun(editor);
   await addCurrentRun(editor);
-  expect(editor.entries.map((entry) => entry.item.title)).toEqual([
-    'Committed write',
-    'Committed write (2)',
-  ]);
+  expect(editor.entries.map((entry) => entry.item.title)).toEqual(['Example 1', 'Example 2']);
 });
 
 it('keeps the opening sentence of a copied scenario', async () => {
@@ -211,7 +208,7 @@ it('keeps a title page that differs from the item’s title when a stop is edite
   typeAt(editor, 1, 'Who?');
   expect((await reload()).state.scratch?.store.getState().runDescription).toMatchObject({
     title: 'Corrected',
-    headline: 'Crash S1',
+    headline: 'Example 1',
   });
 });
 
