@@ -11,6 +11,13 @@ const otherBrowsers = findOtherBrowsers().flatMap(({ name, path }) =>
 /** The address of a running `npm run preview`. Without it, the page is built and served for the tests. */
 const previewUrl = process.env['PREVIEW_URL']?.replace(/\/$/, '');
 
+/**
+ * A test's page is closed long before V8's optimizing compilers have paid off. With these higher thresholds, they
+ * compile only the code that runs most often.
+ */
+const LATE_OPTIMIZATION =
+  '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=60000';
+
 export default defineConfig<object, { other: OtherBrowser }>({
   testDir: 'tests/browser',
   outputDir: 'test-results/browser',
@@ -24,7 +31,11 @@ export default defineConfig<object, { other: OtherBrowser }>({
   expect: { timeout: 20_000 },
   use: {
     baseURL: previewUrl ?? `http://localhost:${process.env['PREVIEW_PORT']}`,
-    launchOptions: { ...launchOptions, ...(executablePath !== null && { executablePath }) },
+    launchOptions: {
+      ...launchOptions,
+      args: [...launchOptions.args, LATE_OPTIMIZATION],
+      ...(executablePath !== null && { executablePath }),
+    },
     // A service worker would answer the requests that a test intercepts.
     serviceWorkers: 'block',
     actionTimeout: 30_000,

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { sampleSize } from '../support/sample-size.js';
 import { situationPattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
@@ -9,28 +10,27 @@ import { findUnreadableText } from './support/unreadable-text.js';
 const LAPTOP = { viewport: { width: 1366, height: 625 } };
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
-/** axe is slow, and the languages share all elements, so it runs once for each window and each language. */
+/** The first two cover both windows and both languages. English is on the phone, because its words need more room. */
 const VARIANTS = [
-  { device: LAPTOP, locale: 'en', runsAxe: true },
-  { device: LAPTOP, locale: 'zh-CN', runsAxe: false },
-  { device: PHONE, locale: 'en', runsAxe: false },
-  { device: PHONE, locale: 'zh-CN', runsAxe: true },
+  { device: PHONE, locale: 'en' },
+  { device: LAPTOP, locale: 'zh-CN' },
+  { device: PHONE, locale: 'zh-CN' },
+  { device: LAPTOP, locale: 'en' },
 ] as const;
 
-for (const { device, locale, runsAxe } of VARIANTS) {
+for (const { device, locale } of VARIANTS.slice(0, sampleSize(2, VARIANTS.length))) {
   test.describe(`On ${device.viewport.width} × ${device.viewport.height}, ${locale}`, () => {
     test.use({ ...device, locale, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const [surface, tour] of Object.entries(TOURS)) {
-      test(`every ${surface} has readable text and targets of 24 px${runsAxe ? ', and passes axe' : ''}`, async ({
+      test(`every ${surface} has readable text and targets of 24 px, and passes axe`, async ({
         app,
         page,
       }) => {
         await tour(app, async (name, selector) => {
           await app.waitForFrame();
           expect.soft(await findUnreadableText(page, selector), `text of ${name}`).toEqual([]);
-          if (runsAxe)
-            await expectNoAxeViolations(page, name, selector === 'body' ? undefined : selector);
+          await expectNoAxeViolations(page, name, selector === 'body' ? undefined : selector);
           expect.soft(await findSmallTargets(page, selector), `targets of ${name}`).toEqual([]);
         });
       });

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
+import { firstUnlessSoak } from '../support/sample-size.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
-import { firstUnlessSoak } from './support/soak.js';
 import { logCellName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';

@@ -9,11 +9,11 @@ import {
 import { watchLoading } from '../views/loading.js';
 import { visitLesson, visitScenario } from '../views/stop-views.js';
 import { WINDOWS, type Camera } from '../views/tour.js';
+import { IS_SOAK } from '../support/sample-size.js';
 import { measureDiagrams } from './support/diagram-parts.js';
 import { expect, test } from './support/fixtures.js';
 import { hashOfRun, improviseRun } from './support/improvised-run.js';
 import { RaftariumPage } from './support/raftarium-page.js';
-import { IS_SOAK } from './support/soak.js';
 import { findCoveredText } from './support/stage-overlap.js';
 
 const SCENARIOS: readonly ScenarioName[] = IS_SOAK

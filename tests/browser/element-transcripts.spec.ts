@@ -5,8 +5,8 @@ import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import { parseCall, parseTranscripts } from '../compat/transcript.js';
+import { IS_SOAK } from '../support/sample-size.js';
 import { expect, test } from './support/fixtures.js';
-import { IS_SOAK } from './support/soak.js';
 
 /* `tests/compat` shows that the package plays each transcript as recorded. The element must answer each call alike. */
 
@@ -48,8 +48,11 @@ async function answersOfElement([link, calls]: readonly [string, readonly Call[]
   return { answers, servers: frame.raftarium.world().servers };
 }
 
-/** The element passes every edit on in the same way, so every sixth editable line is enough outside a soak. */
-const STRIDE_BY_FILE = { commands: 1, 'editable-lines': IS_SOAK ? 1 : 6 };
+/** The element passes all commands and edits on in the same way, so a sample of each is enough outside a soak. */
+const STRIDE_BY_FILE = { commands: IS_SOAK ? 1 : 4, 'editable-lines': IS_SOAK ? 1 : 20 };
+
+/** The page animates a user's delivery and pauses at a user's crash, but must do neither for a program. */
+const ALWAYS_PLAYED = ['deliver', 'kill'];
 
 for (const [file, stride] of Object.entries(STRIDE_BY_FILE)) {
   test(`With normal motion, the element answers the transcripts of ${file} as the package does`, async ({
@@ -61,7 +64,9 @@ for (const [file, stride] of Object.entries(STRIDE_BY_FILE)) {
     );
     await page.goto('/course.html');
     const text = readFileSync(`tests/compat/transcripts/${file}.txt`, 'utf8');
-    const transcripts = parseTranscripts(text).filter((_, i) => i % stride === 0);
+    const transcripts = parseTranscripts(text).filter(
+      ({ subject }, i) => i % stride === 0 || ALWAYS_PLAYED.includes(subject),
+    );
     for (const { subject, program } of transcripts) {
       const [start, ...calls] = program.map(parseCall);
       const link = await encodeRunLink({

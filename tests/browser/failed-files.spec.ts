@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -57,7 +58,8 @@ const describePage = (page: Page) =>
 
 /**
  * Opens an address, and then opens it again without each of its files in turn. The same page must appear, either at
- * once or after Try again. To save time, the home page's files fail only at its own address.
+ * once or after Try again. To save time, the home page's files fail only at its own address, and only a soak tries
+ * more than a third of the files.
  */
 async function failEachFile(page: Page, address: string, session = {}): Promise<void> {
   test.slow();
@@ -83,7 +85,8 @@ async function failEachFile(page: Page, address: string, session = {}): Promise<
   await devTools.send('Network.enable');
   const block = (urls: string[]) => devTools.send('Network.setBlockedURLs', { urls });
   expect(files).not.toEqual([]);
-  for (const file of files) {
+  // Addresses have many files in common, so they take different thirds.
+  for (const file of shareUnlessSoak(files.toSorted(), address.length, 3)) {
     await test.step(`without ${file}`, async () => {
       let isBlocked = true;
       await block([file]);

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
+import { firstUnlessSoak } from '../support/sample-size.js';
 import { lessonActionLabel, greetingPattern, lessonTitle, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { boundingBoxOf } from './support/bounding-box.js';
-import { firstUnlessSoak } from './support/soak.js';
 import { switchLesson } from './support/switch-lesson.js';
 import { expect, test } from './support/fixtures.js';
 

@@ -1,5 +1,6 @@
 /* oxlint-disable unicorn/consistent-function-scoping -- A function that runs in the page cannot use this file's scope. */
 import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { findCoveredEntries } from './support/covered-entries.js';
 import { hideDrawings } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
@@ -65,18 +66,23 @@ test('Annotations and verdicts cover no text, and move no row', async ({ app, pa
   }
 });
 
-for (const [width, height] of [
+const WINDOWS = [
   [1366, 700],
   [390, 664],
   [844, 340],
-] as const) {
+] as const;
+
+for (const [index, [width, height]] of WINDOWS.entries()) {
   test(`No marker covers an entry at any stop, at ${width} × ${height}`, async ({ app, page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await app.open();
     await hideDrawings(page);
     const scenarios = SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name));
-    const { covered, marked } = await page.evaluate(findCoveredEntries, scenarios);
+    const { covered, marked } = await page.evaluate(
+      findCoveredEntries,
+      shareUnlessSoak(scenarios, index, WINDOWS.length),
+    );
     expect(covered).toEqual([]);
     expect(marked).toBeGreaterThan(0);
   });

@@ -2,9 +2,9 @@
 /* Tries the logs in random windows. `SOAK=0` tries many more. */
 import type { Frame, Page } from '@playwright/test';
 import { randomLcg, range } from 'd3';
+import { IS_SOAK } from '../support/sample-size.js';
 import { measureDiagrams } from './support/diagram-parts.js';
 import { expect, test } from './support/fixtures.js';
-import { IS_SOAK } from './support/soak.js';
 import { findCoveredText } from './support/stage-overlap.js';
 
 const TRIES = IS_SOAK ? 40 : 8;

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { expect, test } from './support/fixtures.js';
 
 const MAX_SHIFT_PX = 4;
@@ -48,18 +49,20 @@ async function expectSteadyTakeover(page: Page, release: () => Promise<void>): P
   expect(Math.max(...shifts)).toBeLessThanOrEqual(MAX_SHIFT_PX);
 }
 
-for (const [width, height, hasTouch] of [
+const WINDOWS = [
   [1366, 625, false],
   [1280, 720, false],
   [820, 1100, true],
   [390, 664, true],
   [844, 340, true],
   [320, 568, true],
-] as const) {
+] as const;
+
+for (const [index, [width, height, hasTouch]] of WINDOWS.entries()) {
   test.describe(`In a window of ${width}×${height}`, () => {
     test.use({ viewport: { width, height }, hasTouch });
 
-    for (const language of ['en', 'zh']) {
+    for (const language of shareUnlessSoak(['en', 'zh'], index, 2)) {
       test(`the servers stay in place when the live page takes over (${language})`, async ({
         page,
       }) => {

@@ -8,7 +8,7 @@ import {
 } from '../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import type { World } from '../../src/core/simulation/world.js';
-import { IS_SOAK } from './support/soak.js';
+import { IS_SOAK } from '../support/sample-size.js';
 import { findStageOverlaps } from './support/stage-overlap.js';
 import { expect, test } from './support/fixtures.js';
 import { WINDOW_SIZES } from './support/window-sizes.js';

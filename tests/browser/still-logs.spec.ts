@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { expect, test } from './support/fixtures.js';
 import { stageLogRepair } from './support/log-repair.js';
 
@@ -28,7 +29,7 @@ const placesOf = (page: Page) =>
 const logsOf = (page: Page) =>
   page.evaluate('JSON.stringify(raftarium.world().servers.map(({ node }) => [...node.log]))');
 
-for (const { name, query, ...viewport } of SCREENS) {
+for (const [index, { name, query, ...viewport }] of SCREENS.entries()) {
   test(`On ${name}, a repair of ten entries moves nothing while no log changes`, async ({
     app,
     page,
@@ -50,7 +51,7 @@ for (const { name, query, ...viewport } of SCREENS) {
     await expect(page.locator('.struck')).toHaveCount(0);
   });
 
-  for (const view of ['cluster', 'replication'] as const)
+  for (const view of shareUnlessSoak(['cluster', 'replication'] as const, index, 2))
     test(`On ${name}, Figure 7 has the same twelve columns at every step in ${view}`, async ({
       app,
       page,

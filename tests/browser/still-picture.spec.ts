@@ -1,4 +1,5 @@
 import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { hideDrawings } from './support/cut-off-parts.js';
@@ -6,8 +7,8 @@ import { expect, test } from './support/fixtures.js';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
 
-for (const language of ['en', 'zh'])
-  test(`On a projector, the diagrams keep their place through every scenario, in ${language}`, async ({
+for (const [index, language] of ['en', 'zh'].entries())
+  test(`On a projector, the diagrams keep their place through the stops of scenarios, in ${language}`, async ({
     app,
     page,
   }) => {
@@ -16,7 +17,8 @@ for (const language of ['en', 'zh'])
     await hideDrawings(page);
     const { width, height } = await boundingBoxOf(page.locator('.headline'));
     expect([width > 0.9 * 1280, height < 720 / 4]).toEqual([true, true]);
-    for (const name of SCENARIO_NAMES.filter((one) => !isBuiltInChallenge(one))) {
+    const scenarios = SCENARIO_NAMES.filter((one) => !isBuiltInChallenge(one));
+    for (const name of shareUnlessSoak(scenarios, index, 2)) {
       await page.evaluate(`location.hash = 'scenario=${name}'`);
       await page.waitForFunction(() => document.querySelector('.by-description .scenario-buttons'));
       // Replication loads on demand.

@@ -1,5 +1,6 @@
 import { LESSON_NAMES, QUESTION_SET_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { shareUnlessSoak } from '../support/sample-size.js';
 import { factPattern, lessonActionLabel, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { boundingBoxOf } from './support/bounding-box.js';
@@ -120,8 +121,9 @@ test('On a phone in landscape, a comparison shows both runs and Play, and Break 
   await expect(page.locator('.rules textarea').first()).toBeInViewport({ ratio: 1 });
 });
 
-for (const locale of ['en', 'zh-CN']) {
-  for (const viewport of EXTREME_SIZES) {
+// Outside a soak, each scenario and lesson is checked once in each language, and once at each size.
+for (const [localeIndex, locale] of ['en', 'zh-CN'].entries()) {
+  for (const [sizeIndex, viewport] of EXTREME_SIZES.entries()) {
     test.describe(`At ${viewport.width} × ${viewport.height}, in ${locale}`, () => {
       test.use({ locale, viewport, hasTouch: true, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -131,12 +133,15 @@ for (const locale of ['en', 'zh-CN']) {
       }) => {
         test.slow();
         await app.open();
-        const scenarios = SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name));
+        const halfOf = (names: readonly string[]) =>
+          shareUnlessSoak(names, localeIndex + sizeIndex, 2);
+        const scenarios = halfOf(SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)));
+        const lessons = halfOf(LESSON_NAMES);
         const { places, cutOff } = await findCutOffParts(page, scenarios, [
-          ...LESSON_NAMES,
-          ...Object.keys(QUESTION_SET_LOADERS),
+          ...lessons,
+          ...halfOf(Object.keys(QUESTION_SET_LOADERS)),
         ]);
-        expect(places).toBeGreaterThan(4 * scenarios.length + 10 * LESSON_NAMES.length);
+        expect(places).toBeGreaterThan(4 * scenarios.length + 10 * lessons.length);
         expect(cutOff).toEqual([]);
       });
     });
