@@ -133,8 +133,8 @@ for (const [localeIndex, locale] of ['en', 'zh-CN'].entries()) {
       }) => {
         test.slow();
         await app.open();
-        const halfOf = (names: readonly string[]) =>
-          shareUnlessSoak(names, localeIndex + sizeIndex, 2);
+        const half = localeIndex + sizeIndex;
+        const halfOf = (names: readonly string[]) => shareUnlessSoak(names, half, 2);
         const scenarios = halfOf(SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)));
         const lessons = halfOf(LESSON_NAMES);
         const { places, cutOff } = await findCutOffParts(page, scenarios, [

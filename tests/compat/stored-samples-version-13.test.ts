@@ -54,7 +54,8 @@ it.each([
   'entry-by-entry-with-a-write',
   'three-per-request-in-a-file',
 ])('opens the link "%s" with its state', { tags: 'slow' }, async (name) => {
-  await openSampleLink(readSample('links.json'), name);
+  const page = await openSampleLink(readSample('links.json'), name);
+  expect(page.store.getState().problems).toEqual([]);
 });
 
 it('ignores the late rejection in the file of version 13', { tags: 'slow' }, async () => {

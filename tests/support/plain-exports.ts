@@ -25,7 +25,7 @@ export const plainExportsPlugin: Plugin = {
     filter: { id: { include: /\.tsx?$/, exclude: /node_modules|\.test\.ts$/ } },
     // Code that is only appended leaves the source map valid.
     handler: (code) => ({
-      code: `${code}\n;(${replaceGetters})(__vite_ssr_exports__);`,
+      code: `${code}\n;(${String(replaceGetters)})(__vite_ssr_exports__);`,
       map: null,
     }),
   },
