@@ -12,11 +12,12 @@ import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { runCount } from '../support/sample-size.js';
 import { showsConduct } from './conduct.js';
 import { runsOfEveryKind } from './runs.js';
 import { Scene, scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = runCount(10, 40);
 const FRAME_MS = 200;
 const MS_PER_WORD = 250;
 

@@ -23,6 +23,7 @@ import {
   TIMER_RACE,
   VOTE_SURVIVES_RESTART,
 } from '../support/drafted-class.js';
+import { sampleSize } from '../support/sample-size.js';
 import { originOfLogs, type StagedMove } from '../support/staged-run.js';
 import { crash, heal, isolate, restart, timeOut, write } from '../support/short-runs.js';
 import { findFalseStateNotes } from './stop-state-notes.js';
@@ -144,7 +145,7 @@ it(
   },
 );
 
-it.each(range(1, 31))(
+it.each(range(1, 1 + sampleSize(6, 30)))(
   'gives improvised run %i true notes and changing titles',
   { tags: 'slow' },
   async (seed) => {

@@ -14,6 +14,7 @@ import {
 } from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
 import { CachedRun } from '../support/cached-run.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { leadershipClaims } from './events/leadership.js';
 import { membershipClaims } from './events/members.js';
@@ -24,7 +25,7 @@ import { formatReport } from './report.js';
 import { runsToViolation } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 20);
+const RUNS = runCount(5, 20);
 
 const stepChecker = new ClaimChecker([
   ...proofStepClaims,

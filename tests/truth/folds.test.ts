@@ -10,6 +10,7 @@ import { advanceWorldToTime } from '../../src/core/simulation/advance-world.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { arbitraryFaultyOrigin } from '../support/random-runs.js';
+import { runCount } from '../support/sample-size.js';
 import {
   arbitraryTalk,
   giveTalk,
@@ -19,7 +20,7 @@ import {
   type Talk,
 } from '../support/talks.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = runCount(10, 40);
 const { quiet } = en.headline;
 const { list } = en.facts.grammar;
 

@@ -12,11 +12,12 @@ import type { Words } from '../../src/i18n/en/words.js';
 import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import { FRAME_MS, improvise, IMPROVISED_SETUPS } from '../support/improvisations.js';
 import { languages } from '../support/languages.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { termIn } from './paper-rules.js';
 
-const RUNS_PER_SETUP = Math.ceil(Number(process.env['RUNS'] ?? 40) / 4);
+const RUNS_PER_SETUP = Math.ceil(runCount(12, 40) / 4);
 const NAMED_WITHIN_MS = 2000;
 /** A result counts if the next action leaves this much time for it. */
 const RESULT_MS = 3000;

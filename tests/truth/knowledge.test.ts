@@ -20,11 +20,12 @@ import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { driveRandomly } from '../../src/teaching/model-check/driver/drive-randomly.js';
 import { DrivenRun } from '../../src/teaching/model-check/driver/driven-run.js';
 import { randomCluster } from '../support/driven-runs.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { createRandom, randomCommand } from './runs.js';
 
 /** With `RUNS=500`, the test plays that many runs of each kind, and prints its counts. */
-const RUNS = Number(process.env['RUNS'] ?? 30);
+const RUNS = runCount(5, 30);
 const EVENTS = 400;
 
 /** A server's conclusions about its peers assume that they follow Raft and keep their disks. */

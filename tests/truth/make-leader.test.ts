@@ -13,10 +13,11 @@ import {
 import { en } from '../../src/i18n/en/words.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { createRandom } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 60);
+const RUNS = runCount(20, 60);
 
 const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;

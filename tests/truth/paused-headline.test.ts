@@ -8,13 +8,14 @@ import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
+import { runCount } from '../support/sample-size.js';
 import { situationPattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { briefClaims } from './events/brief-headlines.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = runCount(10, 40);
 
 const FIELD_OR_STATUS = /\b[a-z]\w*(?:Index|Term|Commit|For|Applied)\b|[:：] ?(?:200|503)[,，]/;
 

@@ -28,9 +28,10 @@ import {
   type FollowedMessage,
 } from '../../src/teaching/replication/followed-message.js';
 import { repairTrailOf } from '../../src/teaching/replication/repair-trail.js';
+import { runCount } from '../support/sample-size.js';
 import { runsOfEveryKind } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = runCount(10, 40);
 const MAX_EVENTS = 400;
 /** A message is checked at its event, and again this many events later. */
 const DELAYS = [0, 3, 12];

@@ -4,10 +4,11 @@ import type { RaftServer } from '../../src/core/server/raft-server.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
 import { roleChangesOf, type RoleChangeCause } from '../../src/teaching/explain/role-changes.js';
 import { roleRemarksOf } from '../../src/teaching/explain/role-remarks.js';
+import { runCount } from '../support/sample-size.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 60);
+const RUNS = runCount(15, 60);
 
 function placeOf({ status, node }: RaftServer): string {
   if (status === 'down') return 'down';

@@ -17,6 +17,7 @@ import {
   type SpaceTimeData,
 } from '../../src/teaching/explain/space-time-data.js';
 import { arbitraryMixedScript, playMixedScript } from '../support/mixed-runs.js';
+import { sampleSize } from '../support/sample-size.js';
 
 interface MixedRun {
   readonly page: Raftarium;
@@ -42,7 +43,7 @@ function forMixedRuns(check: (run: MixedRun) => void): void {
       collect: (from = 0, to = 1e6) => collectSpaceTimeData(run, branch, from, to),
     });
   });
-  fc.assert(property, { numRuns: 60, seed: 8, endOnFailure: true });
+  fc.assert(property, { numRuns: sampleSize(10, 60), seed: 8, endOnFailure: true });
 }
 
 const ms = ({ time }: World): string => time.toLocaleString('en');

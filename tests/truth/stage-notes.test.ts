@@ -23,10 +23,11 @@ import {
   visibleTallies,
   type ServerEventName,
 } from '../../src/teaching/annotations/server-annotations.js';
+import { runCount } from '../support/sample-size.js';
 import { configurationIn, countPerVoterSet, isQuorum } from './paper-rules.js';
 import { runsOfEveryKind } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 60);
+const RUNS = runCount(10, 60);
 const { side: sideWords, tally: tallyWords } = en.stage;
 
 /** A text on the stage. `kind` tells apart the cases that the runs must reach. */

@@ -15,13 +15,14 @@ import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
 import { entryLimitFor } from '../support/entry-limit.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage } from './received-message.js';
 import { createRandom, randomCapabilities } from './runs.js';
 
 /** For each situation. Ten runs cover three to seven servers, with and without capabilities. */
-const RUNS = Number(process.env['RUNS'] ?? 10);
+const RUNS = runCount(2, 10);
 const PRESSES = 30;
 
 const worldOf = (page: Raftarium) => page.playhead().moment.world;

@@ -6,10 +6,11 @@ import { enStory } from '../../src/i18n/en/story.js';
 import { en } from '../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
+import { runCount } from '../support/sample-size.js';
 import { runsOfEveryKind, scriptedWorlds } from './runs.js';
 import { scenesOf } from './scene.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 20);
+const RUNS = runCount(5, 20);
 
 /** The leader, S3, gets a read. Before it answers, both followers forward the same read to it. */
 const readsAtEveryServer = (): Iterable<World> =>

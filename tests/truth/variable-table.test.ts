@@ -4,12 +4,13 @@ import { fieldChecksOf } from '../../src/teaching/explain/field-checks.js';
 import { findReceivedExchange } from '../../src/teaching/explain/find-exchange-of-event.js';
 import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { applyUserCommand, firstLeaderMoment } from '../support/moments.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { termIn } from './paper-rules.js';
 import { receivedMessage, type ReceivedMessage } from './received-message.js';
 import { handDrivenRuns, randomRuns } from './runs.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 30);
+const RUNS = runCount(9, 30);
 
 function* randomEvents(runs: number): Generator<{ before: World; after: World; place: string }> {
   for (const { name, worlds } of [

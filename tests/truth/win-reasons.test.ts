@@ -7,11 +7,12 @@ import { enCauses } from '../../src/i18n/en/causes.js';
 import { formatWinReasons } from '../../src/i18n/format-win-reasons.js';
 import { buildEventCausalChain } from '../../src/teaching/explain/causes/causal-chain.js';
 import { CachedRun } from '../support/cached-run.js';
+import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { createRandom, randomCapabilities, runsToViolation } from './runs.js';
 import { winChecks, type WinWords } from './win-reasons.js';
 
-const RUNS = Number(process.env['RUNS'] ?? 40);
+const RUNS = runCount(12, 40);
 
 interface CheckedSentence {
   readonly key: string;

@@ -12,6 +12,7 @@ import {
   scriptOrigin,
 } from '../../support/capability-fault-scripts.js';
 import { WorldCollectingRun } from '../../support/fault-scripts.js';
+import { sampleSize } from '../../support/sample-size.js';
 import { StillRun } from '../../support/still-run.js';
 import type { TestRun } from '../../support/test-run.js';
 
@@ -207,7 +208,7 @@ it(
         }
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: sampleSize(20, 60) });
     expect(compared).toBeGreaterThan(100);
   },
 );

@@ -30,6 +30,7 @@ import {
   nextEventAt,
   findServer,
 } from '../../../src/core/simulation/world.js';
+import { IS_SOAK } from '../../support/sample-size.js';
 import { SEED } from '../../support/seed.js';
 
 /* Whole searches with all sizes take minutes: see soak.ts. */
@@ -137,33 +138,43 @@ const CLUSTER_SIZE_BY_BUG: Partial<Record<BugName, number>> = {
   'single-without-no-op': 4,
 };
 
-describe('The search for a counterexample', { timeout: 120_000 }, () => {
-  it.each(Object.entries(SHORTEST_COUNTEREXAMPLES))(
-    'finds the shortest one with %s',
-    { tags: 'slow' },
-    (name, [steps, nodes = 3]) => {
-      const verdict = name === 'no-bounds-check' ? 'crash' : 'unsafe';
-      const { broken } = search({ edits: BUG_EDITS[name as BugName], nodes: [nodes] }, (found) => {
-        const run = found.broken?.steps ?? [];
-        return (
-          verdictOf(found) === verdict && run.length <= steps && run.every((step) => 'move' in step)
-        );
-      });
-      expect(broken?.steps).toHaveLength(steps);
-      expectValidCounterexample(broken);
-    },
-  );
+/** Shortening a counterexample of these bugs takes long, so only a soak does it. Other tests take the first one. */
+const SLOWLY_SHORTENED_BUGS: readonly string[] = IS_SOAK
+  ? []
+  : [
+      'commits-own-tail',
+      'longer-log-wins',
+      'late-votes-counted',
+      'tail-kept',
+      'log-cut-on-stepping-down',
+    ];
 
-  it.each(Object.entries(CLUSTER_SIZE_BY_BUG) as [BugName, number][])(
-    'finds a counterexample with %s',
-    { tags: 'slow' },
-    (name, nodes) => {
-      const { capabilities = [] } = BUG_REPROS[name];
-      const { broken } = search({ edits: BUG_EDITS[name], capabilities, nodes: [nodes] }, isUnsafe);
-      expect(broken).not.toBeNull();
-      expectValidCounterexample(broken);
-    },
-  );
+describe('The search for a counterexample', { timeout: 120_000 }, () => {
+  it.each(
+    Object.entries(SHORTEST_COUNTEREXAMPLES).filter(
+      ([name]) => !SLOWLY_SHORTENED_BUGS.includes(name),
+    ),
+  )('finds the shortest one with %s', { tags: 'slow' }, (name, [steps, nodes = 3]) => {
+    const verdict = name === 'no-bounds-check' ? 'crash' : 'unsafe';
+    const { broken } = search({ edits: BUG_EDITS[name as BugName], nodes: [nodes] }, (found) => {
+      const run = found.broken?.steps ?? [];
+      return (
+        verdictOf(found) === verdict && run.length <= steps && run.every((step) => 'move' in step)
+      );
+    });
+    expect(broken?.steps).toHaveLength(steps);
+    expectValidCounterexample(broken);
+  });
+
+  it.each([
+    ...Object.entries(CLUSTER_SIZE_BY_BUG),
+    ...SLOWLY_SHORTENED_BUGS.map((name) => [name, 3]),
+  ] as [BugName, number][])('finds a counterexample with %s', { tags: 'slow' }, (name, nodes) => {
+    const { capabilities = [] } = BUG_REPROS[name];
+    const { broken } = search({ edits: BUG_EDITS[name], capabilities, nodes: [nodes] }, isUnsafe);
+    expect(broken).not.toBeNull();
+    expectValidCounterexample(broken);
+  });
 
   it('shortens and plays a run in which a lease outlives a transfer', () => {
     const edits = BUG_EDITS['lease-outlives-transfer'];

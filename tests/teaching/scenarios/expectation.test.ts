@@ -11,6 +11,7 @@ import { ExpectationTracker } from '../../../src/teaching/scenarios/expectation-
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
+import { sampleSize } from '../../support/sample-size.js';
 
 /** The status of expectations at the end of a run. */
 function statusesOf(document: ScenarioDocument, ...expectations: Expectation[]) {
@@ -227,6 +228,7 @@ describe('The expectation tracker', () => {
             expect(tracker.at(branch.id, Infinity)).toEqual(fresh.at(branch.id, Infinity));
         }
       }),
+      { numRuns: sampleSize(20, 100) },
     );
   });
 

@@ -27,6 +27,7 @@ import {
   stepNode,
   termsOf,
 } from '../../support/nodes.js';
+import { sampleSize } from '../../support/sample-size.js';
 
 /* A lesson shows one run, but its answer keys must not depend on that run's luck. */
 
@@ -161,7 +162,9 @@ describe('With other seeds', { tags: 'slow' }, () => {
 
 function hasWonWithSlowMessages(electionTimeout: readonly [number, number]): Set<boolean> {
   const settings = { latency: [200, 200], electionTimeout } as const;
-  const runs = SEEDS.map((seed) => [createFirstMoment({ seed, nodes: 5, settings })]);
+  const runs = SEEDS.slice(0, sampleSize(5, SEEDS.length)).map((seed) => [
+    createFirstMoment({ seed, nodes: 5, settings }),
+  ]);
   return new Set(runs.map((run) => hasWon(playOn(run, reaches(10_000)))));
 }
 

@@ -10,6 +10,7 @@ import { en } from '../../../../src/i18n/en/words.js';
 import { numberStops } from '../../../../src/teaching/story/scenario-outline.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { sampleSize } from '../../../support/sample-size.js';
 import { crash, isolate, restart } from '../../../support/short-runs.js';
 import {
   arbitraryTalk,
@@ -107,7 +108,7 @@ it('Steps back visit the same places as steps forward', { tags: 'slow' }, () => 
       page.stepOver(-1);
     }
   });
-  fc.assert(property, { numRuns: 25 });
+  fc.assert(property, { numRuns: sampleSize(6, 25) });
 });
 
 it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, () => {
@@ -122,7 +123,7 @@ it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, ()
     expect(long!.steps).toBe(short!.steps);
     expect(long!.ms).toBeLessThan(short!.ms + 1000);
   });
-  fc.assert(property, { numRuns: 25 });
+  fc.assert(property, { numRuns: sampleSize(6, 25) });
 });
 
 function watchingTimeAfterTalking({ origin, actions }: Talk, realMs: number): number {
@@ -194,7 +195,7 @@ describe('A recorded fold', () => {
         expect.arrayContaining(unsorted),
       );
     });
-    fc.assert(property, { numRuns: 20 });
+    fc.assert(property, { numRuns: sampleSize(6, 20) });
   });
 });
 

@@ -7,6 +7,7 @@ import { createTimeScale } from '../../../../src/app/diagrams/timeline/timeline-
 import type { Raftarium } from '../../../../src/app/store/store.js';
 import { axisOf } from '../../../../src/core/history/run-axis.js';
 import { arbitraryMixedScript, playMixedScript } from '../../../support/mixed-runs.js';
+import { sampleSize } from '../../../support/sample-size.js';
 
 function eventsOf(page: Raftarium) {
   const branch = page.branch();
@@ -28,7 +29,7 @@ function chosenByHand(page: Raftarium) {
 const forMixedRuns = (check: (page: Raftarium) => void) =>
   fc.assert(
     fc.property(arbitraryMixedScript, (script) => check(playMixedScript(script))),
-    { numRuns: 50 },
+    { numRuns: sampleSize(10, 50) },
   );
 
 describe('The axis of a mixed run', { tags: 'slow' }, () => {

@@ -11,6 +11,7 @@ import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { arbitraryFaultyOrigin } from '../../../support/random-runs.js';
+import { sampleSize } from '../../../support/sample-size.js';
 import { factPattern } from '../../../support/words.js';
 
 const STEPS = 12;
@@ -55,7 +56,7 @@ describe('Without folds, a step back', { tags: 'slow' }, () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: 40 });
+    fc.assert(property, { numRuns: sampleSize(10, 40) });
   });
 
   it('stops where steps forward do, also after a jump', () => {
@@ -69,7 +70,7 @@ describe('Without folds, a step back', { tags: 'slow' }, () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: sampleSize(15, 60) });
   });
 });
 
@@ -111,7 +112,7 @@ it('Stepping never skips a change to a variable', { tags: 'slow' }, () => {
       from = event;
     }
   });
-  fc.assert(property, { numRuns: 40 });
+  fc.assert(property, { numRuns: sampleSize(10, 40) });
 });
 
 it('In an idle cluster, each step goes to the next round of heartbeats', () => {
@@ -211,7 +212,7 @@ describe('An animated step', () => {
         });
         expect(animated).toEqual(immediate);
       });
-      fc.assert(property, { numRuns: 60 });
+      fc.assert(property, { numRuns: sampleSize(15, 60) });
     },
   );
 });

@@ -27,6 +27,7 @@ import {
   type World,
 } from '../../../../src/core/simulation/world.js';
 import { playEvents, arbitraryFaultyOrigin } from '../../../support/random-runs.js';
+import { sampleSize } from '../../../support/sample-size.js';
 
 /** A run that can be continued and asked about a node's knowledge at its end. */
 class TestRun {
@@ -282,7 +283,7 @@ describe('A node’s knowledge of a peer', () => {
             }
           }
         }),
-        { numRuns: 8 },
+        { numRuns: sampleSize(3, 8) },
       );
     },
   );

@@ -27,6 +27,7 @@ import { decodeRunLink } from '../../../../../src/formats/run-link.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { sampleSize } from '../../../../support/sample-size.js';
 import samples from '../../teacher-tools/marking/homework-samples.json';
 
 function useStorage(lessons = '{}'): void {
@@ -231,7 +232,7 @@ describe('An edited lesson', () => {
             }
           },
         ),
-        { numRuns: 300 },
+        { numRuns: sampleSize(100, 300) },
       );
     },
   );

@@ -17,6 +17,7 @@ import { findLeader } from '../../../../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../../../../src/formats/run-link.js';
 import { loadedWords, loadLanguage } from '../../../../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { firstUnlessSoak } from '../../../../support/sample-size.js';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
@@ -174,7 +175,7 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
   });
   afterEach(() => void vi.unstubAllGlobals());
 
-  it.each([4100, 5200])(
+  it.each(firstUnlessSoak([4100, 5200]))(
     'gives seven demonstrations with their reasons, from seed %i',
     async (seed) => {
       const entries = Object.entries(DEMONSTRATIONS);

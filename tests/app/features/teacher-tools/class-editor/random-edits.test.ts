@@ -27,6 +27,7 @@ import {
 import { formatClassFile } from '../../../../../src/formats/class-file.js';
 import { decodeClassLink, encodeClassLink } from '../../../../../src/formats/class-link.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
+import { sampleSize } from '../../../../support/sample-size.js';
 import { installEditorStorage, openTab, reload, typeAt } from './editor-tabs.js';
 
 installEditorStorage();
@@ -201,5 +202,7 @@ it('matches the model in a few series of edits', () =>
   expect(fc.assert(matchesModel, { numRuns: 2, seed: 2 })).resolves.toBeUndefined());
 
 it('matches the model in many series of edits', { tags: 'slow' }, () =>
-  expect(fc.assert(matchesModel, { numRuns: 60, seed: 60 })).resolves.toBeUndefined(),
+  expect(
+    fc.assert(matchesModel, { numRuns: sampleSize(12, 60), seed: 60 }),
+  ).resolves.toBeUndefined(),
 );

@@ -31,6 +31,7 @@ import {
 import { openLessonStep } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { cachedStepRanges } from '../../../../../src/app/features/course/progress/step-lookup.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { sampleSize } from '../../../../support/sample-size.js';
 
 /** The lesson as its recipient gets it. */
 function sharedDescription(raftarium: Raftarium): RunDescription {
@@ -122,7 +123,7 @@ it(
         }
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 100 });
+    fc.assert(property, { seed: 1, numRuns: sampleSize(30, 100) });
   },
 );
 
@@ -230,7 +231,7 @@ it(
         expect(pictureOf(author)).toEqual(pictures.get(ask));
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    fc.assert(property, { numRuns: sampleSize(20, 60) });
   },
 );
 
