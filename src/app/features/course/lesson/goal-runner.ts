@@ -166,8 +166,10 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
     lessonProgress: progress,
     goal: attempt,
     shownTexts: () => [lessonGoalWords.en.goals[name].goal],
-    headlineAt: ({ preferences }) =>
-      headlineOfText(lessonGoalWords[preferences.language].goals[name].goal),
+    headlineAt({ preferences }) {
+      const { goal } = lessonGoalWords[preferences.language].goals[name];
+      return goal === undefined ? null : headlineOfText(goal);
+    },
     actionsOfServer,
     stopAt({ world: { events } }) {
       if (events >= end) return 'before';
