@@ -24,6 +24,7 @@ import type { StepInProgress } from '../raft/rules.js';
 import { hasLastEntryOf } from '../raft/snapshots.js';
 import type { ExpressionType, ExpressionValueByType } from './expression-types.js';
 import { termLookupOf } from './term-lookup.js';
+import { attemptStartOf } from '../raft/attempt-start.js';
 
 /** What the variables of a line are read from when a rule evaluates that line. */
 export interface LineCall {
@@ -77,6 +78,7 @@ interface Acknowledgement {
   readonly request: Pick<AppendEntries, 'term' | 'prevLogIndex' | 'entries'>;
   readonly body: { readonly term: number; readonly success: boolean };
   readonly sentAt: number;
+  readonly precedesAttempt?: true | undefined;
   /** Stands in for the matchIndex that only a leader has. */
   readonly match?: number;
 }
@@ -174,7 +176,7 @@ export const HANDLER_VARIABLES = {
       'number',
       ({ leadership }, { from, match = 0 }) => leadership?.matchIndex[from] ?? match,
     ],
-    since: ['number', ({ leadership }, { from }) => leadership?.sent[from]?.since ?? -Infinity],
+    since: ['number', ({ leadership }, reply) => attemptStartOf(leadership, reply)],
   }),
 
   'install-snapshot': defineHandler((step) => bodyOf(step) as InstallSnapshot, {

@@ -1,3 +1,4 @@
+import { attemptStartOf } from './attempt-start.js';
 import { advanceCommitIndex } from './commit.js';
 import { updateFollowerLastContact } from './follower-contact.js';
 import type { ReplyInput } from './messages.js';
@@ -76,14 +77,15 @@ function handleSuccess(
 function handleRejection(
   ctx: StepContext,
   leadership: LeaderVolatileState,
-  { from: follower, request, sentAt, precedesAttempt, body }: AppendReplyInput,
+  reply: AppendReplyInput,
 ): void {
   const { node, rules } = ctx;
+  const { from: follower, request, sentAt, body } = reply;
   const oldNextIndex = leadership.nextIndex[follower] ?? 1;
 
   // Ignore a late or duplicated rejection, which is not about the entries that were sent last.
-  const since = leadership.sent[follower]?.since ?? -Infinity;
-  if (rules.isLateRejection(request, sentAt, oldNextIndex, since, precedesAttempt))
+  const since = attemptStartOf(leadership, reply);
+  if (rules.isLateRejection(request, sentAt, oldNextIndex, since))
     return reportRejectionIgnored(ctx, follower, request.prevLogIndex);
 
   // Leaders 3, on failure: lower nextIndex and try again (§5.3).

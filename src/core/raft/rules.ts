@@ -134,16 +134,14 @@ const FIGURE_2_DECISIONS = {
   /**
    * Checks whether a rejection is about an earlier attempt than the current one, which began at the time `since`. It
    * does not consult matchIndex, because a follower's disk may have lost entries that it confirmed.
-   * `precedesAttempt` gives the order of sending if the two times are equal.
    */
   isLateRejection(
     request: AppendEntries,
     sentAt: number,
     nextIndex: number,
     since: number,
-    precedesAttempt: boolean = false,
   ): boolean {
-    return sentAt < since || precedesAttempt || request.prevLogIndex !== nextIndex - 1;
+    return sentAt < since || request.prevLogIndex !== nextIndex - 1;
   },
 
   /**

@@ -53,11 +53,18 @@ describe('A rejection that was overtaken by a repair in the same millisecond', (
     ['lowers nextIndex when a program delivers it', asProgram, {}, 2, 9],
     ['is ignored when a program asks for the order of sending', asProgramWithOrder, {}, 5, 13],
     [
-      'lowers nextIndex when an edited line compares only the times',
+      'is ignored when an edited line swaps the two conditions',
       asPerson,
-      { edits: { 'late-rejection': 'sentAt < since' } },
-      2,
+      { edits: { 'late-rejection': 'prevLogIndex ≠ nextIndex - 1 or sentAt < since' } },
+      5,
       13,
+    ],
+    [
+      'lowers nextIndex when a program delivers it to that line',
+      asProgram,
+      { edits: { 'late-rejection': 'prevLogIndex ≠ nextIndex - 1 or sentAt < since' } },
+      2,
+      9,
     ],
   ])('%s, also after saving', (_, dispatch, origin, nextIndex, version) => {
     const { page, deliverLate } = repairByHand(dispatch, origin);
