@@ -57,7 +57,7 @@ it.each([
   ['S1: 1(t1) 3(t1)', 'without a gap', '连续递增'],
   ['S1: [a][b] | S2: [a][x]', 'have no terms, and differ', '没有任期'],
   ['S1: 1 -> 1 -> 2', '“->” was not understood', '无法理解“->”'],
-  ['| Server | currentTerm | Log |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
+  ['| Server | currentTerm | State |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
 ])('the error for %j names its cause', (text, english, chinese) => {
   const parsed = parseLogs(text);
   const phrases =

@@ -322,6 +322,7 @@ export function logParseNotePhrase(note: LogParseNote) {
     written,
     spaced: written.split('').join(' '),
     first: 'first' in note ? note.first : 0,
+    columns: 'columns' in note ? note.columns.map(shorten) : '',
     given: 'given' in note ? note.given : 0,
     servers: 'names' in note ? namesOf(note, [...note.names.keys()]) : '',
   });

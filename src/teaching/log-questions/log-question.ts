@@ -250,6 +250,8 @@ export type LogParseNote =
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
+  /** A table's columns other than the names and the logs. */
+  | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** A label's words, such as `our leader`, were taken to state a role. */

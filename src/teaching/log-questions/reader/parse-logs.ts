@@ -9,6 +9,7 @@
  */
 import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
+import { withLogColumnAlone } from './log-column.js';
 import { withoutCommentMarks } from './log-comments.js';
 import { givesOnlyCommitIndex } from './log-commit-index.js';
 import {
@@ -30,6 +31,7 @@ import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './
 import { findPointerLines } from './log-pointers.js';
 import {
   LOG_QUESTION_LIMITS,
+  type LogInputProblem,
   type LogParseNote,
   type LogQuestion,
   type ParsedLogs,
@@ -77,13 +79,17 @@ const countLogs = (parsed: ParsedLogs): number =>
   'problem' in parsed ? 0 : parsed.question.logs.filter((log) => log.length > 0).length;
 
 /**
- * Reads the text as it is, because `#` also labels rows and `*` is a bullet. It is a code comment only if that reading
- * fails or loses a log.
+ * Reads a text whose lines all start with a comment's mark as that comment. Because `#` also labels rows and `*` is a
+ * bullet, the text is read as it is if that gives more logs, or as many from bullets.
  */
 function readTextOrComment(text: string): ParsedLogs {
   const [parsed, content] = [readText(text), withoutCommentMarks(text)];
-  const ofComment = content === null ? parsed : readText(content);
-  return 'problem' in parsed || countLogs(ofComment) > countLogs(parsed) ? ofComment : parsed;
+  if (content === null) return parsed;
+  const ofComment = readText(content);
+  if ('problem' in parsed || parsed.question.names?.some((name) => /^#\D/.test(name)))
+    return ofComment;
+  const gain = countLogs(ofComment) - countLogs(parsed);
+  return gain > 0 || (gain === 0 && text.trimStart().startsWith('#')) ? ofComment : parsed;
 }
 
 function readText(text: string): ParsedLogs {
@@ -98,8 +104,24 @@ function readText(text: string): ParsedLogs {
     return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
   if ('problem' in parsed)
-    return readWithVariablesAsNames(text) ?? named ?? orAsBlocks(parsed, lines);
+    return (
+      readLogColumn(lines, parsed.problem) ??
+      readWithVariablesAsNames(text) ??
+      named ??
+      orAsBlocks(parsed, lines)
+    );
   return named !== null && 'question' in named ? named : parsed;
+}
+
+/** Reads only the column of logs, if a table was refused because of its other columns. */
+function readLogColumn(
+  lines: readonly Line[],
+  { kind, line = 0 }: LogInputProblem,
+): ParsedLogs | null {
+  const table = kind === 'other-columns' ? withLogColumnAlone(lines, line) : null;
+  if (table === null) return null;
+  const parsed = readWithoutPointers(table.lines);
+  return 'problem' in parsed ? parsed : { ...parsed, notes: [table.note, ...parsed.notes] };
 }
 
 /** Replaces a refusal by reading a block of rows for each server, if the text has blocks. */

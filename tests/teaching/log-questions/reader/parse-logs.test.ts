@@ -313,7 +313,7 @@ describe('parseLogs', () => {
     ['S1: 1\nS2 (term 2): 1\nS3: 1', 'bad-current-terms', undefined],
     ['1|1|1|leader S4', 'unknown-server', 1],
     ['leader 1 1\nleader 1 1', 'two-leaders', 2],
-    ['Server\tLog\tcurrentTerm\nS1\t1 1 2\t4\nS2\t1 1\t4\nS3\t1 3\t4', 'other-columns', 1],
+    ['Server\tState\tcurrentTerm\nS1\t1 1 2\t4\nS2\t1 1\t4\nS3\t1 3\t4', 'other-columns', 1],
     ['Index\tS1\tS2\tS3\n1\t1\t1\t1\n2\t1\t1\t3\n3\t2\t\t', 'other-columns', 1],
     ['3.1 4.1', 'pair-order', 1],
     ['S1: 1 1\nS2: 1\nS3: 1\nnextIndex: 1', 'not-a-log', 4],

@@ -139,6 +139,8 @@ export function withWholeText(input: LogEditorState, text: string): LogEditorSta
 /** These problems concern the whole text or ask about a log, so skipping a line is no remedy. */
 const UNSKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
   'text-too-long',
+  // A heading gives the numbers below it their meaning.
+  'other-columns',
   'pair-order',
   'no-terms',
   'terms-missing',
