@@ -92,7 +92,8 @@ function drawnCauses(page: Raftarium) {
 
 function shownStep(page: Raftarium) {
   // A step says that nothing will change only while it is the last one. `folds.test.ts` checks that sentence.
-  const state = { ...page.store.getState(), isAtRest: false };
+  // Only a step forward says what it has skipped, which `checkSkippedEvents` checks.
+  const state = { ...page.store.getState(), isAtRest: false, skippedDecisions: null };
   const { title, why = '' } = currentHeadline(state, en);
   const highlight = visibleHighlight(state);
   return {
@@ -129,6 +130,37 @@ function wordsForChanges(was: RaftNode, is: RaftNode): readonly RegExp[] {
 const changesBetween = (before: World, after: World) =>
   after.servers.flatMap(({ node }, i) => wordsForChanges(before.servers[i]!.node, node));
 
+/** A step that describes no event must have changed nothing, and must leave nothing in flight. */
+function expectRest(previous: World, world: World): void {
+  expect(changesBetween(previous, world)).toEqual([]);
+  expect(world.exchanges.filter(({ phase }) => phase === 'request' || phase === 'reply')).toEqual(
+    [],
+  );
+}
+
+/**
+ * Checks what the headline says about skipped events, and returns their number. They must be votes, late replies or
+ * rejections of old requests, and none of them may change a log or a leader.
+ */
+function checkSkippedEvents(page: Raftarium, previous: World): number {
+  const { why = '' } = currentHeadline(page.store.getState(), en);
+  const [, count = 0, term] =
+    /Skipped (\d+) repetitive \w+ from the election in term\s(\d+)/.exec(why) ?? [];
+  if (term === undefined) return 0;
+  const outline = ({ servers }: World) =>
+    servers.map(({ node }) => [node.log.length, node.commitIndex, node.leadership !== null]);
+  let found = 0;
+  for (let event = previous.events + 1; event < worldOf(page).events; event++) {
+    const { world } = page.run().at(page.branch().id, event);
+    if (world.event.facts.some(({ kind }) => /vote|reply-ignored|append-refused/.test(kind)))
+      found++;
+    expect(outline(world)).toEqual(outline(previous));
+  }
+  expect(previous.servers.map(({ node }) => node.currentTerm)).toContain(+term);
+  expect(+count).toBeLessThanOrEqual(found);
+  return +count;
+}
+
 describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare) => {
   it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
     'explains, highlights and can reverse every step with seed %i',
@@ -145,20 +177,26 @@ describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare
         page.stepOver(1);
         const step = shownStep(page);
         const before = page.run().at(page.branch().id, step.event - 1).world;
+        const isSkipping = checkSkippedEvents(page, previous) > 0;
+        steps.push(step);
+        if (step.describedEvent === undefined) {
+          expectRest(isSkipping ? before : previous, worldOf(page));
+          continue;
+        }
         expect(step).toMatchObject({ describedEvent: step.event, highlightedEvents: [step.event] });
         expect(step.highlightedServers).toHaveLength(1);
-        expect(step.text).not.toBe(steps.at(-1)?.text);
+        expect(step.text).not.toBe(steps.at(-2)?.text);
         expect(
-          changesBetween(previous, worldOf(page))
+          changesBetween(isSkipping ? before : previous, worldOf(page))
             .filter((words) => !words.test(step.text))
             .map((words) => `${words} in ${step.text}`),
         ).toEqual([]);
         const cause = receivedMessage(before, worldOf(page));
         const causes = cause === null ? [] : [{ id: cause.id, phase: cause.leg }];
         expect(step.drawnCauses).toEqual(causes);
-        // The message was already on its way when the step began.
-        expect(previous.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
-        steps.push(step);
+        // The message was already on its way when the step began, unless a skipped event has sent it.
+        const start = isSkipping ? before : previous;
+        expect(start.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
       }
       // The quiet steps have now been recorded, so one step back would skip them all.
       page.updatePreferences({ skipQuiet: false });

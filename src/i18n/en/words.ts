@@ -211,6 +211,8 @@ export const en = {
         `${candidates} started ${count === 1 ? 'one more election' : `${count} more elections`} without winning.`,
       preVotes: (nodes: string) => `${nodes} kept asking for pre-votes.`,
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
+      repeats: (count: number, term: number) =>
+        `Skipped ${count} repetitive ${count === 1 ? 'event' : 'events'} from the election in term ${term}.`,
       atRest: 'Nothing will change until you act.',
     },
     rivals: (able: string | null, count: number) =>

@@ -200,6 +200,7 @@ export const zh: Words = {
       elections: (candidates, count) => `${candidates} 又发起了 ${count} 次选举，但没有当选。`,
       preVotes: (nodes) => `${nodes} 一直在请求预投票。`,
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
+      repeats: (count, term) => `跳过了任期 ${term} 选举中的 ${count} 个同类事件。`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
     rivals: (able, count) =>

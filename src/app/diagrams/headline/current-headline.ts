@@ -87,15 +87,18 @@ function describeEvents(
   }
 }
 
-/** Appends what holds for the whole cluster: which of several leaders can commit, and that nothing will change. */
+/** Appends what a step has skipped, which of several leaders can commit, and that nothing will change. */
 function withClusterNotes(
   headline: HeadlineContent,
   state: AppState,
   words: Words,
 ): HeadlineContent {
-  const { playing, isAtRest } = state;
+  const { playing, isAtRest, isAtStop, skippedDecisions } = state;
   const rivals = findRivalsToMention(state);
   const notes = [
+    skippedDecisions && !playing && !isAtStop
+      ? words.headline.quiet.repeats(skippedDecisions.count, skippedDecisions.term)
+      : [],
     rivals === null
       ? []
       : words.headline.rivals(rivals.able, findAllLeaders(state.moment.world).length),

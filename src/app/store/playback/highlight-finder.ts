@@ -40,7 +40,7 @@ import type { HighlightTarget } from '../../../teaching/scenarios/highlight-targ
 import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
-import { canSteppingStopAt } from './step-targets.js';
+import { canSteppingStopAt, isQuietEndOfRound } from './step-targets.js';
 import { senderOfLeftoverEntries } from './drop-offer.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that are still in flight after a crash or a snapshot. */
@@ -222,7 +222,10 @@ export class HighlightFinder {
       this.#spanCache.set(playhead, events);
       return events.length > 1 ? events : [last];
     }
-    return findRecentSpan(recent, world, time);
+    // A step that comes to rest explains the state of the cluster, and no earlier message.
+    const isResting =
+      isKnownMove && last?.after.events === world.events && isQuietEndOfRound(last.before, moment);
+    return isResting ? [] : findRecentSpan(recent, world, time);
   }
 
   /** Replays the move that led to a playhead, unless it is known to be one event. */

@@ -240,6 +240,7 @@ export class PlayheadController {
       ...highlightState,
       keepsConclusion,
       skipped: this.playhead.skipped ?? null,
+      skippedDecisions: this.playhead.skippedDecisions ?? null,
       isAtRest: !playing && this.#hasSteppedToRest(),
       isAnimatingStep: false,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),

@@ -3,9 +3,11 @@
  *
  * 1. A significant event, which makes a decision or changes a variable. Holding back is a decision too.
  * 2. An event that sends a message which leads to a significant event.
- * 3. A round of heartbeats, if no news is coming.
+ * 3. The end of a round of heartbeats, if no news is coming. If the rounds overlap, their beginnings are steps instead.
  * 4. A scenario's stop.
  * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
+ *
+ * Once an election is decided, an event that repeats one of its decisions is no step.
  *
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
@@ -31,6 +33,10 @@ import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-futu
 import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
 import { holdsBack } from '../../../teaching/spans/holds-back.js';
 import type { Fold } from './folds.js';
+import {
+  termOfRepeatedDecision,
+  type SkippedDecisions,
+} from '../../../teaching/spans/repeated-decisions.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
   /** The scenario's stops, in the order of the run. */
@@ -69,12 +75,16 @@ export const isSignificantEvent = (before: World, moment: Moment): boolean =>
   moment.world.event.facts.some(isDecision) ||
   moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
-  moment.safety.violations.at(-1)?.event === moment.world.events ||
+  isViolation(moment) ||
   changesVariable(before, moment.world) ||
   holdsBack(before, moment);
 
 const isHeartbeatRound = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');
+
+/** True if the last message in flight has arrived in an event. */
+const emptiesNetwork = (before: World, after: World): boolean =>
+  before.exchanges.some(isInFlight) && !after.exchanges.some(isInFlight);
 
 /** The IDs of the exchanges in which an event sends a message. A connection error is not a message. */
 const sentExchangeIds = (before: World, after: World): readonly number[] =>
@@ -90,6 +100,10 @@ export const canSteppingStopAt = (before: World, moment: Moment): boolean =>
   isHeartbeatRound(moment.world) ||
   sentExchangeIds(before, moment.world).length > 0 ||
   isSignificantEvent(before, moment);
+
+/** True if stepping can rest at this event only because it leaves nothing in flight. The event itself is no news. */
+export const isQuietEndOfRound = (before: World, moment: Moment): boolean =>
+  emptiesNetwork(before, moment.world) && !isSignificantEvent(before, moment);
 
 /** Makes one search simulate each event only once, however often it looks ahead. */
 function withCachedEvents(branch: BranchHistoryWithStops): BranchHistoryWithStops {
@@ -124,13 +138,34 @@ const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops
   !stops.some(({ at }) => moment.world.time <= at && at <= lookaheadEndOf(moment.world)) &&
   playWhileQuiet(moment, peek) !== null;
 
-const isStep = (before: World, moment: Moment, branch: BranchHistoryWithStops): boolean =>
-  branch.stopsAtEveryEvent ||
-  isSignificantEvent(before, moment) ||
-  sendsSignificantMessage(before, moment, branch) ||
-  (isHeartbeatRound(moment.world) && isNothingComing(moment, branch));
+/** True if all messages arrive before the next round of heartbeats, so that stepping can rest without any in flight. */
+function endsBeforeNextRound(round: Moment, { peek }: BranchHistory): boolean {
+  for (let moment = round; peek(moment) !== moment; moment = peek(moment)) {
+    const { world } = peek(moment);
+    if (isHeartbeatRound(world)) return false;
+    if (emptiesNetwork(moment.world, world)) return true;
+  }
+  return false;
+}
 
-/** A step is explained by its last event alone, because the events that it passes are not significant. */
+const isRestingPlace = (before: World, moment: Moment, branch: BranchHistory): boolean =>
+  emptiesNetwork(before, moment.world) ||
+  (isHeartbeatRound(moment.world) && !endsBeforeNextRound(moment, branch));
+
+const isViolation = ({ safety, world }: Moment): boolean =>
+  safety.violations.at(-1)?.event === world.events;
+
+function isStep(before: World, moment: Moment, branch: BranchHistoryWithStops): boolean {
+  if (branch.stopsAtEveryEvent || isViolation(moment)) return true;
+  const hasNews =
+    isSignificantEvent(before, moment) || sendsSignificantMessage(before, moment, branch);
+  return (
+    (hasNews && termOfRepeatedDecision(moment) === null) ||
+    (isRestingPlace(before, moment, branch) && isNothingComing(moment, branch))
+  );
+}
+
+/** A step is explained by its last event alone, because the events that it passes bring nothing new. */
 const playheadAt = (moment: Moment): Playhead => ({
   moment,
   time: moment.world.time,
@@ -158,6 +193,7 @@ export function findNextStep(from: Playhead, history: BranchHistoryWithStops): P
   const branch = withCachedEvents(history);
   const fold = skippableFolds(branch).find(({ end }) => end > from.time);
   let { moment } = from;
+  let skippedDecisions: SkippedDecisions | undefined;
   for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
     const stop = stopsAfter(moment, branch).find((one) => isEarlier(from, one));
     const next = branch.peek(moment);
@@ -167,8 +203,11 @@ export function findNextStep(from: Playhead, history: BranchHistoryWithStops): P
     const isLast = next === moment || isStep(moment.world, next, branch);
     moment = next;
     if (isLast) break;
+    const term = termOfRepeatedDecision(moment);
+    if (term !== null) skippedDecisions = { term, count: (skippedDecisions?.count ?? 0) + 1 };
   }
-  return { ...playheadAt(moment), time: Math.max(from.time, moment.world.time) };
+  const time = Math.max(from.time, moment.world.time);
+  return { ...playheadAt(moment), time, ...(skippedDecisions && { skippedDecisions }) };
 }
 
 /**

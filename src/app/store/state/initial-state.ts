@@ -12,6 +12,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     span: null,
     keepsConclusion: false,
     skipped: null,
+    skippedDecisions: null,
     isAtRest: false,
     highlight: null,
     isAnimatingHighlight: false,

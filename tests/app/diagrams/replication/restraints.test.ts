@@ -53,11 +53,11 @@ function screenOf(page: Raftarium) {
   };
 }
 
-/** Steps until a time in ms, and returns the screens on the way. */
+/** Steps until a time in ms, and returns the screens on the way that are about an event. */
 function stepUntil(page: Raftarium, time: number) {
   const screens = [];
   for (page.stepOver(1); page.playhead().time <= time; page.stepOver(1))
-    screens.push(screenOf(page));
+    if (page.store.getState().span !== null) screens.push(screenOf(page));
   return screens;
 }
 

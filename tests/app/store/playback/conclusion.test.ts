@@ -78,7 +78,8 @@ describe('With two leaders', () => {
     const page = pageAfter(isolate('S1', 'S2'), timeOut('S3'));
     const texts = Array.from({ length: 15 }, () => {
       page.stepOver(1);
-      return textOn(page);
+      // At rest, the headline describes the whole cluster instead of an event.
+      return page.store.getState().span === null ? '' : textOn(page);
     });
     expect(texts.filter((text) => text.includes(en.headline.rivals('S3', 2)))).toHaveLength(1);
   });

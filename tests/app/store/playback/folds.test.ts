@@ -59,7 +59,8 @@ describe('After five minutes of heartbeats,', () => {
     page.stepOver(1);
     const { time } = page.playhead();
     page.stepOver(1);
-    expect(page.playhead().time).toBe(time + 100);
+    // A round ends 20 to 50 ms after it begins.
+    expect(Math.abs(page.playhead().time - time - 100)).toBeLessThanOrEqual(30);
     expect(currentHeadline(stateOf(page), en).why).toContain(en.headline.quiet.atRest);
   });
 

@@ -115,12 +115,12 @@ it('Stepping never skips a change to a variable', { tags: 'slow' }, () => {
   fc.assert(property, { numRuns: sampleSize(10, 40) });
 });
 
-it('In an idle cluster, each step goes to the next round of heartbeats', () => {
-  const page = createRaftarium({ seed: 1 }, preferences);
+it('In an idle cluster, each step goes to the end of the next round of heartbeats', () => {
+  const page = createRaftarium({ seed: 1, settings: { latency: [10, 10] } }, preferences);
   page.seekBy(1000);
   const times = stepForward(page).map(({ time }) => time);
   expect(times.slice(2)).toEqual(times.slice(1, -1).map((time) => time + 100));
-  expect(page.playhead().moment.world.event.facts).toMatchObject([{ kind: 'heartbeat-sent' }]);
+  expect(page.playhead().moment.world.event.facts).toMatchObject([{ kind: 'append-acknowledged' }]);
 });
 
 it(

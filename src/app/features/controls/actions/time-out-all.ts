@@ -1,5 +1,4 @@
 import type { SimulationCommand } from '../../../../core/simulation/command.js';
-import { isInFlight } from '../../../../core/simulation/exchange.js';
 import { findLeader, type World } from '../../../../core/simulation/world.js';
 
 /** The servers whose election timers run. */
@@ -9,12 +8,11 @@ export const serversWithElectionTimers = ({ servers }: World): readonly string[]
     .map(({ id }) => id);
 
 /**
- * Returns commands that make all election timers expire together. They expire immediately if a message could reset them
- * first. Otherwise their deadlines are only aligned.
+ * Returns commands that make all election timers expire together. Before the first election, their deadlines are only
+ * aligned, so that the user sees them run out. Later they expire immediately, before a message can reset them.
  */
 export function commandsToTimeOutAll(world: World): readonly SimulationCommand[] {
-  const mayBeReset = findLeader(world) !== null || world.exchanges.some(isInFlight);
-  return mayBeReset
+  return world.servers.some(({ node }) => node.currentTerm > 0)
     ? serversWithElectionTimers(world).map((node) => ({ do: 'time-out', node }))
     : [{ do: 'meet' }];
 }
