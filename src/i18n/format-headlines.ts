@@ -28,7 +28,7 @@ import type { shortStatePhrases, unacceptedRequestPhrase } from './describe/stat
 import type * as episodeNotes from './describe/episode-notes.js';
 import type { openQuestionPhrases, openQuestionReasons } from './describe/open-questions.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
-import type { lateWinPhrases } from './describe/election-outcomes.js';
+import type { lateWinPhrases, splitCountPhrase } from './describe/election-outcomes.js';
 import { outcomePhrases } from './describe/outcomes.js';
 import { replicationPhrases } from './describe/replication.js';
 import { basicSituationPhrases } from './describe/basic-situations.js';
@@ -78,7 +78,9 @@ type FullFactPhrase = PhrasesReturnedBy<
 export type FactPhrase = FullFactPhrase | BriefFormOf<FullFactPhrase>;
 export type SituationPhrase = PhrasesReturnedBy<typeof bySituationKind>;
 export type OutcomePhrase =
-  | PhrasesReturnedBy<typeof byOutcomeKind & { lateWin: typeof lateWinPhrases }>
+  | PhrasesReturnedBy<
+      typeof byOutcomeKind & { lateWin: typeof lateWinPhrases; splitCount: typeof splitCountPhrase }
+    >
   | ReturnType<typeof otherReadPhrase | typeof earlierReadPhrase>;
 export type OpenQuestionPhrase = PhrasesReturnedBy<{
   opening: typeof openQuestionPhrases;

@@ -25,6 +25,7 @@ const IMPERSONAL_KEYS: Readonly<Record<Extract<Key, `you-${string}`>, Key>> = {
   'you-thawed': 'is-thawed',
   'you-expired-timer': 'timer-expired',
   'you-made-beat': 'made-to-beat',
+  'you-made-retry': 'made-to-retry',
   'you-set-timer': 'timer-is-set',
   'you-set': 'is-set',
   'you-compact': 'is-to-compact',

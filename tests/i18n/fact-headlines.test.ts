@@ -279,7 +279,10 @@ const FACTS: { readonly [K in Kind]: readonly FieldsOf<K>[] } = {
     { ...byRandomFaults, node: 'S1', waiting: 2 },
   ],
   'timed-out-by-hand': [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
-  'beat-by-hand': [you, byRandomFaults].map((by) => ({ ...by, node: 'S1' })),
+  'beat-by-hand': [you, byRandomFaults].flatMap((by) => [
+    { ...by, node: 'S1' },
+    { ...by, node: 'S1', isCandidate: true as const },
+  ]),
   'sent-by-hand': [{ ...you, node: 'S1', to: 'S2', first: 1, upTo: 2 }],
   'clock-set': [1, 2].map((rate) => ({ ...you, node: 'S1', rate })),
   'timer-set': (['you', 'script'] as const).map((by) => ({ by, node: 'S1', ms: 160 })),

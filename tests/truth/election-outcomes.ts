@@ -12,6 +12,7 @@ import { configurationIn, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 import { hasTimer } from './situations.js';
+import { splitCountPhrase } from '../../src/i18n/describe/election-outcomes.js';
 
 const claim = createPhraseClaimer<OutcomePhrase>();
 
@@ -102,5 +103,8 @@ export const electionOutcomeClaims: readonly Claim[] = [
 export function electionOutcomeTexts({ moment }: Scene): readonly (readonly Phrase[])[] {
   if (moment === null) return [];
   const split = findCurrentSplit(moment);
-  return [lateWinPhrasesAt(moment), split === null ? [] : outcomeHeadlinePhrases(split)];
+  return [
+    lateWinPhrasesAt(moment),
+    split === null ? [] : [...outcomeHeadlinePhrases(split), splitCountPhrase(split)],
+  ];
 }

@@ -112,6 +112,10 @@ export function isInFlight(exchange: Exchange): boolean {
   return !exchange.held && (exchange.phase === 'request' || exchange.phase === 'reply');
 }
 
+/** True for a request that has not arrived yet. One that the user has dropped stays in the world until the clock runs. */
+export const isPendingRequest = ({ phase, lost }: Exchange): boolean =>
+  phase === 'request' && lost !== 'dropped';
+
 /** A copy whose message arrives at another time, in ms. */
 export function withArrivalTime(exchange: Exchange, time: number): Exchange {
   if (exchange.reply === null) return { ...exchange, arrivesAt: time };

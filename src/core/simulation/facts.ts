@@ -93,7 +93,12 @@ export type WorldFact =
       readonly waiting: number;
     })
   | (CommandFactFields & { readonly kind: 'timed-out-by-hand'; readonly node: NodeId })
-  | (CommandFactFields & { readonly kind: 'beat-by-hand'; readonly node: NodeId })
+  | (CommandFactFields & {
+      readonly kind: 'beat-by-hand';
+      readonly node: NodeId;
+      /** Set if the timer is the one with which a candidate repeats its requests. */
+      readonly isCandidate?: true;
+    })
   /** A leader sends `to` its entries from the index `first` to `upTo`. */
   | (CommandFactFields & {
       readonly kind: 'sent-by-hand';

@@ -55,7 +55,8 @@ export function forceElectionTimeout(draft: WorldDraft, command: ForcedTimerComm
 export function forceHeartbeat(draft: WorldDraft, command: ForcedTimerCommand): void {
   runOnActiveServer(draft, command.node, (index, { id, node }) => {
     if (heartbeatTimerOf(node) === null) return draft.refuse('no-heartbeat-timer', id);
-    draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id });
+    const role = node.leadership === null && { isCandidate: true as const };
+    draft.emit({ kind: 'beat-by-hand', by: draft.by, node: id, ...role });
     skipClock(draft, index, msSkippedBy(command, node, draft.now));
     draft.stepServer(index, { kind: 'deadline' });
   });

@@ -37,9 +37,9 @@ export function splitCountPhrase({ candidates, counts, term }: SplitElection) {
   return phrase('vote-shares', { shares });
 }
 
+/** It gives no counts, because the picture shows only the votes that have arrived. */
 export const splitPhrases = (split: CurrentSplit) => [
   phrase(split.absent.length > 0 ? 'split-without' : 'split', split),
-  splitCountPhrase(split),
   ...(split.canTimeoutsEndIt ? [phrase('timeouts-break-tie')] : []),
 ];
 

@@ -3,7 +3,7 @@ import type { AppendExchange } from '../../core/simulation/exchange.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { EventSummary } from '../../teaching/explain/event-summary.js';
 import { phrase, type Phrase } from '../phrases.js';
-import { nodeProcessPhrases } from './node-processes.js';
+import { nodeProcessPhrases, restartPhrases } from './node-processes.js';
 import { countOfVotersPhrase, entryRangePhrase } from './phrase-parts.js';
 import { restraintPhrases } from './restraints.js';
 import { hasKeyIn } from '../headline-keys.js';
@@ -142,6 +142,7 @@ export const eventPhrases = {
   },
   forcedTimer: forcedTimerPhrases,
   firstReasons: (event: EventSummary) => [
+    ...(event.restart === null ? [] : restartPhrases(event.restart)),
     ...laterTermPhrases(event),
     ...skippedTimePhrases(event),
     ...causePhrases(event),
@@ -154,7 +155,10 @@ export const eventPhrases = {
     surplus,
     leftovers,
     resetsTimer,
+    keepsTimer,
   }: EventSummary) {
+    if (mainFact.kind === 'vote-refused' && keepsTimer)
+      return [phrase('timer-keeps-running', mainFact)];
     if (mainFact.kind === 'became-leader' && sentRequests.length > 0)
       return [phrase('announces-itself', mainFact)];
     if (mainFact.kind !== 'append-accepted') return [];

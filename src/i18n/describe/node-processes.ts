@@ -2,6 +2,7 @@ import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { DiskLoss } from '../../core/server/raft-server.js';
 import { phrase } from '../phrases.js';
 import { panicPhrases } from './panics.js';
+import type { Restart } from '../../teaching/explain/event-summary.js';
 
 const DISK_PARTS = { currentTerm: 'the-term', votedFor: 'the-vote', log: 'the-log' } as const;
 
@@ -16,14 +17,29 @@ export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
   return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
 };
 
+/** Says that a restarted server is a follower, and what it has read from its disk or has lost. */
+export function restartPhrases(restart: Restart) {
+  const { node, term, votedFor, loses } = restart;
+  const inTerm = phrase('returns-in-term', restart);
+  if (loses === 'wiped') return [inTerm, phrase('disk-gone', restart)];
+  const losses = loses.length === 0 ? [] : [phrase('was-lost', diskLossPhrase(loses).values)];
+  if (term === 0 || loses.includes('currentTerm') || loses.includes('votedFor'))
+    return [inTerm, ...losses];
+  const ofVote = votedFor === node ? 'returns-with-own-vote' : 'returns-with-vote';
+  return [
+    votedFor === null
+      ? phrase('returns-without-vote', restart)
+      : phrase(ofVote, { ...restart, votedFor }),
+    ...losses,
+  ];
+}
+
 function restoredStatePhrases(fact: FactOfKind<'restarted'>) {
   const { entries, snapshot, recorded } = fact;
   if (recorded === undefined) {
     if (snapshot !== undefined)
       return [phrase('finds-snapshot', { ...fact, snapshot, entries: entries - snapshot })];
-    return entries === 0
-      ? [phrase('log-is-empty', fact)]
-      : [phrase('finds-entries', fact), phrase('rebuilds-values', fact)];
+    return entries === 0 ? [] : [phrase('finds-entries', fact), phrase('rebuilds-values', fact)];
   }
   const { commitIndex } = recorded;
   if (commitIndex === null) return [];
@@ -69,7 +85,9 @@ export const nodeProcessPhrases = {
   ],
 
   'beat-by-hand': (fact: FactOfKind<'beat-by-hand'>) => [
-    phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
+    fact.isCandidate
+      ? phrase(fact.by === 'you' ? 'you-made-retry' : 'made-to-retry', fact)
+      : phrase(fact.by === 'you' ? 'you-made-beat' : 'made-to-beat', fact),
   ],
   'sent-by-hand': (fact: FactOfKind<'sent-by-hand'>) => [
     phrase('sends-up-to', fact),

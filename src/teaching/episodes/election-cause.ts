@@ -11,6 +11,7 @@ import { isViableElectionStart, type LatestAction } from './latest-action.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { startsElection } from '../../core/history/news.js';
 import { MIN_HARMFUL_LOSS } from '../explain/current-split.js';
+import { isPendingRequest } from '../../core/simulation/exchange.js';
 
 /** A setting that causes one election after another. `min` and `max` are the election timeouts, and times are in ms. */
 export type SettingCausingElections = { readonly min: number; readonly max: number } & (
@@ -166,8 +167,9 @@ export function findTieBreak(moment: Moment): ElectionCause | null {
 }
 
 function hasRivalAboutToTimeOut(world: World, candidate: NodeId): boolean {
-  return world.exchanges.some(({ from, to, phase, arrivesAt }) => {
-    if (from !== candidate || phase !== 'request') return false;
+  return world.exchanges.some((exchange) => {
+    const { from, to, arrivesAt } = exchange;
+    if (from !== candidate || !isPendingRequest(exchange)) return false;
     const rival = findServer(world, to);
     return rival?.status === 'up' && (rival.node.electionTimer?.deadline ?? Infinity) <= arrivesAt;
   });

@@ -9,6 +9,7 @@ import {
   lastCommittedEntry,
   type WorldWithCommitHistory,
 } from './entry-status.js';
+import { isPendingRequest } from '../../core/simulation/exchange.js';
 
 /** What can still become of an entry. It can be safe before it is committed. */
 export type EntryRisk =
@@ -56,7 +57,7 @@ const isActive = ({ leadership, candidacy }: RaftNode) => (leadership ?? candida
 /** True if a leader or candidate outside `leaders`, or an old AppendEntries in flight, could still change the logs. */
 function canOthersStillAct(world: World, leaders: readonly NodeId[]): boolean {
   const hasOldEntriesInFlight = world.exchanges.some((exchange) => {
-    if (exchange.path !== '/append_entries' || exchange.phase !== 'request') return false;
+    if (exchange.path !== '/append_entries' || !isPendingRequest(exchange)) return false;
     const { from, request } = exchange;
     const isCurrent =
       leaders.includes(from) && findServer(world, from)?.node.currentTerm === request.term;

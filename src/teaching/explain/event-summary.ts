@@ -4,11 +4,12 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import { isEntryCommitted } from './entry-status.js';
+import { followsCorrectRules, isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
 import { findLastFact } from './recent-facts.js';
 import { findRestraints, type Restraint } from './restraints.js';
+import type { DiskLoss } from '../../core/server/raft-server.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
 export interface EventSummary extends EventDetails {
@@ -25,6 +26,17 @@ export interface EventSummary extends EventDetails {
   readonly skipsClock: boolean;
   /** The ms that `set-timer` had given the election timer that ran out in the event. */
   readonly setTimerMs: number | null;
+  readonly restart: Restart | null;
+  /** True if a follower refuses a vote, and its election timer keeps running. */
+  readonly keepsTimer: boolean;
+}
+
+/** What a simulated server has after a restart, and what it lost while it was down. */
+export interface Restart {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly votedFor: NodeId | null;
+  readonly loses: readonly DiskLoss[] | 'wiped';
 }
 
 /** Summarizes an event. If the moment is later than the event, the details that need the event's world are left out. */
@@ -46,12 +58,36 @@ export function summarizeEvent(
     restraints: isLatest ? findRestraints(moment.world) : [],
     withoutLeader: knowsNoLeader ? refusal.node : null,
     setTimerMs: isLatest ? findSetTimerMs(mainFact, moment) : null,
+    restart: isLatest ? findRestart(mainFact, moment) : null,
+    keepsTimer: isLatest && keepsElectionTimer(mainFact, moment),
     skipsClock:
       isLatest &&
       event.kind === 'command' &&
       isForcedTimer(event.command) &&
       !event.command.keepsClock,
   };
+}
+
+function findRestart(fact: Fact, moment: Moment): Restart | null {
+  if (fact.kind !== 'restarted' || fact.recorded !== undefined) return null;
+  const { id, currentTerm: term, votedFor } = findServer(moment.world, fact.node)!.node;
+  const stop = findLastFact(
+    moment,
+    (one) =>
+      (one.kind === 'killed' || one.kind === 'panicked' || one.kind === 'wiped') && one.node === id,
+  )?.fact;
+  const loses = stop?.kind === 'wiped' ? 'wiped' : stop && 'loses' in stop ? stop.loses : [];
+  return { node: id, term, votedFor, loses };
+}
+
+function keepsElectionTimer(fact: Fact, moment: Moment): boolean {
+  if (fact.kind !== 'vote-refused' || moment.isObserved || !followsCorrectRules(moment))
+    return false;
+  const { candidacy, electionTimer } = findServer(moment.world, fact.node)!.node;
+  const hasChangedRole = moment.world.event.facts.some(
+    (one) => one.kind === 'term-adopted' && one.role !== 'follower',
+  );
+  return candidacy === null && electionTimer !== null && !hasChangedRole;
 }
 
 function findSetTimerMs(start: Fact, moment: Moment): number | null {

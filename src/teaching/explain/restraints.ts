@@ -14,7 +14,7 @@ export type Restraint = { readonly node: NodeId } & (
     }
   /** A request ends before the follower's log does, and nothing in it conflicts. */
   | { readonly kind: 'entries-kept'; readonly first: number; readonly last: number }
-  /** A late request would lead to a lower commitIndex than the follower has. */
+  /** A late request, or one from a new leader, would lead to a lower commitIndex than the follower has. */
   | { readonly kind: 'commit-kept'; readonly commitIndex: number }
   | {
       /** A reply confirms less than the leader already knows. */
@@ -56,12 +56,15 @@ function restraintsOfFollower(
     restraints.push({ kind: 'commit-limited', node, leaderCommit, end, unproven });
   }
   // Entries beyond the end of the leader's own log have their own sentence.
-  if (kept !== undefined && end < (findServer(world, leader)?.node.log.length ?? 0))
-    restraints.push({ kind: 'entries-kept', node, first: end + 1, last: kept });
-  const isLate = stored === 0 && (entries > 0 || commitIndex > end);
+  const isLateHeartbeat = entries === 0 && end < log.length && restraints.length === 0;
+  if (
+    (kept !== undefined || isLateHeartbeat) &&
+    end < (findServer(world, leader)?.node.log.length ?? 0)
+  )
+    restraints.push({ kind: 'entries-kept', node, first: end + 1, last: log.length });
   // A bug can raise commitIndex beyond what the request confirms.
   const hasRisen = world.event.facts.some(({ kind }) => kind === 'commit-learned');
-  if (isLate && !hasRisen && commitIndex > Math.min(end, leaderCommit ?? end))
+  if (stored === 0 && !hasRisen && commitIndex > Math.min(end, leaderCommit ?? end))
     restraints.push({ kind: 'commit-kept', node, commitIndex });
   return restraints;
 }

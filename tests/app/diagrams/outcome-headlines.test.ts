@@ -118,11 +118,13 @@ describe('The headline about a candidate that is cut off', () => {
   });
 });
 
-it('The headline about a split vote gives its count', () => {
+it('The headline about a split vote leaves its count to the picture', () => {
   const slow: Move = { do: 'link', from: 'S2', to: 'S5', latency: [30, 30], loss: 0 };
   const moves = [crash('S1'), slow, timeOut('S2'), timeOut('S3')];
-  expect(playing([...moves, 50], 5).why).toContain('S2 and S3 got two votes each');
-  expect(stepping(moves, 7, 5)).toContain('S2 and S3 got two votes each');
+  for (const text of [playing([...moves, 50], 5).text, stepping(moves, 7, 5)]) {
+    expect(text).toContain('Split vote in term');
+    expect(text).not.toContain('two votes');
+  }
 });
 
 it('The headline keeps its question while the election deposes the leader', () => {

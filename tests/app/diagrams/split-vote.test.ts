@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { betweenEventsHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { findSplitOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
@@ -8,6 +7,7 @@ import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { Reader } from '../../support/reader.js';
 import { outcomePattern } from '../../support/words.js';
+import { findCurrentSplit } from '../../../src/teaching/explain/current-split.js';
 
 function fiveServersAfter(commands: readonly SimulationCommand[], seed = 1): Raftarium {
   const page = createRaftarium({ seed, nodes: 5 }, returningVisitorPreferences, {
@@ -76,12 +76,16 @@ describe('A vote in which all five servers are candidates', () => {
     },
   );
 
-  it('still names a server that voted for itself and then crashed', () => {
+  it('still counts a server that voted for itself and then crashed', () => {
     const page = fiveServersAfter([{ do: 'meet' }]);
     page.seekBy(220);
     page.dispatch({ do: 'kill', node: 'S1' });
-    expect(betweenEventsHeadline(page.playhead().moment, en).why).toContain(
-      'S1, S2, S3, S4 and S5',
-    );
+    expect(findCurrentSplit(page.playhead().moment)?.candidates).toEqual([
+      'S1',
+      'S2',
+      'S3',
+      'S4',
+      'S5',
+    ]);
   });
 });

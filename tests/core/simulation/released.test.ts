@@ -149,8 +149,8 @@ const sortKeys = (_: string, value: unknown) =>
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : value;
 
-/** The fields that facts have gained since, to explain a hint in a rejection. */
-const ADDED_FACT_FIELDS = new Set(['reportsLength', 'hint', 'conflictTerm']);
+/** The fields that facts have gained since, to explain a hint in a rejection and a forced timer. */
+const ADDED_FACT_FIELDS = new Set(['reportsLength', 'hint', 'conflictTerm', 'isCandidate']);
 
 /** A `panicked` fact has gained its cause too. */
 const isPanicCause = (value: unknown) => value instanceof Object && 'during' in value;

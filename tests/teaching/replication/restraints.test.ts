@@ -51,10 +51,19 @@ describe('A follower with four entries, after a request with entry 2,', () => {
     ],
     ['keeps a commitIndex beyond the request', { leaderCommit: 4 }, 3, commitKept(3)],
     ['keeps a commitIndex above leaderCommit', { leaderCommit: 1 }, 2, commitKept(2)],
-    ['keeps a commitIndex beyond a heartbeat', heartbeat, 3, commitKept(3)],
     ['keeps its commitIndex if the request begins the log', { prevLogIndex: 0 }, 3, commitKept(3)],
   ])('%s', (_, change, commitIndex, restraint) => {
     expect(restraintsOf([{ ...accepted, ...change }], commitIndex)).toEqual([restraint]);
+  });
+
+  it.each<[string, Change, number]>([
+    ['its commitIndex is beyond it', heartbeat, 3],
+    ['it has a lower leaderCommit', { ...heartbeat, leaderCommit: 1 }, 2],
+  ])('keeps its entries and its commitIndex after a heartbeat if %s', (_, change, commitIndex) => {
+    expect(restraintsOf([{ ...accepted, ...change }], commitIndex)).toEqual([
+      { kind: 'entries-kept', node: 'S2', first: 3, last: 4 },
+      commitKept(commitIndex),
+    ]);
   });
 
   it.each<[string, Change, number]>([
@@ -64,7 +73,6 @@ describe('A follower with four entries, after a request with entry 2,', () => {
     ['the request reaches the end of the leader’s log', { prevLogIndex: 3, kept: 5 }, 0],
     ['the leader is unknown', { leader: 'S9', kept: 4 }, 0],
     ['it stores the entry', { stored: 1, leaderCommit: 1 }, 2],
-    ['a new leader’s heartbeat has a lower leaderCommit', { ...heartbeat, leaderCommit: 1 }, 2],
     ['it has a bug', { despite: 'no-match' }, 3],
     ['it has crashed', { node: 'S3' }, 3],
     ['it is unknown', { node: 'S9' }, 3],

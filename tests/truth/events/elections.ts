@@ -184,6 +184,15 @@ export const electionClaims: readonly Claim[] = [
     const timer = is(titleNode).electionTimer;
     return timer !== null && timer.deadline - timer.duration === now;
   }),
+  claim('timer-keeps-running', ({ titleNode, was, is }) => {
+    const [before, after] = [was(titleNode), is(titleNode)];
+    const isFollower = (before.leadership ?? before.candidacy) === null;
+    return (
+      isFollower &&
+      after.electionTimer !== null &&
+      after.electionTimer.deadline === before.electionTimer?.deadline
+    );
+  }),
   claim('timer-reset-wrong', ({ titleNode, is, now, input }) => {
     const timer = is(titleNode).electionTimer;
     const refused = input?.leg === 'request' && input.path !== '/request';

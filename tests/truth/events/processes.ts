@@ -42,6 +42,12 @@ const isAllWithTimer = ({ after }: Scene, nodes: readonly string[]) =>
     ),
   ) === String(nodes);
 
+function returnsAsFollower({ was, is, processWas }: Scene, node: string, term: number): boolean {
+  const { leadership, candidacy, currentTerm } = is(node);
+  const hasSavedTerm = was(node).currentTerm === term && currentTerm === term;
+  return processWas(node).status === 'down' && (leadership ?? candidacy) === null && hasSavedTerm;
+}
+
 /** Claims about processes, their disks, clocks and timers. */
 export const processClaims: readonly Claim[] = [
   ...claimsByUserOrNot(
@@ -59,6 +65,34 @@ export const processClaims: readonly Claim[] = [
     ({ processWas, processIs }, { node }) =>
       processWas(node).status === 'down' && processIs(node).status === 'up',
   ),
+  claim('returns-in-term', (scene, { node, term }) => returnsAsFollower(scene, node, term)),
+  claim(
+    'returns-with-vote',
+    (scene, { node, term, votedFor }) =>
+      returnsAsFollower(scene, node, term) &&
+      scene.was(node).votedFor === votedFor &&
+      votedFor !== node,
+  ),
+  claim(
+    'returns-with-own-vote',
+    (scene, { node, term }) =>
+      returnsAsFollower(scene, node, term) && scene.was(node).votedFor === node,
+  ),
+  claim(
+    'returns-without-vote',
+    (scene, { node, term }) =>
+      returnsAsFollower(scene, node, term) && scene.was(node).votedFor === null,
+  ),
+  // The crash itself is checked with `is-lost`. Here, the lost parts must still be missing.
+  claim('was-lost', ({ titleNode, is }, { loses }) => {
+    const { currentTerm, votedFor, log } = is(titleNode);
+    const isMissing = {
+      currentTerm: currentTerm === 0,
+      votedFor: votedFor === null,
+      log: log.length === 0,
+    };
+    return loses.every((part) => typeof part === 'object' || isMissing[part]);
+  }),
   claim('log-is-empty', ({ titleNode, is }) => is(titleNode).log.length === 0),
   claim(
     'finds-entries',
@@ -113,8 +147,12 @@ export const processClaims: readonly Claim[] = [
     'you-made-beat',
     'made-to-beat',
     (scene, { node }) =>
-      scene.command('beat')?.node === node &&
-      (scene.was(node).leadership !== null || scene.was(node).candidacy !== null),
+      scene.command('beat')?.node === node && scene.was(node).leadership !== null,
+  ),
+  ...claimsByUserOrNot(
+    'you-made-retry',
+    'made-to-retry',
+    (scene, { node }) => scene.command('beat')?.node === node && scene.was(node).candidacy !== null,
   ),
   claim('sends-up-to', ({ before, after }, { node, to, upTo }) =>
     after.exchanges.some(

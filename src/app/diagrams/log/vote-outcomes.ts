@@ -13,6 +13,7 @@ import { hasVotedFor } from '../../../core/simulation/initial-leader.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { lossReasonPhrases, splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
 import { phrase, type Phrase } from '../../../i18n/phrases.js';
+import { isPendingRequest } from '../../../core/simulation/exchange.js';
 
 /** A win that the run does not contain. `leader` is null if the servers no longer show who won. */
 export interface UnseenWin {
@@ -83,7 +84,7 @@ export function explainUnwonTerm(
     world.exchanges.some(
       (one) =>
         one.from === id &&
-        one.phase === 'request' &&
+        isPendingRequest(one) &&
         one.path === '/request_vote' &&
         one.request.term === term,
     );

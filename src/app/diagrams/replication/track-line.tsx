@@ -13,6 +13,7 @@ import {
 } from '../../../teaching/explain/members/displayed-configuration.js';
 import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
 import { useReplicationWords } from './words.js';
+import { isPendingRequest } from '../../../core/simulation/exchange.js';
 
 export interface TrackProps {
   readonly world: World;
@@ -55,8 +56,11 @@ export function TrackLine({ world, server, owner, note, cut }: TrackProps & Link
     ({ moment }) =>
       id === owner?.id &&
       moment.world.exchanges.some(
-        ({ from, phase, request }) =>
-          from === id && phase === 'request' && 'entries' in request && request.entries.length > 0,
+        (one) =>
+          one.from === id &&
+          isPendingRequest(one) &&
+          one.path === '/append_entries' &&
+          one.request.entries.length > 0,
       ),
   );
   const [from, to] = world.servers

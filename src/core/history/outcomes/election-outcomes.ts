@@ -13,6 +13,7 @@ import type { EventContext, StoryUpdate } from './event-context.js';
 import type { LostElection, RunOutcome, VoteRefusal, WonElection } from './outcome-types.js';
 import { findDividedVotes } from './split-outcomes.js';
 import { findSplitOfTerm, outcomesOfTerm, type OutcomeLists } from './term-outcomes.js';
+import { isPendingRequest } from '../../simulation/exchange.js';
 
 /** One candidate's election or pre-vote, while it is undecided. */
 export interface OpenElection extends Candidacy {
@@ -149,7 +150,7 @@ function hasFailed({ candidate, term, refusals }: OpenElection, world: World): b
 
 const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
   exchanges.some(
-    ({ from, phase, path }) => from === candidate && phase === 'request' && path.endsWith('vote'),
+    (one) => one.from === candidate && isPendingRequest(one) && one.path.endsWith('vote'),
   );
 
 const votersOf = (refusals: readonly VoteRefusal[]): readonly NodeId[] =>

@@ -1,0 +1,139 @@
+import { describe, expect, it } from 'vitest';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { explainUnwonTerm } from '../../../src/app/diagrams/log/vote-outcomes.js';
+import { findTermVotes } from '../../../src/core/history/vote-history.js';
+import type { Origin } from '../../../src/core/simulation/world.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { crash, isolate, playMoves, restart, timeOut, write } from '../../support/short-runs.js';
+import {
+  byHand,
+  deliverAll,
+  originOfLogs,
+  stageRun,
+  type StagedMove,
+} from '../../support/staged-run.js';
+import type { Moment } from '../../../src/core/history/moment.js';
+
+function textAfter(moves: readonly StagedMove[], origin?: Partial<Origin>): string {
+  return textAt(stageRun(moves, origin).branch(0).tip);
+}
+
+function textAt(moment: Moment): string {
+  const { title, why } = headlineForMoment(moment, en, moment.world.event.facts);
+  return `${title} ${why}`.replaceAll(/\s/g, ' ');
+}
+
+const beat = (node: string) => ({ do: 'beat', node }) as const;
+const deliverEverything = [deliverAll, deliverAll, deliverAll, deliverAll];
+const elect = (node: string) => [timeOut(node), ...deliverEverything];
+
+describe('A restart', () => {
+  const vote = [timeOut('S1'), byHand('S1 → S2')];
+
+  it.each<[string, readonly StagedMove[], Partial<Origin>, string]>([
+    [
+      'S2',
+      vote,
+      {},
+      'It returns as a follower, and reads term 1 and its vote for S1 from its disk.',
+    ],
+    [
+      'S1',
+      vote,
+      {},
+      'It returns as a follower, and reads term 1 and its vote for itself from its disk.',
+    ],
+    ['S3', vote, {}, 'It returns as a follower in term 0.'],
+    [
+      'S2',
+      vote,
+      { preset: 'memory-only' },
+      'It returns as a follower in term 0. Its term and vote did not survive the crash.',
+    ],
+  ])('of %s says what it has kept or lost (%#)', (node, moves, origin, expected) => {
+    expect(textAfter([...moves, crash(node), restart(node)], origin)).toBe(
+      `You restarted ${node}. ${expected}`,
+    );
+  });
+
+  it('says that a bug has lost the vote', () => {
+    const moves = [timeOut('S1'), 10, crash('S2'), restart('S2')];
+    expect(textAt(playMoves(moves, { edits: { 'disk-vote': 'null' } }))).toContain(
+      'It returns as a follower in term 1. Its vote did not survive the crash.',
+    );
+  });
+
+  it('says that a wiped disk is empty', () => {
+    expect(textAfter([...vote, { do: 'wipe', node: 'S2' }, restart('S2')])).toContain(
+      'in term 0. Its term, vote and log are gone.',
+    );
+  });
+
+  it('gives the log after the term', () => {
+    expect(textAfter([crash('S2'), restart('S2')], originOfLogs('1/1,1/1'))).toContain(
+      'reads term 1 from its disk. It has no vote on record for that term. It still has 2 entries',
+    );
+  });
+});
+
+describe('A refused vote', () => {
+  const sentence = 'Its election timer keeps running.';
+
+  it('leaves a follower’s timer running', () => {
+    expect(
+      textAfter([timeOut('S1'), byHand('S1 → S2')], originOfLogs('1,1/1,1,1/1,1,1')),
+    ).toContain(sentence);
+  });
+
+  it('says nothing about a candidate’s timer', () => {
+    expect(textAfter([timeOut('S1'), timeOut('S2'), byHand('S1 → S2')])).not.toContain(sentence);
+  });
+});
+
+describe('A heartbeat', () => {
+  const committed = [...elect('S1'), write(1), deliverAll, deliverAll];
+  const deliverNewestToS2: StagedMove = (run) => {
+    const toS2 = run.world.exchanges.filter(({ to, phase }) => to === 'S2' && phase === 'request');
+    run.do({ do: 'deliver', exchange: Math.max(...toS2.map(({ id }) => id)) });
+  };
+
+  it('keeps the entries after it if it is late', () => {
+    const moves = [...committed, beat('S1'), write(2), deliverNewestToS2, byHand('S1 → S2')];
+    expect(textAfter(moves)).toMatch(/accepts S1’s heartbeat.*keeps entry 2/);
+  });
+
+  it('of a new leader does not lower the commit index', () => {
+    const onlyToS3 = [beat('S1'), byHand('S1 → S3'), byHand('S1 → S2', 'drop'), crash('S1')];
+    const moves = [...committed, ...onlyToS3, timeOut('S2'), byHand('S2 → S3'), byHand('S3 → S2')];
+    expect(textAfter([...moves, byHand('S2 → S3')])).toContain('stays at 1');
+  });
+});
+
+it('explains a split vote once, and without counts', () => {
+  const moves = [isolate('S1', 'S2'), timeOut('S5'), timeOut('S4'), byHand('S4 → S3')];
+  const texts = [
+    [],
+    [byHand('S4 → S5')],
+    [byHand('S4 → S5'), byHand('S5 → S4')],
+    [byHand('S4 → S5'), byHand('S5 → S4'), byHand('S5 → S3')],
+  ].map((more) => textAfter([...moves, ...more], { nodes: 5 }));
+  expect(texts.filter((text) => text.includes('Split vote'))).toHaveLength(1);
+  expect(texts.join(' ')).not.toContain(' got ');
+});
+
+describe('By hand', () => {
+  it('a term whose requests were all dropped has no winner', () => {
+    const dropped = [timeOut('S1'), byHand('S1 → S2', 'drop'), byHand('S1 → S3', 'drop')];
+    const { votes, outcomes, world } = stageRun([...dropped, timeOut('S2'), ...elect('S2')]).branch(
+      0,
+    ).tip;
+    const ofTerm = [...outcomes.list].filter((one) => 'term' in one && one.term === 1);
+    expect(explainUnwonTerm(findTermVotes(votes, 1)!, ofTerm, world).label).toBe('over');
+  });
+
+  it('a candidate has a timer for repeating requests', () => {
+    expect(textAfter([timeOut('S1'), beat('S1')])).toContain(
+      'You forced S1’s timer for repeating requests to expire.',
+    );
+  });
+});
