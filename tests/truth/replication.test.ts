@@ -149,11 +149,12 @@ function checkStrip(message: FollowedMessage, worlds: readonly World[]): string[
 
   const isAccepted = typeof atReceiver === 'string' ? undefined : atReceiver.isAccepted;
   expect(isAccepted).toBe(body?.['success'] ?? body?.['voteGranted'] ?? isAccepted);
+  const isPast =
+    typeof atReceiver !== 'string' && /^(?:accepted|rejected|voted)/.test(atReceiver.decision);
+  const hasChanged = arrival > 0 && endOfLog(worlds[arrival]!, to) !== endOfLog(worlds.at(-1)!, to);
+  expect(isPast).toBe(hasChanged && isAccepted !== undefined && path !== '/request');
   if (typeof atReceiver !== 'string') {
     const { isAccepted: _, ...parts } = atReceiver;
-    const [then, today] = [worlds[arrival], worlds.at(-1)].map((one) => one && endOfLog(one, to));
-    const isPast = /^(?:accepted|rejected|voted)/.test(parts.decision);
-    expect(isPast).toBe(arrival > 0 && path !== '/request' && then !== today);
     if (arrival > 0 && !hasBugs(worlds[arrival]!))
       checkReasons(Object.values(parts).join(), last, worlds[arrival - 1]!, worlds[arrival]!);
   }

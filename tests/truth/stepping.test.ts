@@ -138,6 +138,9 @@ function expectRest(previous: World, world: World): void {
   );
 }
 
+const outline = ({ servers }: World) =>
+  servers.map(({ node }) => [node.log.length, node.commitIndex, node.leadership !== null]);
+
 /**
  * Checks what the headline says about skipped events, and returns their number. They must be votes, late replies or
  * rejections of old requests, and none of them may change a log or a leader.
@@ -147,8 +150,6 @@ function checkSkippedEvents(page: Raftarium, previous: World): number {
   const [, count = 0, term] =
     /Skipped (\d+) repetitive \w+ from the election in term\s(\d+)/.exec(why) ?? [];
   if (term === undefined) return 0;
-  const outline = ({ servers }: World) =>
-    servers.map(({ node }) => [node.log.length, node.commitIndex, node.leadership !== null]);
   let found = 0;
   for (let event = previous.events + 1; event < worldOf(page).events; event++) {
     const { world } = page.run().at(page.branch().id, event);

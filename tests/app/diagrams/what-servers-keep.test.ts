@@ -90,12 +90,13 @@ describe('A refused vote', () => {
   });
 });
 
+const deliverNewestToS2: StagedMove = (run) => {
+  const toS2 = run.world.exchanges.filter(({ to, phase }) => to === 'S2' && phase === 'request');
+  run.do({ do: 'deliver', exchange: Math.max(...toS2.map(({ id }) => id)) });
+};
+
 describe('A heartbeat', () => {
   const committed = [...elect('S1'), write(1), deliverAll, deliverAll];
-  const deliverNewestToS2: StagedMove = (run) => {
-    const toS2 = run.world.exchanges.filter(({ to, phase }) => to === 'S2' && phase === 'request');
-    run.do({ do: 'deliver', exchange: Math.max(...toS2.map(({ id }) => id)) });
-  };
 
   it('keeps the entries after it if it is late', () => {
     const moves = [...committed, beat('S1'), write(2), deliverNewestToS2, byHand('S1 → S2')];
