@@ -35,11 +35,20 @@ function messagesOfText(state: AppState): readonly Exchange[] {
   if (pending?.moment === moment && pending.question.exchange) return [pending.question.exchange];
   const isWanted = authorsMessageFilter(state);
   if (pictureNeedsOf(state).messages !== undefined)
-    return moment.world.exchanges.filter((one) => isInFlight(one) && isWanted(one));
+    return [...moment.world.exchanges.filter(isInFlight), ...arrivedMessagesOf(state)].filter(
+      isWanted,
+    );
   const quoted = findQuotedRequest(state);
   const others = highlightedMessagesOf(state).filter(isWanted);
   if (quoted === undefined) return others;
   return [moment.world.exchanges.find(({ id }) => id === quoted.id) ?? quoted, ...others];
+}
+
+/** Lists the message that arrived in the latest event. One from before a lesson's step began is no part of that step. */
+function arrivedMessagesOf({ tool, moment }: AppState): readonly Exchange[] {
+  const { event, events } = moment.world;
+  const start = lessonToolOf(tool)?.worldAtStepStart?.().events ?? 0;
+  return event.kind === 'message' && events > start ? [event.exchange] : [];
 }
 
 const messagesOfEvent = ({ before, after }: AnnotatedEvent): readonly Exchange[] =>

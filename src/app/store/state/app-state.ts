@@ -88,7 +88,7 @@ export interface LessonTool extends ToolHandlers {
    * function, because a built-in lesson's own text describes what its steps play.
    */
   readonly isStepPlaying?: (state: AppState) => boolean;
-  readonly worldAtStepStart?: () => World;
+  readonly worldAtStepStart?: (() => World) | undefined;
   /** Returns the action that the step waits for. Returns null if there is none, and while Experiment is open. */
   readonly awaitedAction?: (state: AppState) => AwaitedAction | null;
   /** Set while the learner tries the lesson's goal, whose run then replaces the lesson's. */

@@ -193,9 +193,9 @@ function copyRun(
   });
   // The tool's handlers are not copied, because they act on the real page.
   if (tool?.name === 'lesson') {
-    const { name, lessonProgress, shownTexts, headlineAt, goal } = tool;
+    const { name, lessonProgress, shownTexts, headlineAt, worldAtStepStart, goal } = tool;
     copy.store.setState({
-      tool: { name, lessonProgress, shownTexts, headlineAt, goal },
+      tool: { name, lessonProgress, shownTexts, headlineAt, worldAtStepStart, goal },
       tab,
       modeStack,
     });
