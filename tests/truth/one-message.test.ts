@@ -25,7 +25,7 @@ import type { Exchange } from '../../src/core/simulation/exchange.js';
 import { en } from '../../src/i18n/en/words.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderReplication, textOfClass } from '../support/rendered-replication.js';
@@ -141,7 +141,7 @@ const RECEIVER_TITLES = [
 const SENDER_TITLES = [/^(S\d) (?:commits|counts|sends|becomes the leader|starts an election)/];
 
 /** If a title lists several things that one server did, the strip has the most important. */
-const LATER_CLAUSE = /^(S\d) .* and (?:becomes the leader|commits)/;
+const LATER_CLAUSE = /^(S\d) .* and (?:becomes the leader|commits|steps down)/;
 
 /** Titles that are about no message. */
 const OTHER_TITLES = [/^You crashed/, /^You restarted/, /^You froze/, /^You cut/];
@@ -160,7 +160,8 @@ function faultsOfHeadline(page: Raftarium, strip: Strip | null): string[] {
       const [servers] = valuesIn(pattern, title) ?? [];
       return servers === undefined || serversIn(servers).includes(server);
     });
-  if (LATER_CLAUSE.test(title)) return names([LATER_CLAUSE], strip?.from) ? [] : [fault];
+  if (LATER_CLAUSE.test(title))
+    return [strip?.from, strip?.to].some((end) => names([LATER_CLAUSE], end)) ? [] : [fault];
   return names(RECEIVER_TITLES, strip?.to) && names(SENDER_TITLES, strip?.from) ? [] : [fault];
 }
 
@@ -336,6 +337,20 @@ function playAtRandom(seed: number, actions: number): string[] {
   return faults.map((fault) => `seed ${seed}, ${fault}`);
 }
 
+/** Steps through the beginning of a scenario, and returns the faults on its screens. */
+function stepThroughScenario(name: ScenarioName): string[] {
+  const page = scenarioAt(name);
+  const check = createChecker(page);
+  const faults = check(true);
+  const end = page.store.getState().runDescription?.end?.at ?? 0;
+  for (let steps = 0; steps < 25 && page.playhead().time < end; steps++) {
+    page.stepOver(1);
+    const { isAtStop, lastStop } = page.store.getState();
+    faults.push(...check(isAtStop && lastStop?.about !== undefined));
+  }
+  return faults;
+}
+
 it.each([1, 2, 3])(
   'The parts of the screen agree on one message in random use with seed %i',
   (seed) => {
@@ -349,6 +364,8 @@ it(
   () => {
     matchedPatterns.clear();
     expect(Array.from({ length: RUNS }, (_, i) => playAtRandom(i + 4, 80)).flat()).toEqual([]);
+    // Random use rarely deletes entries.
+    expect(stepThroughScenario('conflicting-tail')).toEqual([]);
     const claims = RESULT_CLAIMS.map(([pattern]) => pattern);
     const patterns = [
       TERM_IN_TITLE,
@@ -367,16 +384,7 @@ it.each(SCENARIO_NAMES)(
   'The parts of the screen agree on one message in the scenario %s',
   { tags: 'slow' },
   (name) => {
-    const page = scenarioAt(name);
-    const check = createChecker(page);
-    const faults = check(true);
-    const end = page.store.getState().runDescription?.end?.at ?? 0;
-    for (let steps = 0; steps < 25 && page.playhead().time < end; steps++) {
-      page.stepOver(1);
-      const { isAtStop, lastStop } = page.store.getState();
-      faults.push(...check(isAtStop && lastStop?.about !== undefined));
-    }
-    expect(faults).toEqual([]);
+    expect(stepThroughScenario(name)).toEqual([]);
   },
 );
 
