@@ -17,7 +17,7 @@ import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { createRandom } from './runs.js';
 
-const RUNS = runCount(20, 60);
+const RUNS = runCount(30, 60);
 
 const open = (origin: Origin): Raftarium => createRaftarium(origin, returningVisitorPreferences);
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;

@@ -10,7 +10,7 @@ import { termIn } from './paper-rules.js';
 import { receivedMessage, type ReceivedMessage } from './received-message.js';
 import { handDrivenRuns, randomRuns } from './runs.js';
 
-const RUNS = runCount(9, 30);
+const RUNS = runCount(21, 30);
 
 function* randomEvents(runs: number): Generator<{ before: World; after: World; place: string }> {
   for (const { name, worlds } of [

@@ -212,7 +212,7 @@ describe('An animated step', () => {
         });
         expect(animated).toEqual(immediate);
       });
-      fc.assert(property, { numRuns: sampleSize(15, 60) });
+      fc.assert(property, { numRuns: sampleSize(20, 60) });
     },
   );
 });
