@@ -7,7 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { findAllLeaders, type World } from '../../src/core/simulation/world.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { crash, heal, isolate, restart, timeOut, write, type Move } from '../support/short-runs.js';
 import { Account } from './one-account/account.js';
@@ -15,7 +14,7 @@ import { CHECKS, judge, type Verdict } from './one-account/contradictions.js';
 import { readViews } from './one-account/views.js';
 import { createRandom } from './runs.js';
 
-const RUNS = runCount(8, 30);
+const RUNS = Number(process.env['RUNS'] ?? 30);
 const ONLY_RUN = process.env['RUN'];
 const ACTIONS = 9;
 const EXAMPLES_PER_KIND = 8;
