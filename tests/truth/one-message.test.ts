@@ -30,6 +30,7 @@ import { scenarioAt } from '../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderReplication, textOfClass } from '../support/rendered-replication.js';
 import { createRandom } from './runs.js';
+import { sampleSize } from '../support/sample-size.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 12);
 
@@ -132,7 +133,7 @@ function faultsOfResult(strip: Strip): string[] {
 
 /** Titles that name the receivers of a request, and titles that name its sender. */
 const RECEIVER_TITLES = [
-  /^((?:S\d\W+(?:and )?)+)(?:stores? (?:entr|nothing)|accepts? S|rejects? S|learns? that|votes? for|refuses? to|deletes? |installs? )/,
+  /^((?:S\d\W+(?:and )?)+)(?:stores? (?:entr|nothing)|accepts? S|rejects? S|learns? that|votes? for|refuses? to vote|deletes? |installs? )/,
   /sends heartbeats(?:, with .* for| to tell) (.*)/,
   /(?:counts|nextIndex for|snapshot to|nothing new from) (S\d)/,
   /^You (?:dropped|delayed|duplicated) .*(?:AppendEntries|RequestVote|heartbeat) to (S\d)/,
@@ -338,18 +339,22 @@ function playAtRandom(seed: number, actions: number): string[] {
 }
 
 /** Steps through the beginning of a scenario, and returns the faults on its screens. */
-function stepThroughScenario(name: ScenarioName): string[] {
+function stepThroughScenario(name: ScenarioName, maxSteps = 25): string[] {
   const page = scenarioAt(name);
   const check = createChecker(page);
   const faults = check(true);
-  const end = page.store.getState().runDescription?.end?.at ?? 0;
-  for (let steps = 0; steps < 25 && page.playhead().time < end; steps++) {
+  const end = page.store.getState().runDescription?.outline?.stops.at(-1)?.at ?? 0;
+  for (let steps = 0; steps < maxSteps && page.playhead().time < end; steps++) {
     page.stepOver(1);
     const { isAtStop, lastStop } = page.store.getState();
     faults.push(...check(isAtStop && lastStop?.about !== undefined));
   }
   return faults;
 }
+
+it('The parts of the screen agree on one message during a write', () => {
+  expect(stepThroughScenario('replication')).toEqual([]);
+});
 
 it.each([1, 2, 3])(
   'The parts of the screen agree on one message in random use with seed %i',
@@ -384,7 +389,7 @@ it.each(SCENARIO_NAMES)(
   'The parts of the screen agree on one message in the scenario %s',
   { tags: 'slow' },
   (name) => {
-    expect(stepThroughScenario(name)).toEqual([]);
+    expect(stepThroughScenario(name, sampleSize(6, 25))).toEqual([]);
   },
 );
 

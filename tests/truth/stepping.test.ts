@@ -21,8 +21,8 @@ import { termIn } from './paper-rules.js';
 import { receivedMessage } from './received-message.js';
 import { createRandom, randomCapabilities } from './runs.js';
 
-/** For each situation. Ten runs cover three to seven servers, with and without capabilities. */
-const RUNS = runCount(2, 10);
+/** For each situation. Five runs cover three to seven servers, with and without capabilities. */
+const RUNS = runCount(5, 10);
 const PRESSES = 30;
 
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
