@@ -16,6 +16,9 @@ function decisionKindOf(fact: Fact, election: ElectionOutcome): string | null {
   const isOfElection = (term: number, candidate: string): boolean =>
     term === election.term &&
     (election.kind !== 'lost-election' || candidate === election.candidate);
+  // Messages from an earlier term only delay the next timeout. Once there is a leader, they depose the old one.
+  const isLeftover = (term: number): boolean =>
+    term === election.term && election.kind !== 'won-election';
   switch (fact.kind) {
     case 'vote-granted':
     case 'vote-refused':
@@ -26,11 +29,11 @@ function decisionKindOf(fact: Fact, election: ElectionOutcome): string | null {
     case 'votes-requested-again':
       return !fact.isPreVote && isOfElection(fact.term, fact.node) ? fact.kind : null;
     case 'reply-ignored':
-      return fact.currentTerm === election.term && fact.reason !== 'asked-already'
-        ? fact.kind
-        : null;
+      if (fact.reason === 'election-over')
+        return isOfElection(fact.currentTerm, fact.node) ? fact.kind : null;
+      return fact.reason === 'older-term' && isLeftover(fact.currentTerm) ? fact.kind : null;
     case 'append-refused':
-      return fact.reason === 'stale-term' && fact.currentTerm === election.term ? fact.kind : null;
+      return fact.reason === 'stale-term' && isLeftover(fact.currentTerm) ? fact.kind : null;
     default:
       return null;
   }

@@ -39,6 +39,9 @@ const timersAside = ({ servers }: World): string =>
 const nextIndexesIn = ({ servers }: World) =>
   String(servers.map(({ node }) => Object.values(node.leadership?.nextIndex ?? {})));
 
+const repeatsVote = ({ event }: World): boolean =>
+  event.facts.some((fact) => fact.kind === 'vote-granted' && fact.votedFor === fact.candidate);
+
 /**
  * Playback has shown every change in turn, so after a pause only the latest one must be named. A recent change that is
  * still `shown` is accepted instead, if it matters as much. A rejection changes no state, so it need not stay.
@@ -53,7 +56,10 @@ function latestChanges(
     ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
   );
   if (latest.every(({ name }) => name === 'rejects')) return [];
-  // A leader that has tried an earlier entry since then is the later news.
+  // A vote that was repeated since then is the later news, although it changes no state.
+  if (worlds.some((world) => world.events > latest[0]!.after.events && repeatsVote(world)))
+    return [];
+  // So is a leader that has tried an earlier entry.
   if (shown.length === 0 && nextIndexesIn(latest[0]!.after) !== nextIndexesIn(worlds.at(-1)!))
     return [];
   const recent = shown.filter(({ after }) => time - after.time < 4 * RECENT_MS);
@@ -62,11 +68,17 @@ function latestChanges(
     : latest;
 }
 
+/** A step that says that it has skipped repeated decisions need not name them. `stepping.test.ts` checks which they are. */
+const changesToName = (worlds: readonly World[], why: string): readonly StateChange[] =>
+  changesIn(/Skipped \d+ repetitive/.test(why) ? worlds.slice(-2) : worlds);
+
 /** True if a title is about refusing a candidate that, because of the refusals, can no longer get a majority. */
-function namesHopelessCandidate(title: string, world: World): boolean {
-  const candidate = /refuses? to vote for (S\d)/.exec(title)?.[1];
+const namesHopelessCandidate = (title: string, world: World): boolean =>
+  [...title.matchAll(/refuses? to vote for (S\d)/g)].some(([, id]) => isHopeless(id!, world));
+
+function isHopeless(candidate: string, world: World): boolean {
   const candidacy = world.servers.find(({ id }) => id === candidate)?.node.candidacy;
-  if (candidate === undefined || candidacy == null) return false;
+  if (candidacy == null) return false;
   const refusing = world.exchanges
     .filter(({ from, reply }) => from === candidate && Object(reply?.body).voteGranted === false)
     .filter(({ request }) => 'term' in request && request.term === candidacy.term)
@@ -89,7 +101,9 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const highlighted = visibleHighlight(state)?.latest;
   const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
   const changes =
-    kind === 'playback' ? latestChanges(worlds, page.playhead().time, shown) : changesIn(worlds);
+    kind === 'playback'
+      ? latestChanges(worlds, page.playhead().time, shown)
+      : changesToName(worlds, why);
   const failures: string[] = [];
   const expect = (holds: boolean, failure: string) => holds || failures.push(`${failure}: ${text}`);
 

@@ -321,7 +321,9 @@ beforeAll(() => {
   for (let seed = 0; seed < 60; seed++) {
     const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];
     const moves = playRandomMoves(seed, ['batch', 'batch', 'delivery', 'step'], capabilities);
-    for (const { page, worlds } of moves) checkMove(`Seed ${seed}`, page, worlds);
+    // A step that comes to rest has no span.
+    for (const { page, worlds } of moves)
+      if (page.store.getState().span !== null) checkMove(`Seed ${seed}`, page, worlds);
   }
 }, 0);
 
