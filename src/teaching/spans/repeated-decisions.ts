@@ -39,8 +39,8 @@ function decisionKindOf(fact: Fact, election: ElectionOutcome): string | null {
   }
 }
 
-/** True for a fact that makes its event worth a step, whatever else the event repeats. */
-const standsOut = (fact: Fact): boolean =>
+/** True if stepping must stop at this fact's event, even if that event also repeats a decision. */
+const requiresStep = (fact: Fact): boolean =>
   isTriggerFact(fact) ||
   fact.kind === 'became-leader' ||
   (fact.kind === 'term-adopted' && fact.role === 'leader');
@@ -77,7 +77,7 @@ function countReplies({ servers, event }: World, term: number): number {
  */
 export function termOfRepeatedDecision(moment: Moment): number | null {
   const { event, events } = moment.world;
-  if (event.facts.some(standsOut) || moment.deviations.current !== null) return null;
+  if (event.facts.some(requiresStep) || moment.deviations.current !== null) return null;
   const election = findDecidedElection(moment);
   const kind = election && event.facts.map((fact) => decisionKindOf(fact, election)).find(Boolean);
   if (election === undefined || !kind || isShort(election, moment.world)) return null;
