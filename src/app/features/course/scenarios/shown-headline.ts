@@ -11,7 +11,7 @@ import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { hasOpenQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import { runTitleOf } from './words.js';
+import { titleOfRunDescription } from './words.js';
 
 /**
  * Returns the headline as text, for the page, pictures, the lecturer's window and embeds. A notice or a tool has no such
@@ -21,7 +21,9 @@ export function shownHeadlineOf(state: AppState, words: Words): HeadlineContent 
   const { runDescription, tool } = state;
   const kind = headlineKindOf(state);
   if (kind === 'lesson' || (kind !== 'broken' && hasOpenQuestion(state)))
-    return tool?.headlineAt?.(state) ?? { title: runTitleOf(runDescription, words.language) };
+    return (
+      tool?.headlineAt?.(state) ?? { title: titleOfRunDescription(runDescription, words.language) }
+    );
   if (kind === 'stop' || kind === 'description')
     return stopHeadlineOf(state, words) ?? introductionOf(runDescription, words.language);
   return (kind !== 'broken' && stopHeadlineOf(state, words)) || currentHeadline(state, words);
@@ -34,7 +36,8 @@ function introductionOf(description: RunDescription | null, language: Language):
   if (recording !== undefined) return { title: recorded.descriptions[recording].about };
   if (name !== null && isBuiltInChallenge(name))
     return { title: challengeDescriptions[name].title, why: challengeDescriptions[name].goal };
-  const title = name === null ? runTitleOf(description, language) : descriptions[name].about;
+  const title =
+    name === null ? titleOfRunDescription(description, language) : descriptions[name].about;
   const why = name === null ? (challenge?.goal ?? watch) : descriptions[name].watch;
   return {
     title: localizeText(headline ?? title, language),

@@ -18,12 +18,10 @@ export function useShownHeadline(): HeadlineContent {
 export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
-  const isAtRunStop = useAppState(
-    (state) => currentStop(state) !== null && currentStop(state)?.place !== 'start',
-  );
+  const stop = useAppState(currentStop);
   return (
     <HeadlineText title={title} why={why} cite={section && words.sections(section)} isAnnounced>
-      {isAtRunStop && <WhyButton />}
+      {stop !== null && stop.place !== 'start' && <WhyButton />}
     </HeadlineText>
   );
 }

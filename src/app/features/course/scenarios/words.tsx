@@ -18,7 +18,10 @@ export function useLocalizedText(wording: LocalizedText | null): string | undefi
 }
 
 /** Returns a run's title from its file or from the scenario library. An untitled run gets a generic title. */
-export function runTitleOf(description: RunDescription | null, language: Language): string {
+export function titleOfRunDescription(
+  description: RunDescription | null,
+  language: Language,
+): string {
   if (description === null) return '';
   const { title, name, lesson } = description;
   const words = scenarioWords[language];
@@ -27,7 +30,7 @@ export function runTitleOf(description: RunDescription | null, language: Languag
 }
 
 export const useRunTitle = (description: RunDescription | null): string =>
-  runTitleOf(description, useWords().language);
+  titleOfRunDescription(description, useWords().language);
 
 /** Shows the title of a run whose file has none. */
 export function CatalogRunTitle() {
