@@ -1,5 +1,3 @@
-import { createElement, type ReactElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { expect } from 'vitest';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
 import { openClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-actions.js';
@@ -12,7 +10,6 @@ import {
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { AppProvider, type AppContextValue } from '../../src/app/ui/app-context.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { loadedWords } from '../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
@@ -64,15 +61,6 @@ export async function goToItem(page: Raftarium, number: number): Promise<Raftari
   page.store.getState().activeClass!.openItem(number - 1);
   await expect.poll(() => page.store.getState().activeClass?.at).toBe(number - 1);
   return page;
-}
-
-/** Returns the HTML of an element in the page's current state. */
-export function renderOnPage(page: Raftarium, element: ReactElement): string {
-  // Outside a browser, React reads a store's initial state.
-  const raftarium = { ...page, store: { ...page.store, getInitialState: page.store.getState } };
-  return renderToStaticMarkup(
-    createElement(AppProvider, { value: { raftarium } as AppContextValue }, element),
-  );
 }
 
 export function pictureOf(state: AppState): string {

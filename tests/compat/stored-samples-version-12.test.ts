@@ -14,6 +14,7 @@ import { findLeader } from '../../src/core/simulation/world.js';
 import { logSheetOfItem, type LogsItem } from '../../src/formats/class-document.js';
 import { loadAllLanguages, loadedWords } from '../../src/i18n/languages.js';
 import { statesAtStops, textAtStop } from '../support/drafted-class.js';
+import { renderInPage } from '../support/render-in-page.js';
 import {
   goToItem,
   namesIn,
@@ -21,7 +22,6 @@ import {
   openPage,
   openSampleLink,
   pictureOf,
-  renderOnPage,
   visitStops,
 } from './sample-pages.js';
 import { installSamplesOf } from './stored-samples.js';
@@ -159,7 +159,7 @@ async function linesAtStop(number: number): Promise<readonly (readonly string[])
   const raftarium = await openClassLink();
   const state = statesAtStops(raftarium)[number - 1]!;
   const { title, why = '' } = stopHeadlineOf(state, loadedWords('en'))!;
-  const html = renderOnPage(raftarium, createElement(HeadlineText, { title, why }));
+  const html = renderInPage(raftarium, createElement(HeadlineText, { title, why }));
   return html
     .slice(html.indexOf('</h1>'))
     .split('<span class="headline-line" dir="')

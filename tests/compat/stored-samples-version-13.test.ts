@@ -14,13 +14,13 @@ import { presenterWords } from '../../src/i18n/catalogs/presenter.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { renderInPage } from '../support/render-in-page.js';
 import {
   goToItem,
   namesIn,
   openEditor,
   openPage,
   openSampleLink,
-  renderOnPage,
   visitStops,
 } from './sample-pages.js';
 import { documentOf, installSamplesOf, progressIn, stubBrowserStorage } from './stored-samples.js';
@@ -84,7 +84,7 @@ describe.each([
   });
 
   it('shows the first item’s title as plain text on its title page', async () => {
-    const html = renderOnPage(await open(), createElement(ScenarioHeadline));
+    const html = renderInPage(await open(), createElement(ScenarioHeadline));
     expect(textOf(html)).toContain('Late “no”, 迟到 &lt;i&gt;1/2&lt;/i&gt;');
   });
 
@@ -123,7 +123,7 @@ describe('the stored class', { tags: 'slow' }, () => {
   it('is listed with the time of its last change', async () => {
     const editor = await openEditor();
     const menu = createElement(MyClassesMenu, { editor, onClose() {}, onRename() {} });
-    expect(textOf(renderOnPage(editor.page, menu))).toContain(
+    expect(textOf(renderInPage(editor.page, menu))).toContain(
       presenterWords.en.classes.changed(new Date('2027-01-02T18:34:06Z')),
     );
   });

@@ -17,7 +17,7 @@ import { enReplication } from '../../src/i18n/en/replication.js';
 import { formatVerdict } from '../../src/i18n/format-verdict.js';
 import { loadedWords } from '../../src/i18n/languages.js';
 import { zhReplication } from '../../src/i18n/zh/replication.js';
-import { renderInPage } from '../support/rendered-replication.js';
+import { renderInPage } from '../support/render-in-page.js';
 
 const STRIP_WORDS = { en: enReplication, zh: zhReplication };
 

@@ -1,5 +1,4 @@
-import { createElement, type ReactElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
+import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { hidesRecordedFuture } from '../../../../../src/app/diagrams/timeline/hidden-future.js';
 import { placeTimelineStops } from '../../../../../src/app/diagrams/timeline/marker-placement.js';
@@ -17,20 +16,12 @@ import { togglePredictionMode } from '../../../../../src/app/features/controls/p
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
 import { activeStops } from '../../../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
-import { AppProvider, type AppContextValue } from '../../../../../src/app/ui/app-context.js';
 import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { toLetteredStops } from '../../../../../src/teaching/scenarios/story-items.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
 
 const newPage = (): Raftarium => createRaftarium({ seed: 1 }, returningVisitorPreferences);
-
-function render(page: Raftarium, element: ReactElement): string {
-  // Static rendering reads the store's initial state.
-  const raftarium = { ...page, store: { ...page.store, getInitialState: page.store.getState } };
-  return renderToStaticMarkup(
-    createElement(AppProvider, { value: { raftarium } as AppContextValue }, element),
-  );
-}
 
 it('An open question styles none of its options, even where its own text repeats them', () => {
   const answers = [{ say: 'z = 2' }, { say: 'z = 3', right: true }, { say: 'S2' }, { say: 'S9' }];
@@ -45,7 +36,7 @@ it('An open question styles none of its options, even where its own text repeats
   const [page, runDescription] = [newPage(), parsed.value.runDescription!];
   openLessonStep(page, runDescription, 0);
   const current = activeLessonStep(page.store.getState())!;
-  const markup = render(
+  const markup = renderInPage(
     page,
     createElement(LessonQuestion, { current, runDescription, hidesFeedback: false }),
   );
