@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGE_NAMES } from '../../src/i18n/languages.js';
+import { SHORT_PATH, SHORT_PATH_NAME } from '../../src/teaching/scenarios/short-path.js';
 import { buildClassicScript } from './classic-script.js';
 import { inlineScriptsPlugin } from './inline-scripts.js';
 
@@ -67,22 +68,23 @@ const preloadPlugin: Plugin = {
       const initial = chunks
         .filter(({ isEntry }) => isEntry)
         .flatMap((one) => filesOf(one, chunks));
-      const lists = chunks.flatMap((chunk) =>
-        chunk.moduleIds
-          .flatMap(needsServedBy)
-          .map((need) => [need, filesOf(chunk, chunks).filter((file) => !initial.includes(file))]),
-      );
-      return html.replace(
-        'data-files="{}"',
-        () => `data-files='${JSON.stringify(Object.fromEntries(lists))}'`,
-      );
+      const lists: Record<string, readonly string[]> = {};
+      for (const chunk of chunks) {
+        const files = filesOf(chunk, chunks).filter((file) => !initial.includes(file));
+        for (const need of chunk.moduleIds.flatMap(needsServedBy))
+          lists[need] = [...new Set([...(lists[need] ?? []), ...files])];
+      }
+      return html.replace('data-files="{}"', () => `data-files='${JSON.stringify(lists)}'`);
     },
   },
 };
 
 function needsServedBy(moduleId: string): readonly string[] {
   const lesson = LESSON_FILE.exec(moduleId)?.[1];
-  if (lesson !== undefined) return [`lesson/${lesson}`];
+  if (lesson !== undefined) {
+    const isOnShortPath = SHORT_PATH.some((row) => row.lesson === lesson);
+    return [`lesson/${lesson}`, ...(isOnShortPath ? [`lesson/${SHORT_PATH_NAME}`] : [])];
+  }
   return Object.entries(MODULES_BY_NEED).flatMap(([need, path]) =>
     moduleId.endsWith(path) ? need : [],
   );

@@ -206,7 +206,7 @@ test.describe('A newcomer', () => {
     await expect(suggested).toHaveText([words.page.greeting.startLesson]);
   });
 
-  test('is offered lesson 1 until it is opened, and continues it after a reload', async ({
+  test('is offered the short path until it is opened, and continues it after a reload', async ({
     app,
     page,
   }) => {
@@ -220,12 +220,12 @@ test.describe('A newcomer', () => {
     await app.step();
     await expect(app.headline).not.toHaveText(greetingPattern('purpose'));
     await offer.click();
-    await page.getByRole('button', { name: lessonActionLabel('one-two', 1) }).click();
+    await page.getByRole('button', { name: lessonActionLabel('majority', 1) }).click();
     await expect(page.locator('.lesson-card .seen')).toBeAttached();
     await page.getByRole('button', { name: words.lesson.next }).click();
-    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
+    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 37));
     await page.reload();
-    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 8));
+    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 37));
     await app.exitButton.click();
     await expect(app.headlineRegion).toBeVisible();
     await expect(offer).toHaveCount(0);

@@ -1,4 +1,5 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
+import { SHORT_PATH_NAME } from '../../teaching/scenarios/short-path.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
 import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
@@ -76,6 +77,7 @@ async function openRunFromUrlOrTab(
   // Keep any errors about the URL visible after the previous run is restored.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
+  const wasOnShortPath = shouldRestore && lessonNameInUrl() === SHORT_PATH_NAME;
   const { hash } = window.location;
   const isClass = hash.startsWith(CLASS_HASH_PREFIX);
   const resumeClass = async () => (await loadClass()).resumeClassFromHash(raftarium, hash);
@@ -91,6 +93,7 @@ async function openRunFromUrlOrTab(
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
     (await loadRecordings()).showRecordingDescription(raftarium, recording);
+  if (isOpen && wasOnShortPath) (await loadLesson()).rejoinShortPath(raftarium);
   // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
   if (isOpen && isClass && !isOnDetour) await resumeClass();

@@ -11,6 +11,7 @@ import {
   lessonNameInUrl,
   pageBaseUrl,
   scenarioUrl,
+  shortPathUrl,
 } from '../urls/page-urls.js';
 import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
 import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
@@ -58,7 +59,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   if (lessonNameInUrl() === null && !hasRunLinkInAddress()) showScenarioInUrl(raftarium);
   raftarium.store.subscribe((state, before) => {
     const { runDescription, liveSource } = state;
-    const descriptionChanged = (['name', 'title'] as const).some(
+    const descriptionChanged = (['name', 'title', 'isOnShortPath'] as const).some(
       (field) => runDescription?.[field] !== before.runDescription?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
@@ -118,16 +119,23 @@ function hashOf(state: AppState): string | null {
   return exerciseCode === null ? overlayHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
 }
 
-/** Sets the URL to the open sheet or comparison, or else to the run's scenario, or else to the page's base URL. */
+/** Returns the address of the open scenario, recording or short path; null for any other run. */
+function builtInUrlOf({ runDescription }: AppState): string | null {
+  if (runDescription?.isOnShortPath === true) return shortPathUrl();
+  const name = runDescription?.name ?? runDescription?.recording;
+  return name === undefined ? null : scenarioUrl(name);
+}
+
+/** Sets the URL to the open sheet or comparison, or else to the run's own address, or else to the page's base URL. */
 function showScenarioInUrl(raftarium: Raftarium): void {
   const state = raftarium.store.getState();
-  const { runDescription, liveSource, activeClass } = state;
+  const { liveSource, activeClass } = state;
   if (liveSource !== null || activeClass !== null) return;
   const hash = hashOf(state);
-  const name = hash === null ? (runDescription?.name ?? runDescription?.recording ?? null) : null;
-  const url = new URL(name === null ? `${pageBaseUrl()}${hash ?? ''}` : scenarioUrl(name));
+  const builtInUrl = hash === null ? builtInUrlOf(state) : null;
+  const url = new URL(builtInUrl ?? `${pageBaseUrl()}${hash ?? ''}`);
   url.search = window.location.search;
-  if (name !== null && url.searchParams.has(LESSON_URL_PARAM))
+  if (builtInUrl !== null && url.searchParams.has(LESSON_URL_PARAM))
     url.searchParams.delete(LESSON_URL_PARAM);
   replaceAddress(url);
 }

@@ -23,6 +23,7 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
       return runDescription?.lesson === undefined ? modes.demonstration : modes.lesson;
     case 'content':
       if (runDescription === null) return modes.detour;
+      if (runDescription.isOnShortPath === true) return modes.shortPath;
       if (runDescription.lesson !== undefined) return lessonKind(runDescription.lesson.name, modes);
       if (hasChallengeGoal(runDescription)) return modes.challenge;
       return runDescription.recording === undefined ? modes.scenario : modes.recording;

@@ -1,11 +1,13 @@
 import { encodeRunLink } from '../../formats/run-link.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { pageBaseUrl, RUN_HASH_PREFIX } from './page-urls.js';
+import { pageBaseUrl, RUN_HASH_PREFIX, shortPathUrl } from './page-urls.js';
 import { remoteLessonLink } from './remote-lesson-link.js';
 
 /** A link to this run; null if it would be too long. */
 export async function createRunLink(document: ScenarioDocument): Promise<string | null> {
+  if (document.runDescription?.isOnShortPath === true && document.says === undefined)
+    return shortPathUrl();
   // In a frame, a remote lesson is linked by its URL, so that later corrections still reach it.
   const lessonLink =
     isEmbedded() && document.says === undefined ? remoteLessonLink(document) : null;

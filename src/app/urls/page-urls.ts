@@ -1,5 +1,6 @@
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
+import { SHORT_PATH_NAME } from '../../teaching/scenarios/short-path.js';
 import { LAST_RUN_STORAGE_KEY } from '../store/runs/saved-browser-tab.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
@@ -42,11 +43,16 @@ function isSite(): boolean {
   return document.querySelector('base') !== null;
 }
 
-/** Returns a scenario's URL, which is a folder on a site, or a hash if the page is a single file. */
-export function scenarioUrl(name: ScenarioName | BuiltInTraceName): string {
+export const scenarioUrl = (name: ScenarioName | BuiltInTraceName): string =>
+  urlOfName(name, 'scenario/', SCENARIO_HASH_PREFIX);
+
+export const shortPathUrl = (): string => urlOfName(SHORT_PATH_NAME, 'lesson/', LESSON_HASH_PREFIX);
+
+/** Returns the URL of built-in content, which is a folder on a site, or a hash if the page is a single file. */
+function urlOfName(name: string, folderName: string, hashPrefix: string): string {
   return isSite()
-    ? `${documentBaseUrl()}scenario/${name}/${indexFileName()}`
-    : `${pageBaseUrl()}${SCENARIO_HASH_PREFIX}${name}`;
+    ? `${documentBaseUrl()}${folderName}${name}/${indexFileName()}`
+    : `${pageBaseUrl()}${hashPrefix}${name}`;
 }
 
 /** Returns the scenario name in a URL, or null if there is none. The name is not validated. */

@@ -60,10 +60,20 @@ export const enLessonUi = {
   goOn: 'Continue',
   /** The lesson that explains a question of a test. */
   helps: (number: number, title: string) => `Lesson ${number}: ${title}`,
+  shortPath: {
+    title: 'Learn Raft in 30 minutes',
+    about:
+      'See how servers elect a leader, copy a write, survive a crash and repair their logs. You need no knowledge of Raft.',
+    finished: 'You have finished all its steps.',
+    again: 'Go to step 1',
+    toSummary: 'See the summary',
+    restOfLesson: (minutes: number) => `Optional: the rest of this lesson (${minutes}\u00A0min)`,
+    skipRest: 'Skip the rest of this lesson',
+  },
   groups: {
     course: {
-      title: 'The course',
-      note: 'You need no knowledge of Raft.',
+      title: 'The full course',
+      note: 'The 30 minutes are the beginnings of lessons 2 to 7.',
     },
     optional: { title: 'Beyond Figure 2', note: 'Optional.' },
     tests: { title: 'Tests', note: 'See what you have learned.' },

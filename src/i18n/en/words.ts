@@ -86,6 +86,7 @@ export const en = {
     challenge: 'Challenge',
     lesson: 'Lesson',
     numberedLesson: (number: number) => `Lesson ${number}`,
+    shortPath: 'Raft in 30 minutes',
     recording: 'Recording',
     simulated: (ms: string) => `Simulated from ${ms} ms`,
   },
@@ -187,8 +188,7 @@ export const en = {
   greeting: {
     story: enGreeting,
     pressPlay: 'Press Play.',
-    newToRaft: 'New to Raft?',
-    startLesson: 'Start lesson 1',
+    startLesson: 'Learn Raft in 30 minutes',
   },
 
   /** The introduction to a counterexample that has not started to play. */
@@ -489,6 +489,7 @@ export const en = {
     help: 'Help',
     scenarios: 'Scenarios',
     lessons: 'Lessons',
+    summary: 'What you have learned',
     make: 'Write or edit a lesson',
     assign: 'Set an exercise on logs',
     exercise: 'Exercise',

@@ -52,8 +52,17 @@ export const zhLessonUi: LessonWords = {
   start: '开始',
   goOn: '继续',
   helps: (number, title) => `第 ${number} 课：${title}`,
+  shortPath: {
+    title: '30 分钟学会 Raft',
+    about: '看服务器如何选出领导者、复制写入、应对宕机和修复日志。不需要事先了解 Raft。',
+    finished: '你已学完全部步骤。',
+    again: '回到第 1 步',
+    toSummary: '查看总结',
+    restOfLesson: (minutes) => `选学：这一课的其余部分（${minutes}\u00A0分钟）`,
+    skipRest: '跳过这一课的其余部分',
+  },
   groups: {
-    course: { title: '基础课程', note: '不需要事先了解 Raft。' },
+    course: { title: '完整课程', note: '上面的 30 分钟由第 2 课到第 7 课的开头组成。' },
     optional: { title: '图 2 之外', note: '选学。' },
     tests: { title: '测验', note: '看看学到了什么。' },
   },

@@ -83,6 +83,7 @@ export const zh: Words = {
     challenge: '挑战',
     lesson: '课程',
     numberedLesson: (number) => `第 ${number} 课`,
+    shortPath: '30 分钟学 Raft',
     recording: '运行记录',
     simulated: (ms) => `${ms} 毫秒起为模拟`,
   },
@@ -180,8 +181,7 @@ export const zh: Words = {
   greeting: {
     story: zhGreeting,
     pressPlay: '请点击播放。',
-    newToRaft: '第一次接触 Raft？',
-    startLesson: '开始第 1 课',
+    startLesson: '30 分钟学会 Raft',
   },
 
   counterexample: {
@@ -458,6 +458,7 @@ export const zh: Words = {
     help: '帮助',
     scenarios: '场景',
     lessons: '课程',
+    summary: '学习总结',
     make: '编写或修改课程',
     assign: '布置日志练习',
     exercise: '练习',

@@ -27,6 +27,8 @@ export interface RunDescription extends ScenarioStopFields {
   readonly marks?: LetteredStopTimes;
   /** The lesson that uses this run. */
   readonly lesson?: Lesson;
+  /** True while the learner takes the lesson as a part of the short path. It is not saved. */
+  readonly isOnShortPath?: boolean;
   /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
   readonly challenge?: CustomChallenge;
   /** The author's version label, which submitted results contain. */

@@ -248,6 +248,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     marks,
     challenge,
     outline,
+    isOnShortPath: _,
     ...rest
   } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });

@@ -1,12 +1,10 @@
 import { ArrowRight } from 'lucide-react';
-import type { LessonName } from '../../../teaching/scenarios/lesson-loaders.js';
+import { SHORT_PATH_NAME } from '../../../teaching/scenarios/short-path.js';
 import { loadLesson } from '../../features/course/lesson/lazy.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { suggestsFirstLesson } from './first-lesson-suggestion.js';
-
-const FIRST_LESSON: LessonName = 'one-two';
 
 /**
  * The first-visit introduction. It explains what Raft is for and what to watch, asks the user to crash the leader, and
@@ -18,16 +16,15 @@ export function NewcomerGreeting() {
 }
 
 export function FirstLessonOffer() {
-  const { newToRaft, startLesson } = useWords().greeting;
+  const { startLesson } = useWords().greeting;
   const { raftarium } = useApp();
   const isSuggested = useAppState(suggestsFirstLesson);
   async function start(): Promise<void> {
     raftarium.updatePreferences({ newcomer: false });
-    await (await loadLesson()).openLessonByName(raftarium, FIRST_LESSON);
+    await (await loadLesson()).openLessonByName(raftarium, SHORT_PATH_NAME);
   }
   return (
     <div className="headline-actions">
-      <span>{newToRaft}</span>
       <button
         type="button"
         className={isSuggested ? 'primary' : undefined}

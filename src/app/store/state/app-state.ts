@@ -209,6 +209,7 @@ export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
 /** A sheet fills the page below the top bar, and pauses the run. */
 export type SheetName =
   | 'lessons'
+  | 'summary'
   | 'make'
   | 'class'
   | 'results'

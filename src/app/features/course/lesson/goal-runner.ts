@@ -28,7 +28,7 @@ import {
 import type { Raftarium } from '../../../store/store.js';
 import { saveChallengeScore } from '../scenarios/challenge-scores.js';
 import { saveGoalAttempt, type SavedGoalAttempt } from './goal-storage.js';
-import { openStepOrAdjacentLesson, seekOnBranch } from './lesson-runner.js';
+import { openAdjacentStep, seekOnBranch } from './lesson-runner.js';
 import { resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { headlineOfText } from './step-headline.js';
@@ -183,7 +183,7 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
       const mayLeave = how !== 'play' && (turn === null || turn.outcome?.why === 'solved');
       if (isInTurn) skipToEndOfTurn(raftarium, attempt);
       else if (mayLeave && runDescription !== null)
-        void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
+        void openAdjacentStep(raftarium, runDescription, progress.step, 1);
       else if (attempt.solutionMoves !== null) continueSolution(raftarium);
       else if (attempt.isStepwise) makeGoalMove(raftarium, { kind: 'playOn' });
       return true;

@@ -1,6 +1,7 @@
 export { LessonPage } from './lesson-page.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { findCustomLessonProblems } from './open-lesson.js';
+export { rejoinShortPath } from './open-short-path.js';
 export { resumeLesson, openLessonByName } from './resume-lesson.js';
 export { WarnIfLessonHasProblems } from './lesson-problems-gate.js';
 export { loadCourseLessons } from '../progress/syllabus.js';

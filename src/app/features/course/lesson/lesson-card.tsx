@@ -6,6 +6,7 @@ import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import { LessonControls } from './lesson-controls.js';
 import { LessonStepContent } from './lesson-step.js';
+import { ShortPathLink } from './short-path-link.js';
 import { LessonStepMenu } from './step-menu.js';
 import { useActiveStep } from './use-active-step.js';
 import { followNewText } from './follow-new-text.js';
@@ -53,11 +54,14 @@ export function LessonCard({ headline, children }: Props): Markup {
               {narration}
             </>
           ) : (
-            <LessonStepContent
-              current={current}
-              runDescription={runDescription}
-              narration={narration}
-            />
+            <>
+              <LessonStepContent
+                current={current}
+                runDescription={runDescription}
+                narration={narration}
+              />
+              <ShortPathLink current={current} runDescription={runDescription} />
+            </>
           )}
         </div>
       </div>

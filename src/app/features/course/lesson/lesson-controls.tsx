@@ -7,6 +7,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useTogglePlayback } from '../../controls/playback/use-toggle-playback.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { resumeLesson } from './resume-lesson.js';
+import { shortPathIndexOf } from '../progress/short-path-progress.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { goalOfferedBy } from './offered-goal.js';
@@ -18,7 +19,7 @@ import {
   goToNextStep,
   replayLessonStep,
   performLessonAction,
-  openLessonStep,
+  openAdjacentStep,
   type ActiveLessonStep,
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
@@ -49,14 +50,15 @@ export function LessonControls({
       </div>
     );
   const { progress, lesson } = current;
+  const isFirstStep = progress.step === 0 && shortPathIndexOf(runDescription) <= 0;
   return (
     <div className="lesson-controls">
       <button
         key="back"
         type="button"
         className="step-playback"
-        disabled={progress.step === 0 || !canGoToPreviousStep(current)}
-        onClick={() => openLessonStep(raftarium, runDescription, progress.step - 1)}
+        disabled={isFirstStep || !canGoToPreviousStep(current)}
+        onClick={() => void openAdjacentStep(raftarium, runDescription, progress.step, -1)}
       >
         <ArrowLeft size="1.3em" aria-hidden="true" /> {words.back}
       </button>

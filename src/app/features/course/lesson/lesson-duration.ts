@@ -13,10 +13,14 @@ const SECONDS = { word: 1 / 3, choice: 15, writtenAnswer: 120, playback: 6 } as 
  * Estimates the minutes that a newcomer needs for a lesson, without its optional goal. It counts the words of the first
  * language, so the estimate is the same in all languages.
  */
-export function estimateLessonMinutes({ parts }: Lesson): number {
-  const steps = parts.flatMap((part) => part.steps);
-  return Math.ceil(sum(steps, secondsOfStep) / 60);
-}
+export const estimateLessonMinutes = (lesson: Lesson): number =>
+  estimateStepsMinutes(stepsOfLesson(lesson));
+
+export const estimateStepsMinutes = (steps: readonly LessonStep[]): number =>
+  Math.ceil(sum(steps, secondsOfStep) / 60);
+
+export const stepsOfLesson = ({ parts }: Lesson): readonly LessonStep[] =>
+  parts.flatMap((part) => part.steps);
 
 function secondsOfStep(step: LessonStep): number {
   const { say, ask, answers = [], points = [], do: action, until, seen } = step;

@@ -19,6 +19,8 @@ import {
   firstUnfinishedLesson,
   loadCourseTests,
 } from '../progress/syllabus.js';
+import { findShortPathPosition, loadShortPathLessons } from '../progress/short-path-progress.js';
+import { ShortPathCard } from './short-path-card.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import '../../../ui/gallery.css';
 import './lesson.css';
@@ -30,14 +32,24 @@ type LessonGroup = (typeof GROUPS)[number];
 
 const TEACHER_SHEETS = ['class', 'make', 'assign', 'results'] as const;
 
-/** The lessons and tests with the learner's progress, and the sheets for teachers. */
+const isLessonBegun = (runDescription: RunDescription): boolean =>
+  isLessonFinished(runDescription) || loadLessonProgress(runDescription).step > 0;
+
+/** The short path, the lessons and the tests with the learner's progress, and the sheets for teachers. */
 export function LessonListSheet() {
   const words = useLessonWords();
   const id = useId();
   const [chosenGroup, setChosenGroup] = useState<LessonGroup>('course');
+  const shortPathLessons = loadShortPathLessons();
   const lessons = use(loadCourseLessons());
   const tests = use(loadCourseTests());
-  const next = firstUnfinishedLesson(lessons) ?? findEndOfCourseTest(lessons, tests);
+  const shortPath = use(shortPathLessons);
+  // A newcomer is offered only the short path.
+  const isInCourse =
+    findShortPathPosition(shortPath) === undefined || lessons.slice(0, 1).some(isLessonBegun);
+  const next = isInCourse
+    ? (firstUnfinishedLesson(lessons) ?? findEndOfCourseTest(lessons, tests))
+    : undefined;
   const lessonsByGroup: Readonly<Record<LessonGroup, readonly RunDescription[]>> = {
     course: lessons.filter((runDescription) => !isOptionalLesson(runDescription)),
     optional: lessons.filter(isOptionalLesson),
@@ -66,6 +78,7 @@ export function LessonListSheet() {
         <TeacherLinks />
       </div>
       <div className="gallery-sections">
+        <ShortPathCard lessons={shortPath} />
         {GROUPS.map((group) => (
           <section key={group} id={`${id}${group}`}>
             <header>
@@ -167,14 +180,14 @@ function GoalButton({ runDescription }: { readonly runDescription: RunDescriptio
   return (
     <button
       type="button"
-      className="open-goal"
+      className="open-goal quiet-link"
       title={localize(runDescription.title ?? '')}
       onClick={() => {
         resumeLessonStep(raftarium, runDescription);
         void openGoalWhenLoaded(raftarium, goal);
       }}
     >
-      <Icon size="1.3em" aria-hidden="true" /> {isReached ? words.goalReached : words.yourTurn}
+      <Icon size="1em" aria-hidden="true" /> {isReached ? words.goalReached : words.yourTurn}
     </button>
   );
 }

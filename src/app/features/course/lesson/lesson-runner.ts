@@ -46,6 +46,12 @@ import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
+import {
+  countEssentialSteps,
+  loadShortPathLessons,
+  saveEssentialStepsDone,
+  shortPathIndexOf,
+} from '../progress/short-path-progress.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
 import { headlineOfActiveStep } from './step-headline.js';
@@ -95,8 +101,10 @@ export function openLessonStep(
   const located = lesson && locateLessonStep(lesson, step);
   if (lesson === undefined || located == null) return;
   const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
-  const progress =
-    previousDescription?.lesson?.parts === lesson.parts ? lessonProgressOf(tool) : undefined;
+  const isSameLesson =
+    previousDescription?.lesson?.parts === lesson.parts &&
+    previousDescription.isOnShortPath === runDescription.isOnShortPath;
+  const progress = isSameLesson ? lessonProgressOf(tool) : undefined;
   let path = lessonGoalOf(tool) === undefined ? progress?.path : undefined;
   if (path === undefined || previousDescription?.lesson?.part !== located.part) {
     const problems = openRunDocument(
@@ -221,7 +229,7 @@ export function goToNextStep(raftarium: Raftarium, runDescription: RunDescriptio
   if (current.phase !== 'running' && current.phase !== 'complete') return;
   const { lesson, progress, range, isOutcomeShown } = current;
   if (isOutcomeShown && progress.step + 1 < countLessonSteps(lesson))
-    openLessonStep(raftarium, runDescription, progress.step + 1);
+    void openAdjacentStep(raftarium, runDescription, progress.step, 1);
   else seekOnBranch(raftarium, progress.path, range.ends);
 }
 
@@ -266,22 +274,47 @@ export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
   !lesson.test || phase !== 'complete';
 
 /**
- * Opens a step. An index past the last step opens the next lesson, and a negative index opens the end of the previous
- * lesson.
+ * Opens the step after or before the step `from`. At either end of a lesson, or of its essential steps on the short
+ * path, that step is in another lesson.
  */
-export async function openStepOrAdjacentLesson(
+export async function openAdjacentStep(
   raftarium: Raftarium,
   runDescription: RunDescription,
-  step: number,
+  from: number,
+  direction: 1 | -1,
 ): Promise<void> {
-  if (
-    runDescription.lesson !== undefined &&
-    locateLessonStep(runDescription.lesson, step) !== null
-  ) {
+  const { lesson } = runDescription;
+  const step = from + direction;
+  const endsEssentialSteps = direction === 1 && step === countEssentialSteps(runDescription);
+  if (lesson !== undefined && locateLessonStep(lesson, step) !== null && !endsEssentialSteps)
     openLessonStep(raftarium, runDescription, step);
-    return;
+  else if (shortPathIndexOf(runDescription) === -1)
+    await openAdjacentLesson(raftarium, runDescription, direction);
+  else if (direction === 1) await continueShortPath(raftarium, runDescription);
+  else {
+    const previous = (await loadShortPathLessons())[shortPathIndexOf(runDescription) - 1];
+    if (previous !== undefined)
+      openLessonStep(raftarium, previous, countEssentialSteps(previous) - 1);
   }
-  const direction = step < 0 ? -1 : 1;
+}
+
+/** Leaves a lesson for the next one of the short path, or for the path's summary. */
+export async function continueShortPath(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+): Promise<void> {
+  saveEssentialStepsDone(runDescription);
+  const next = (await loadShortPathLessons())[shortPathIndexOf(runDescription) + 1];
+  if (next === undefined) raftarium.toggleSheet('summary');
+  else openLessonStep(raftarium, next, 0);
+}
+
+/** Opens the start of the next lesson or class item, or the end of the previous one. */
+async function openAdjacentLesson(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  direction: 1 | -1,
+): Promise<void> {
   const activeClass = presentedClass(raftarium.store.getState());
   if (activeClass !== null) {
     activeClass.stepToItem(direction);
@@ -386,7 +419,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       else if (current.phase === 'complete' && goal && tool?.name === 'lesson')
         raftarium.setTool({ ...tool, requestedGoal: goal });
       else if (current.phase === 'complete')
-        void openStepOrAdjacentLesson(raftarium, runDescription, progress.step + 1);
+        void openAdjacentStep(raftarium, runDescription, progress.step, 1);
       // Continuing early skips to the end of the step.
       else if (current.phase === 'running' && playing)
         seekOnBranch(raftarium, progress.path, current.range.ends);
@@ -402,9 +435,9 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         revealLesson(raftarium);
         return true;
       }
-      const targetStep = hasStepStarted(current) ? progress.step : progress.step - 1;
-      if (canGoToPreviousStep(current))
-        void openStepOrAdjacentLesson(raftarium, runDescription, targetStep);
+      if (!canGoToPreviousStep(current)) return true;
+      if (hasStepStarted(current)) openLessonStep(raftarium, runDescription, progress.step);
+      else void openAdjacentStep(raftarium, runDescription, progress.step, -1);
       return true;
     },
     // A press on a server opens only its menu, because the panel would take room from the picture.

@@ -5,7 +5,7 @@ import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import { openLessonStep } from './lesson-runner.js';
+import { continueShortPath, openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
 import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
@@ -29,9 +29,11 @@ export function NextLessonButton({
   const next = adjacentLesson(course, runDescription, 1);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
   if (isCustomLesson && activeClass === null) return null;
+  const isOnShortPath = runDescription.isOnShortPath === true;
   function openNext(): void {
     if (isOnClassDetour(raftarium.store.getState())) raftarium.returnToClassItem();
     else if (activeClass !== null) activeClass.stepToItem(1);
+    else if (isOnShortPath) void continueShortPath(raftarium, runDescription);
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }
@@ -53,7 +55,7 @@ export function NextLessonButton({
         className={isPrimary ? 'next-lesson primary' : 'next-lesson'}
         onClick={ignoreDoubleClick(openNext)}
       >
-        {activeClass === null ? courseLabel : words.goOn}{' '}
+        {activeClass === null && !isOnShortPath ? courseLabel : words.goOn}{' '}
         <ArrowRight size="1em" aria-hidden="true" />
       </button>
     </>
