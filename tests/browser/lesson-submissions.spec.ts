@@ -91,6 +91,24 @@ test('Answers that an earlier release saved under the same title need the studen
   await expect(page.getByRole('button', { name: 'At most one' })).toBeVisible();
 });
 
+test('The result of an earlier version of a lesson can be filled in on a phone', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.addInitScript(() => {
+    const answers = { 0: 1, 1: 0, 2: 2, 3: 0, 4: 1, 5: 2, 6: 1 };
+    const progress = { 'figure-2': { step: 7, began: 1, done: true, answers } };
+    localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
+  });
+  const { earlierVersion, submit } = words.lesson;
+  await app.open('/lesson/figure-2/');
+  await page.getByText(earlierVersion.result('1')).click();
+  await page.getByLabel(submit.who).fill('Ada');
+  await expect(page.getByLabel(submit.line)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: submit.copy })).toBeInViewport({ ratio: 1 });
+});
+
 test('A challenge can be submitted while its run plays on, even without a clipboard', async ({
   app,
   page,

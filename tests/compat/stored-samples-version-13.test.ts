@@ -152,7 +152,7 @@ describe('a student who began the course in aa3d412d', () => {
     ['two-leaders', { step: 11, steps: 12, done: true, right: 3, questions: 7 }],
     ['five-logs', { step: 4, steps: 13, done: false }],
     ['own-term', { step: 3, steps: 14, done: false }],
-    ['figure-2', { step: 0, done: true }],
+    ['figure-2', { step: 6, done: true }],
   ] as const)('keeps the progress in the lesson "%s"', async (name, expected) => {
     const read = parseScenario((await LESSON_LOADERS[name]()).default);
     const steps = countLessonSteps(documentOf(read).runDescription!.lesson!);

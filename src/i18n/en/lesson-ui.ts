@@ -27,6 +27,11 @@ export const enLessonUi = {
     yes: 'Yes, keep them',
     no: 'No, this lesson is new',
   },
+  earlierVersion: {
+    lessonChanged: 'This lesson has changed since you took it, so it has new questions for you.',
+    testChanged: 'This test has changed since you took it, so it has new questions for you.',
+    result: (version: string) => `Copy your result from version ${version}`,
+  },
   skipped: 'Question skipped. The run will show which answer is correct.',
   did: (action: string) => `Done: ${action}`,
   field: 'Write your answer in the text field, then press Compare with the answer.',

@@ -25,6 +25,11 @@ export const zhLessonUi: LessonWords = {
     yes: '是，保留答案',
     no: '不是，这是新的一课',
   },
+  earlierVersion: {
+    lessonChanged: '这一课在你上次学习之后有改动，所以有新的问题要回答。',
+    testChanged: '这份测验在你上次作答之后有改动，所以有新的问题要回答。',
+    result: (version) => `复制你在版本 ${version} 中的结果`,
+  },
   skipped: '已跳过这个问题。继续往下看就能知道答案。',
   did: (action) => `已执行：${action}`,
   field: '请在文本框中写下答案，然后按“对照参考答案”。',

@@ -5,7 +5,7 @@ export const isBuiltInLesson = (name: string): boolean =>
 
 /**
  * Returns the key that identifies a version of a lesson. For a built-in lesson, the key includes the version, which
- * changes only when the lesson is rewritten. For a teacher's lesson, the key is just the name, so that students keep
+ * changes only when a question changes its meaning. For a teacher's lesson, the key is just the name, so that students keep
  * their progress after a correction.
  */
 export const lessonVersionKey = (name: string, version: string | undefined): string =>

@@ -8,6 +8,9 @@ const URGENT_TEXT = '.headline-bar:not(.by-run, .by-broken)';
 
 const OPEN_FORM = '.lesson-summary details[open]';
 
+/** The form for the result of an earlier version. It is above the question, and must stay in view while it is open. */
+const OPEN_EARLIER_FORM = '.earlier-version details[open]';
+
 /** The room in px that is left around the text. */
 const MARGIN_PX = 8;
 
@@ -31,6 +34,7 @@ export function followNewText(column: HTMLDivElement): () => void {
 
 function partsToRead(column: HTMLElement): readonly Element[] {
   const waiting =
+    column.querySelector(OPEN_EARLIER_FORM) ??
     column.querySelector(URGENT_TEXT) ??
     column.querySelector('[data-open-question]')?.closest('.step');
   return waiting ? [waiting] : [...column.querySelectorAll(NEW_TEXT)];

@@ -12,6 +12,7 @@ import {
   buildLessonResult,
   UnsavedProgressWarning,
 } from '../submit-result/submit-result.js';
+import { EarlierVersionNotice } from '../submit-result/earlier-version-notice.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import {
   loadLessonProgress,
@@ -54,6 +55,9 @@ export function LessonStepContent({
   const isTestOver = isDone && lesson.test;
   return (
     <>
+      {!presenting && !inClass && (
+        <EarlierVersionNotice runDescription={runDescription} step={progress.step} />
+      )}
       <div className="step stack" ref={text}>
         {step.say !== undefined && !isTestOver && (
           <p className="premise">

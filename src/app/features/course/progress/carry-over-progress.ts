@@ -1,7 +1,5 @@
 import { findCurrentAnswerId, pairSteps, type StepIdentity } from './step-identity.js';
-import type { StoredProgress } from './stored-progress.js';
-
-const restartsOf = ({ restarts = 0 }: StoredProgress): number => restarts;
+import { restartsOf, type StoredProgress } from './stored-progress.js';
 
 /**
  * Combines the progress in this edition of a lesson (`own`) with the answers to the same questions in other editions.

@@ -11,14 +11,16 @@ import {
   versionKeyCoversLesson,
   lessonVersionKey,
 } from '../../../../teaching/scenarios/lesson-versions.js';
+import { versionsBefore } from '../../../../teaching/scenarios/earlier-versions.js';
 import { readStoredFields, writeStored } from '../../../store/util/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
+import { continueAttempt, type EarlierAttempt, type OpenedVersion } from './earlier-attempt.js';
 import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
 import { isSameWording } from './same-wording.js';
 import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
 import { countLessonSteps } from './step-lookup.js';
-import type { SavedAnswers, StoredProgress } from './stored-progress.js';
+import { restartsOf, type SavedAnswers, type StoredProgress } from './stored-progress.js';
 
 const STORAGE_KEY = 'raftarium.lessons';
 
@@ -117,7 +119,7 @@ function loadCustomProgress(runDescription: RunDescription, lesson: Lesson): Sto
   const old = all.get(name);
   if (old === undefined || editions.some(({ inherited }) => inherited !== undefined))
     return emptyProgress();
-  const migrated = 'answers' in old ? old : migrateProgress(old, currentLayout(runDescription));
+  const migrated = inCurrentFormat(old, runDescription);
   if (lesson.name !== null) return { ...migrated, inherited: 'confirmed' };
   return couldBelongTo(migrated, steps)
     ? { ...migrated, inherited: 'unconfirmed' }
@@ -132,27 +134,71 @@ export function resolveInheritedAnswers(runDescription: RunDescription, areOwn: 
 }
 
 /**
- * Loads the progress in a built-in lesson. A new version of the lesson starts at the first step. It still counts as
- * finished if the learner finished an earlier version.
+ * Loads the progress in a built-in lesson, with the answers from earlier versions that still apply. The lesson counts
+ * as finished if the learner finished any version.
  */
 function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
   const name = lessonIdOf(runDescription);
-  const legacy = findLegacyLesson(name);
+  const opened = openedVersionOf(runDescription);
   const all = loadAllProgress();
-  const inCurrentFormat = (stored: StoredProgress | LegacyProgress) =>
-    'answers' in stored ? stored : migrateProgress(stored, legacy ?? currentLayout(runDescription));
-  const key = progressKeyOf(runDescription);
-  // Progress under an old title belongs to the lesson's first version.
-  const ownProgress = Object.hasOwn(all, key) ? all[key] : undefined;
-  const stored = ownProgress ?? (key === name && legacy ? all[legacy.title] : undefined);
-  if (stored !== undefined)
-    return adaptToStepOrder(inCurrentFormat(stored), key, questionsOf(runDescription));
+  const stored = findVersionProgress(all, runDescription, runDescription.version);
+  const own = stored && adaptToStepOrder(stored, progressKeyOf(runDescription), opened.questions);
+  const progress = findEarlierAttempts(runDescription, all).reduceRight(
+    (later, attempt) => continueAttempt(later, attempt, opened),
+    own,
+  );
+  if (progress !== undefined) return progress;
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
-      versionKeyCoversLesson(stableLessonName(otherKey), name) && inCurrentFormat(other).done,
+      versionKeyCoversLesson(stableLessonName(otherKey), name) &&
+      inCurrentFormat(other, runDescription).done,
   );
   return { ...emptyProgress(), done };
 }
+
+/** Returns the progress that was saved in one version of a built-in lesson. */
+function findVersionProgress(
+  all: ProgressByLesson,
+  runDescription: RunDescription,
+  version: string | undefined,
+): StoredProgress | undefined {
+  const name = lessonIdOf(runDescription);
+  // Progress under an old title belongs to the lesson's first version.
+  const title = version === undefined ? findLegacyLesson(name)?.title : undefined;
+  const stored =
+    all[lessonVersionKey(name, version)] ?? (title === undefined ? undefined : all[title]);
+  return stored && inCurrentFormat(stored, runDescription);
+}
+
+/** Lists the learner's attempts at earlier versions of a lesson, oldest first. Starting over ends those attempts. */
+export function findEarlierAttempts(
+  runDescription: RunDescription,
+  all: ProgressByLesson = loadAllProgress(),
+): readonly EarlierAttempt[] {
+  return versionsBefore(lessonIdOf(runDescription), runDescription.version).flatMap((lesson) => {
+    const progress = findVersionProgress(all, runDescription, lesson.version);
+    const own = findVersionProgress(all, runDescription, runDescription.version);
+    if (progress === undefined || (own && restartsOf(own) > restartsOf(progress))) return [];
+    return [{ lesson, progress }];
+  });
+}
+
+export const openedVersionOf = (runDescription: RunDescription): OpenedVersion => ({
+  version: runDescription.version,
+  steps: currentLayout(runDescription).steps,
+  questions: questionsOf(runDescription),
+});
+
+const inCurrentFormat = (
+  stored: StoredProgress | LegacyProgress,
+  runDescription: RunDescription,
+): StoredProgress =>
+  'answers' in stored
+    ? stored
+    : migrateProgress(
+        stored,
+        findLegacyLesson(lessonIdOf(runDescription)) ?? currentLayout(runDescription),
+      );
 
 /** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
 export const questionsOf = ({ lesson }: RunDescription): readonly MultipleChoiceQuestion[] =>
@@ -169,8 +215,15 @@ function migrateProgress(
   { steps, asked }: LegacyLessonLayout,
 ): StoredProgress {
   const answers = asked.flatMap((at, id) => (at in first ? [[id, first[at] ?? null]] : []));
-  const done = steps > 0 && (step >= steps - 1 || steps - 1 in first);
-  return { step, began, done, answers: Object.fromEntries(answers) as SavedAnswers };
+  const last = steps - 1;
+  return {
+    step,
+    began,
+    done: steps > 0 && (step >= last || last in first),
+    answers: Object.fromEntries(answers) as SavedAnswers,
+    // The old format also has an entry for a written answer that the learner has compared.
+    ...(last in first && !asked.includes(last) && { compared: { [last]: true } }),
+  };
 }
 
 export function saveCurrentStep(runDescription: RunDescription, step: number): void {

@@ -1,4 +1,5 @@
 import type { MultipleChoiceQuestion } from '../../../../teaching/scenarios/lesson-questions.js';
+import { stepAfterAnswers } from './earlier-attempt.js';
 import { findLegacyLesson } from './legacy-progress.js';
 import type { StoredProgress } from './stored-progress.js';
 
@@ -34,7 +35,6 @@ export function adaptToStepOrder(
   if (now === undefined || before === undefined) return progress;
   const moved = now.flatMap((step, id) => (step === before[id] ? [] : [step, before[id] ?? step]));
   if (progress.step < Math.min(...moved) || progress.step > Math.max(...moved)) return progress;
-  const open = questions.findIndex(({ id }) => !(id in progress.answers));
-  if (open === -1) return progress;
-  return { ...progress, step: (questions[open - 1]?.step ?? -1) + 1 };
+  if (questions.every(({ id }) => id in progress.answers)) return progress;
+  return { ...progress, step: stepAfterAnswers(progress.answers, questions) };
 }

@@ -35,3 +35,5 @@ export interface StoredProgress {
 }
 
 export type SavedAnswers = Readonly<Record<number, number | null>>;
+
+export const restartsOf = ({ restarts = 0 }: StoredProgress): number => restarts;

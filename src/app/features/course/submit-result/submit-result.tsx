@@ -19,12 +19,22 @@ import {
   lessonIdOf,
   loadLessonProgress,
 } from '../progress/progress-storage.js';
+import type { StoredProgress } from '../progress/stored-progress.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import './submit-result.css';
 
 /** Limits for the text of a question or an answer in a result line. */
 const MAX_TEXT_LENGTH = 100;
 const MAX_FREE_TEXT_LENGTH = 500;
+
+/** How long ago an attempt began, and how often the student started over before it. */
+export const effortOf = ({
+  began,
+  restarts,
+}: StoredProgress): Pick<LessonResult, 'minutes' | 'restarts'> => ({
+  minutes: Math.ceil((Date.now() - began) / 60_000),
+  ...(restarts !== undefined && { restarts }),
+});
 
 /**
  * Builds the result that a student submits for a lesson or test. It has the ids of the student's answer and the correct
@@ -35,7 +45,7 @@ export function buildLessonResult(
   runDescription: RunDescription,
   localize: (wording: LocalizedText) => string,
 ): Omit<LessonResult, 'studentName' | 'word' | 'run' | 'at'> {
-  const { began, wrote = {}, restarts } = loadLessonProgress(runDescription);
+  const progress = loadLessonProgress(runDescription);
   const firstAnswers: (number | null)[] = [];
   const correctAnswers: (number | null)[] = [];
   const texts: (QuestionAndAnswer | null)[] = [];
@@ -53,8 +63,7 @@ export function buildLessonResult(
     // The arrays are indexed by question id, so fill the holes left by deleted questions with null.
     firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
-    minutes: Math.ceil((Date.now() - began) / 60_000),
-    ...(restarts !== undefined && { restarts }),
+    ...effortOf(progress),
     ...(runDescription.version !== undefined && { version: runDescription.version }),
     ...(!isBuiltInLesson(about) && {
       version: versionOf(runDescription),
@@ -65,7 +74,12 @@ export function buildLessonResult(
         .flatMap(({ points, ask = '' }, step) =>
           points === undefined
             ? []
-            : [[truncated(ask), wrote[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? ''] as const],
+            : [
+                [
+                  truncated(ask),
+                  progress.wrote?.[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? '',
+                ] as const,
+              ],
         ),
     }),
   };
@@ -99,12 +113,15 @@ export function SubmitResultForm({
   result,
   student,
   isFolded = false,
+  title,
 }: {
   readonly result: Omit<LessonResult, 'studentName' | 'word'>;
   /** The student's name, if the result depends on it, as in a log exercise. The form then has no name field. */
   readonly student?: string;
   /** Keeps the form closed at first, even for a teacher's own lesson. */
   readonly isFolded?: boolean;
+  /** Replaces the usual heading. */
+  readonly title?: string;
 }) {
   const words = useLessonWords().submit;
   return (
@@ -119,7 +136,7 @@ export function SubmitResultForm({
         ref={keepInView}
         open={!isFolded && result.version !== undefined && !isBuiltInLesson(result.about)}
       >
-        <summary>{words.title}</summary>
+        <summary>{title ?? words.title}</summary>
         <CopyResultForm result={result} student={student} />
       </details>
     </>

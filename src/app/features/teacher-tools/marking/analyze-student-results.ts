@@ -4,6 +4,7 @@ import type { LogFigureRow } from '../../../../teaching/scenarios/lesson-steps.j
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { listLessonQuestions } from '../../../../teaching/scenarios/lesson-questions.js';
 import { lessonVersionKey } from '../../../../teaching/scenarios/lesson-versions.js';
+import { versionForMarking } from '../../../../teaching/scenarios/earlier-versions.js';
 import earlierQuestions from '../../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult } from '../../../../formats/lesson-result.js';
 import type { ReplayedChallengeSolution } from '../../../../formats/challenge-solution.js';
@@ -42,9 +43,20 @@ export interface NumberedSubmission extends CheckedSubmission {
   readonly countWithName: number;
 }
 
-/** Identifies one version of a lesson, challenge or exercise. */
-export const assignmentKeyOf = ({ about, version = '' }: LessonResult): string =>
-  JSON.stringify([stableLessonName(about), version].map(normalizeName));
+/** The name and version under which a result is marked. Versions of a lesson with the same questions count as one. */
+function assignmentOf({
+  about,
+  version,
+  run,
+}: LessonResult): readonly [name: string, version: string | undefined] {
+  const name = stableLessonName(about);
+  // A challenge may have the name of a lesson.
+  return [name, run === null ? versionForMarking(name, version) : version];
+}
+
+/** Identifies a lesson, challenge or exercise with one set of questions. */
+export const assignmentKeyOf = (result: LessonResult): string =>
+  JSON.stringify(assignmentOf(result).map((part = '') => normalizeName(part)));
 
 /**
  * Numbers the submissions under each name. All of them are kept, because two students can have the same name. A line
@@ -128,13 +140,15 @@ const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
 
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
-  { about, firstAnswers, correctAnswers, version, answerTexts, wrote = [] }: LessonResult,
+  result: LessonResult,
   runDescription: RunDescription | undefined,
   localize: (wording: LocalizedText) => string,
   words: FallbackWords,
 ): readonly QuestionAndAnswerText[] {
+  const { firstAnswers, correctAnswers, answerTexts, wrote = [] } = result;
+  const [about, version] = assignmentOf(result);
   const questions: readonly QuestionTexts[] =
-    EARLIER_QUESTIONS.get(lessonVersionKey(stableLessonName(about), version)) ??
+    EARLIER_QUESTIONS.get(lessonVersionKey(about, version)) ??
     (runDescription?.lesson === undefined ? [] : listLessonQuestions(runDescription.lesson));
   const choices = correctAnswers.flatMap((correct, id) => {
     const given = firstAnswers[id] ?? null;

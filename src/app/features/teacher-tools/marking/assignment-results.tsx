@@ -1,12 +1,14 @@
 import { mean } from 'd3';
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';
-import { scoreLessonResult } from '../../../../formats/lesson-result.js';
+import { scoreLessonResult, type LessonResult } from '../../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../../i18n/catalogs/log-exercise.js';
+import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
+import { stableLessonName } from '../../course/progress/legacy-progress.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
 import { countWrongAnswers } from './class-summary.js';
 import { SaveCsvButton } from './save-csv-button.js';
@@ -14,6 +16,12 @@ import type { ResultRow } from './use-result-rows.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 const MAX_WRONG_ANSWERS = 5;
+
+function shownVersionOf({ about, version, exercise, run }: LessonResult): string | undefined {
+  // The heading of an exercise already identifies its version.
+  if (exercise !== undefined) return undefined;
+  return run === null ? versionLabelOf(stableLessonName(about), version) : version;
+}
 
 /** One assignment: how many results were handed in, the common wrong answers, and a row for each result. */
 export function AssignmentResults({
@@ -28,12 +36,13 @@ export function AssignmentResults({
   const questions = Math.max(...scores.map((score) => score.questions));
   const average = mean(scores, ({ right }) => right) ?? 0;
   const wrongAnswers = countWrongAnswers(rows.flatMap(({ answers }) => answers));
-  const { version, exercise } = rows[0]?.result ?? {};
+  const versions = [
+    ...new Set(rows.flatMap(({ result }) => shownVersionOf(result) ?? [])),
+  ].toSorted();
   const facts = [
     words.handedIn(rows.length),
     questions > 0 && words.average(average.toFixed(1), questions),
-    // Omit the version for an exercise, because the exercise's heading already identifies the version.
-    version !== undefined && exercise === undefined && words.versionName(version),
+    ...versions.map(words.versionName),
   ];
   // Show the column for code words only if a result has one. Only earlier releases asked students for a code word.
   const hasCodeWord = rows.some(({ result }) => result.word !== '');

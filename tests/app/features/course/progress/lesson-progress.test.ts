@@ -301,46 +301,60 @@ describe('A class with results of both versions of test B', { tags: 'slow' }, ()
   });
 });
 
-describe('Lesson 1, which had 13 steps in its first version', () => {
-  const runDescription = readLesson('lessons/one-two');
-  const title = 'One server, two servers';
+describe.each([
+  ['one-two', 'One server, two servers'],
+  ['two-leaders', 'The leader is cut off'],
+])('The lesson %s, whose versions ask the same questions', (name, title) => {
+  it('has the results of both versions in one table, with the same columns and texts', async () => {
+    const page = await loadPageWith('{}');
+    const runDescription = readLesson(`lessons/${name}`);
+    const answers = { firstAnswers: [0, 0], correctAnswers: [1, 0] };
+    const results = [{ about: title }, { about: name }, { about: name, version: '2' }].map(
+      (one) => ({ ...one, ...answers, minutes: 5, studentName: 'Ada', word: '', run: null }),
+    );
+    const described = results.map((one) =>
+      page.describeAnswers(one, runDescription, english, { question: String, answer: String }),
+    );
+    expect(new Set(results.map(page.assignmentKeyOf)).size).toBe(1);
+    expect(described).toEqual([described[2], described[2], described[2]]);
+  });
+});
 
-  it.each([
-    [{ 'one-two': { step: 12, began: 1, done: true, answers: { 0: 1 } } }, true],
-    [{ 'one-two': { step: 10, began: 1, done: false, answers: { 0: 1 } } }, false],
-    [{ [title]: { step: 12, began: 1, first: { 2: 1 } } }, true],
-    [{ [title]: { step: 10, began: 1, first: { 2: 1 } } }, false],
-  ])('opens at its first step and stays marked as finished with %j', async (storage, done) => {
-    const page = await loadPageWith(JSON.stringify(storage));
-    expect(page.loadLessonProgress(runDescription)).toMatchObject({ step: 0, done });
+describe('A learner with progress under both keys of lesson 6', () => {
+  const runDescription = readLesson('lessons/two-leaders');
+  const earlier = { step: 4, began: 1, done: false, answers: { 0: 1, 1: 1, 2: 1 }, restarts: 2 };
+  const loadPageWithBoth = (later: object) =>
+    loadPageWith(
+      JSON.stringify({
+        'two-leaders': earlier,
+        'two-leaders@2': { began: 2, done: false, ...later },
+      }),
+    );
+
+  it('continues the earlier attempt if the later one has no answers', async () => {
+    const page = await loadPageWithBoth({ step: 0, answers: {} });
+    expect(page.loadLessonProgress(runDescription)).toEqual(earlier);
   });
 
-  it.each(['one-two', title])('shows the old questions for a result about “%s”', async (about) => {
-    const page = await loadPageWith('{}');
-    const { buildLessonResult } =
-      await import('../../../../../src/app/features/course/submit-result/submit-result.js');
-    const { version: _, ...unversioned } = buildLessonResult(runDescription, english);
-    const old = {
-      ...unversioned,
-      about,
-      firstAnswers: [1, 1, 1, 1],
-      studentName: 'Ada',
-      word: '',
-      run: null,
-    };
-    const described = page.describeAnswers(old, runDescription, english, {
-      question: String,
-      answer: String,
+  it('keeps the place and the answers of the later attempt, and gains the other answers', async () => {
+    const page = await loadPageWithBoth({ step: 1, answers: { 0: 0 } });
+    expect(page.loadLessonProgress(runDescription)).toMatchObject({
+      step: 1,
+      answers: { 0: 0, 1: 1, 2: 1 },
     });
-    expect(described.map(({ isRight }) => isRight)).toEqual([true, true, false, true]);
-    expect(described[2]?.answer).toBe('x is 2');
+  });
+
+  it('clears the answers of both by starting over', async () => {
+    const page = await loadPageWithBoth({ step: 1, answers: { 0: 0 } });
+    page.resetLessonProgress(runDescription);
+    const { step, answers, restarts } = page.loadLessonProgress(runDescription);
+    expect([step, answers, restarts]).toEqual([0, {}, 3]);
   });
 });
 
 describe.each([
   ['leader', 'Choosing a leader', 7, 1, 'No, the waits are too similar'],
   ['leader-dies', 'The leader crashes', 2, 0, 'Ask for the value of x'],
-  ['two-leaders', 'The leader is cut off', 5, 1, 'Yes, with S3 it counts three copies'],
   ['five-logs', 'Five logs become one', 1, 1, 'No, logs have no gaps'],
   ['figure-2', 'figure-2', 2, 2, 'S1, the leader'],
 ])('The lesson %s, whose questions were changed', (name, title, id, key, text) => {
