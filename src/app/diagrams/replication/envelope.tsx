@@ -6,7 +6,8 @@ const SIGN_PATHS: Readonly<Record<MessageSign, string>> = {
   tick: 'M-6,0L-3,3.5L3.5,-3.5',
   cross: 'M-5,-3.5L2,3.5M2,-3.5L-5,3.5',
   heartbeat: 'M1,0h0.1',
-  content: 'M-3,-4V4M1.5,-4V4M6,-4V4',
+  // One sign stands for any number of entries, so it must have no parts that could be counted.
+  content: 'M-2,0H6M2,-4V4',
   question: 'M-1,-2.5C-1,-6 4.5,-6 4.5,-2.7C4.5,-0.5 1.7,-0.8 1.7,1.5M1.7,4.6v0.1',
 };
 
