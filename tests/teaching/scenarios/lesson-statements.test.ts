@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { latestWriteLabel } from '../../../src/app/diagrams/stage/latest-write.js';
-import { nextMoment } from '../../../src/core/history/moment.js';
+import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { findPartitionGroups } from '../../../src/core/simulation/partition-groups.js';
@@ -9,8 +9,8 @@ import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-r
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { termsOf } from '../../support/nodes.js';
 
-/** The moment at the end of each step. Tests count the steps from 0. */
-function stepEndsOf(name: string) {
+/** The moment at which each step begins or ends. Tests count the steps from 0. */
+function stepMomentsOf(name: string, edge: 'begins' | 'ends'): readonly Moment[] {
   const read = parseScenario(
     JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
   );
@@ -18,12 +18,14 @@ function stepEndsOf(name: string) {
   return read.value.runDescription!.lesson!.parts.flatMap((part) => {
     const { run } = SavedRunReplayer.of(part.run);
     let moment = run.at(0, 0);
-    return computeStepRanges(part).map(({ ends }) => {
-      while (moment.world.events < ends) moment = run.next(0, moment);
+    return computeStepRanges(part).map((range) => {
+      while (moment.world.events < range[edge]) moment = run.next(0, moment);
       return moment;
     });
   });
 }
+
+const stepEndsOf = (name: string): readonly Moment[] => stepMomentsOf(name, 'ends');
 
 it('The lesson on majorities asks for two of them among five connected servers', () => {
   const { servers, cuts } = stepEndsOf('majority')[5]!.world;
@@ -68,6 +70,32 @@ describe('The lesson on five logs', () => {
       { nextIndex: { S1: 2 } },
     ]);
     expect(termsOf(nodesAt(4)[2]!.log)).toEqual([1, 2, 4]);
+  });
+
+  it('sends each follower a request with only x = 3', () => {
+    expect(ends[0]!.world.exchanges.filter(({ from }) => from === 'S1')).toMatchObject(
+      ['S2', 'S3'].map((to) => ({ to, request: { entries: [{ command: 'SET x = 3' }] } })),
+    );
+  });
+
+  it('asks about the first check while only checks are in flight, and no server knows of a commit', () => {
+    const { exchanges, servers } = stepMomentsOf('five-logs', 'begins')[3]!.world;
+    expect(exchanges).toMatchObject(
+      Array.from({ length: 4 }, () => ({ reply: null, request: { entries: [] } })),
+    );
+    expect(servers.map(({ node }) => node.commitIndex)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  it('sends entry 3 to all four followers after their rejections', () => {
+    expect(ends[3]!.world.exchanges.map(({ request }) => request)).toMatchObject(
+      Array.from({ length: 4 }, () => ({ prevLogIndex: 2, entries: [{ command: 'SET c = 4' }] })),
+    );
+  });
+
+  it('ends the repair with five equal logs, before S2 could count the copies of an older entry', () => {
+    const nodes = nodesAt(5);
+    for (const { log } of nodes) expect([...log]).toEqual([...nodesAt(3)[1]!.log]);
+    expect(nodes[1]!.leadership?.matchIndex).toEqual({ S1: 0, S3: 3, S4: 0, S5: 0 });
   });
 
   it('raises matchIndex only when the reply arrives', () => {
