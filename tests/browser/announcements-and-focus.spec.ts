@@ -5,12 +5,13 @@ import { factPattern, situationPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test('A screen reader hears each lesson step, its answers and the feedback, each of them once', async ({
+  app,
   page,
 }) => {
   await page.goto('/lesson/write/');
   const card = page.locator('.lesson-card');
   const next = page.locator('.lesson-controls .primary');
-  const liveRegion = page.getByRole('status').first();
+  const liveRegion = app.announcements.last();
   const step = await card.locator('.step p').innerText();
   await expect(liveRegion).toHaveText(step);
   await next.press('Enter');
@@ -26,11 +27,63 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
   await page.keyboard.press('Tab');
   await expect(card.locator('.answers button').first()).toBeFocused();
   await page.keyboard.press('1');
-  await expect(liveRegion).toContainText(
-    await card.locator('.answer-feedback p').first().innerText(),
-  );
-  await expect(liveRegion).not.toContainText(question);
+  const feedback = await card.locator('.answer-feedback p').first().innerText();
+  await expect(app.announcements.filter({ hasText: feedback })).toHaveCount(1);
+  await expect(app.announcements.filter({ hasText: feedback })).not.toContainText(question);
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeFocused();
+});
+
+test('A screen reader that lags behind the page still finds the feedback to an answer', async ({
+  app,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await app.open('/lesson/five-logs/');
+  const liveRegion = page.getByRole('status').first();
+  // An atomic region would be read in full for each announcement.
+  await expect(liveRegion).toHaveAttribute('aria-atomic', 'false');
+  const { right, wrong } = words.lesson.verdicts;
+  const { correction } = words.lesson;
+  for (const [key, openings] of [
+    ['1', [wrong, correction]],
+    ['1', [right]],
+    ['1', [wrong, correction]],
+    ['PageDown', [correction]],
+  ] as const) {
+    await expect(app.announcements.last()).toContainText(words.lesson.pressTab);
+    await page.keyboard.press(key);
+    const next = page.locator('.lesson-controls .primary');
+    await expect(next).toBeVisible();
+    await expect(app.announcements.last()).toContainText(
+      await page.locator('.answer-feedback p, .step .seen').last().innerText(),
+    );
+    const feedback = page.locator('.answer-feedback p');
+    await expect(feedback).toContainText([...openings]);
+    for (const text of await feedback.allInnerTexts())
+      await expect(app.announcements.filter({ hasText: text })).toHaveCount(1);
+    await next.press('Enter');
+  }
+});
+
+test('A repeated announcement differs from the previous one by a space', async ({ app, page }) => {
+  await app.open('/lesson/five-logs/');
+  await expect(app.announcements.last()).toContainText(words.lesson.pressTab);
+  for (const ending of ['', '\u00A0']) {
+    await page.locator('.answers').press('Space');
+    await expect(app.announcements.last()).toHaveJSProperty(
+      'textContent',
+      enAnnouncements.asks + ending,
+    );
+  }
+});
+
+test('Old announcements are removed from the live region', async ({ app, page }) => {
+  await page.clock.install();
+  await app.open('/lesson/five-logs/');
+  await expect(app.announcements.last()).toContainText(words.lesson.pressTab);
+  await page.clock.fastForward('01:00');
+  await page.keyboard.press('2');
+  await expect(app.announcements.first()).toContainText(words.lesson.verdicts.right);
 });
 
 test('A step is announced even when the headline is hidden', async ({ app, page }) => {
@@ -54,7 +107,7 @@ test('The focus moves from a delivered message to its server, into the server’
   await expect(page.locator('[data-node]:focus')).toHaveCount(1);
   await app.node('S2').press('Enter');
   await expect(page.locator('.selection-menu')).toBeFocused();
-  await expect(page.getByRole('status').first()).toHaveText(/S2, [^.]*$/);
+  await expect(app.announcements.last()).toHaveText(/S2, [^.]*$/);
   await page.keyboard.press('Tab');
   await expect(app.selectionAction('crash')).toBeFocused();
   await app.selectionAction('freeze').press('Enter');

@@ -165,7 +165,7 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   await app.openScenario(words.scenarios.descriptions['split-vote'].title);
   await page.evaluate('raftarium.pause()');
   await app.seek(0);
-  const liveRegion = page.getByRole('status').first();
+  const liveRegion = app.announcements.last();
   const announcements = new Set<string>();
   for (let step = 0; step < 16; step++) {
     await app.step();

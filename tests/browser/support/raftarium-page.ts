@@ -40,6 +40,8 @@ export class RaftariumPage {
   readonly headline: Locator;
   /** The headline with its explanation, or anything that replaces it. */
   readonly headlineRegion: Locator;
+  /** The recent announcements for screen readers, oldest first. */
+  readonly announcements: Locator;
   readonly clock: Locator;
   /** Opens the speed menu. */
   readonly speedButton: Locator;
@@ -67,6 +69,7 @@ export class RaftariumPage {
     this.page = page;
     this.headline = page.getByRole('heading', { level: 1 });
     this.headlineRegion = page.getByRole('region', { name: headline.label });
+    this.announcements = page.getByRole('status').first().locator('p');
     this.clock = page.getByRole('timer', { name: playback.time });
     this.speedButton = page.getByRole('button', { name: new RegExp(`^${playback.speed} `) });
     this.playButton = page.getByRole('button', { name: playback.play, exact: true });
