@@ -86,6 +86,18 @@ test('Old announcements are removed from the live region', async ({ app, page })
   await expect(app.announcements.first()).toContainText(words.lesson.verdicts.right);
 });
 
+test('A log’s row is read with its terms, but not before a lesson has introduced terms', async ({
+  app,
+  page,
+}) => {
+  const rows = page.getByRole('listitem', { name: words.page.log.termOfEntries(1, 2, 1) });
+  await app.open('/lesson/five-logs/');
+  await expect(rows).toHaveCount(2);
+  await app.open('/lesson/majority/');
+  await expect(app.cluster).toBeVisible();
+  await expect(app.logRow('S1')).toHaveCount(0);
+});
+
 test('A step is announced even when the headline is hidden', async ({ app, page }) => {
   for (const address of ['/lesson/one-two/', '/scenario/replication/?parts=stage,log&play=no']) {
     await app.open(address);

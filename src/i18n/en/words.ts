@@ -299,8 +299,10 @@ export const en = {
     deleted: 'deleted',
     contentsUnknown: 'The file does not say what is in the logs.',
     cutOff: 'cut off',
-    row: (id: string, role: string, entries: number, isCutOff?: boolean) =>
-      `${id}, ${role}${isCutOff ? ', cut off' : ''}: ${entries || 'no'} ${entries === 1 ? 'entry' : 'entries'}`,
+    row: (id: string, role: string, entries: number, terms: readonly string[], isCutOff: boolean) =>
+      `${id}, ${role}${isCutOff ? ', cut off' : ''}: ${entries === 0 ? 'no entries' : `${entries} ${entries === 1 ? 'entry' : 'entries'}; ${terms.join(', ')}`}`,
+    termOfEntries: (from: number, to: number, term: number | null) =>
+      `${from === to ? `entry ${from}` : `entries ${from} to ${to}`} from ${term === null ? 'an unknown term' : `term ${term}`}`,
     committedUpTo: (index: number) =>
       index === 0 ? 'knows of no commit' : `committed up to ${index}`,
     /** Labels a log entry with its server, for screen reader users, who cannot see its row. */

@@ -280,8 +280,10 @@ export const zh: Words = {
     deleted: '已删除',
     contentsUnknown: '文件中没有日志内容。',
     cutOff: '被隔离',
-    row: (id, role, entries, isCutOff) =>
-      `${id}，${role}${isCutOff ? '，被隔离' : ''}：${entries === 0 ? '没有条目' : `${entries} 个条目`}`,
+    row: (id, role, entries, terms, isCutOff) =>
+      `${id}，${role}${isCutOff ? '，被隔离' : ''}：${entries === 0 ? '没有条目' : `${entries} 个条目；${terms.join('，')}`}`,
+    termOfEntries: (from, to, term) =>
+      `条目 ${from === to ? from : `${from} 到 ${to}`} ${term === null ? '的任期未知' : `来自任期 ${term}`}`,
     committedUpTo: (index) => (index === 0 ? '还不知道有条目已提交' : `已提交到索引 ${index}`),
     cellOf: (node, cell) => `${node}，${cell}`,
     cell: (index, command, term, state) => `索引 ${index}：${command}，任期 ${term}，${state}`,

@@ -1,11 +1,8 @@
+import { logRowLabel } from '../../../src/app/diagrams/log/log-row-label.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import {
-  isServerRunning,
-  roleOrStatusOf,
-  type RaftServer,
-} from '../../../src/core/server/raft-server.js';
+import { isServerRunning, type RaftServer } from '../../../src/core/server/raft-server.js';
 import {
   differOnlyInAnimatedParts,
   REDRAW_INTERVAL_MS,
@@ -115,10 +112,9 @@ function mismatchesAt(
       );
   };
   for (const [i, server] of moment.world.servers.entries()) {
-    const { id, node } = server;
-    const role = en.roles[roleOrStatusOf(server)];
+    const { node } = server;
     check('disc', frame.nodes[i], [nodeAriaLabel(server, en)]);
-    check('log', frame.logs[i], [en.log.row(id, role, node.log.length)]);
+    check('log', frame.logs[i], [logRowLabel(server, false, en)]);
     const commit = isServerRunning(server) ? en.log.committedUpTo(node.commitIndex) : '';
     check('commit', frame.commits[i], [commit]);
     const possible = later.flatMap((one, at) => {

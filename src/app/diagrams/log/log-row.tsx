@@ -18,6 +18,7 @@ import { AppliedValues } from './applied-values.js';
 import { MemoryOnlyFrame } from './disk-marks.js';
 import type { LessonAids } from './lesson-aids.js';
 import { indexRangePixelBounds, type IndexRange } from './log-columns.js';
+import { logRowLabel } from './log-row-label.js';
 import type { LogRowProps } from './log-row-props.js';
 import { LogEntries } from './log-entries.js';
 import {
@@ -95,7 +96,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       onClick={offerActions}
       ref={motion}
       className={`log-row ${role} ${classes.filter(Boolean).join(' ')}`}
-      aria-label={words.log.row(id, roleNameOf(server, words), log.length - log.start, isCutOff)}
+      aria-label={logRowLabel(server, isCutOff, words)}
     >
       <RowHeading
         {...{ server, isCutOff, memoryOnly, introducesLogs, hasValueColumn }}
