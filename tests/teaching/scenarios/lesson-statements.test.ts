@@ -50,6 +50,13 @@ describe('The lesson on elections', () => {
   });
 });
 
+it('The lesson on a crash starts with three votes for S1, and marks x = 2 as committed only with the read', () => {
+  const nodes = stepEndsOf('leader-dies').map(({ world }) => world.servers.map(({ node }) => node));
+  expect(nodes[0]!.map(({ votedFor }) => votedFor)).toEqual(['S1', 'S1', 'S1']);
+  expect([nodes[3]![2]!.commitIndex, nodes[4]![2]!.commitIndex]).toEqual([1, 3]);
+  expect(termsOf(nodes[4]![2]!.log)).toEqual([1, 1, 2]);
+});
+
 it('The lesson on a write sets x first on the leader, and then on all three', () => {
   const ends = stepEndsOf('write');
   const valuesAt = (step: number) =>
