@@ -17,7 +17,7 @@ const points: Readonly<Record<ShortPathLessonName, SummaryPoint>> = {
   },
   write: {
     topic: 'A write',
-    text: 'The leader adds an entry to its log and copies it to the followers. Once a majority has the entry, it is committed, and the leader replies.',
+    text: 'The leader adds an entry to its log. Once it has copied the entry to a majority, in the same term, the entry is committed, and the leader replies.',
   },
   'leader-dies': {
     topic: 'A crash',
@@ -38,7 +38,7 @@ export const enShortPathSummary = {
   title: 'You now know the core of Raft.',
   points,
   leftOut:
-    'The full course adds what a server must keep on disk, when entries from older terms are committed, and the names in the Raft paper. The test asks about those, too.',
+    'The full course adds what a server must keep on disk, why entries from older terms need care, and the names in the Raft paper. The test asks about those, too.',
   course: 'See the full course',
   freePlay: 'Play with a cluster',
   test: 'Take the test',

@@ -13,7 +13,7 @@ export const zhShortPathSummary: ShortPathSummaryWords = {
     },
     write: {
       topic: '写入',
-      text: '领导者把条目追加到自己的日志，再复制给跟随者。多数派存有这个条目后，条目就已提交，领导者随后应答客户端。',
+      text: '领导者把条目追加到自己的日志。在同一任期内把它复制到多数派后，条目就已提交，领导者随后应答客户端。',
     },
     'leader-dies': {
       topic: '宕机',
@@ -29,7 +29,7 @@ export const zhShortPathSummary: ShortPathSummaryWords = {
     },
   },
   leftOut:
-    '完整课程还会讲磁盘上必须保存什么、旧任期的条目何时提交，以及 Raft 论文中的名称。测验也会问到这些内容。',
+    '完整课程还会讲磁盘上必须保存什么、为什么旧任期的条目要特别对待，以及 Raft 论文中的名称。测验也会问到这些内容。',
   course: '查看完整课程',
   freePlay: '自己操作集群',
   test: '参加测验',

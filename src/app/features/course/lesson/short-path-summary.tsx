@@ -25,23 +25,17 @@ export function ShortPathSummarySheet(): Markup {
           </li>
         ))}
       </ol>
-      <footer className="stack">
-        <p>{words.leftOut}</p>
-        <div className="row">
-          <button
-            type="button"
-            className="primary"
-            onClick={() => raftarium.toggleSheet('lessons')}
-          >
-            {words.course} <ArrowRight size="1em" aria-hidden="true" />
-          </button>
-          <button type="button" onClick={playFreely}>
-            {words.freePlay}
-          </button>
-          <button type="button" onClick={() => void openLessonByName(raftarium, 'test-a')}>
-            {words.test}
-          </button>
-        </div>
+      <p>{words.leftOut}</p>
+      <footer className="row">
+        <button type="button" className="primary" onClick={() => raftarium.toggleSheet('lessons')}>
+          {words.course} <ArrowRight size="1em" aria-hidden="true" />
+        </button>
+        <button type="button" onClick={playFreely}>
+          {words.freePlay}
+        </button>
+        <button type="button" onClick={() => void openLessonByName(raftarium, 'test-a')}>
+          {words.test}
+        </button>
       </footer>
     </div>
   );
