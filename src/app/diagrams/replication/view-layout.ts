@@ -1,6 +1,6 @@
 /*
- * Divides the view's height. The logs come first: the key and the strip shrink until the rows have their room, and
- * everything grows if there is room to spare. The result does not depend on the run, so the rows never move.
+ * Divides the view's height. The logs come first: the key and the strip shrink until the rows have their room. Spare
+ * room becomes margin, and then everything grows. The result does not depend on the run, so the rows never move.
  */
 import type { CSSProperties } from 'react';
 
@@ -82,8 +82,12 @@ const NARROW_FORMS: readonly Form[] = [
 const NARROW_REM = 51;
 /** The view grows only while it keeps a projector's width in em, and rows of this height. */
 const GROWTH = { max: 1.6, minWidthEm: 58, rowEm: 3.3 } as const;
+/** The strip has a margin at its top, at its bottom and below it. These take half of the spare height, up to a limit. */
+const MARGINS = { count: 3, share: 0.5, maxRem: 0.75 } as const;
 /** Higher rows would only move the logs apart. */
 const MAX_ROW_EM = 4.2;
+/** Margins never make a row lower than this, because its cells could then lose their second line. */
+const TWO_LINE_ROW_EM = 2.2;
 /** The room under the last row for its triangle, in em. */
 const FOOT_EM = 0.1;
 
@@ -91,6 +95,8 @@ export interface ViewLayout {
   readonly form: Form;
   readonly isNarrow: boolean;
   readonly scale: number;
+  /** The height of each of the strip's margins, in rem. */
+  readonly margin: number;
 }
 
 const heightOf = (parts: PartHeights, servers: number, row: number): number =>
@@ -111,15 +117,26 @@ export function layOutView(width: number, height: number, servers: number): View
     (isNarrow ? NARROW_FORMS : WIDE_FORMS).find(
       (one) => width === 0 || heightOf(one, servers, one.minRow) <= height,
     ) ?? LOGS_ALONE;
-  const room = Math.min(width / GROWTH.minWidthEm, height / heightOf(form, servers, GROWTH.rowEm));
-  return { form, isNarrow, scale: Math.max(1, Math.min(GROWTH.max, Math.floor(room * 20) / 20)) };
+  const spare =
+    form.name === 'full' ? Math.max(0, height - heightOf(form, servers, TWO_LINE_ROW_EM)) : 0;
+  const margin = Math.min(MARGINS.maxRem, (spare * MARGINS.share) / MARGINS.count);
+  const room = Math.min(
+    width / GROWTH.minWidthEm,
+    (height - MARGINS.count * margin) / heightOf(form, servers, GROWTH.rowEm),
+  );
+  const scale = Math.max(1, Math.min(GROWTH.max, Math.floor(room * 20) / 20));
+  return { form, isNarrow, scale, margin };
 }
 
-export function viewCssVariables({ form, scale }: ViewLayout, servers: number): CSSProperties {
+export function viewCssVariables(
+  { form, scale, margin }: ViewLayout,
+  servers: number,
+): CSSProperties {
   const { name: _, minRow: __, ...parts } = form;
   const heights = Object.entries({ ...parts, rows: servers * MAX_ROW_EM + FOOT_EM });
   return {
     '--scale': scale,
+    '--strip-margin': `${margin}rem`,
     ...Object.fromEntries(heights.map(([part, em]) => [`--${part}-height`, `${em * scale}rem`])),
   };
 }
