@@ -47,6 +47,7 @@ export const enClusterSetup = {
   electionTimeout: 'Election timeout',
   heartbeat: 'Heartbeat every',
   latency: 'A message takes',
+  replication: 'Log replication',
   entriesPerRequest: 'Entries per request',
   atMost: 'at most',
   seed: 'Random seed',

@@ -31,6 +31,7 @@ export const zhClusterSetup: ClusterSetupWords = {
   electionTimeout: '选举超时',
   heartbeat: '心跳间隔',
   latency: '消息单程耗时',
+  replication: '日志复制',
   entriesPerRequest: '每个请求的条目数',
   atMost: '最多',
   seed: '随机种子',

@@ -106,6 +106,7 @@ export function TimingFields({
         <p className="warning">{words.heartbeatTooSlow}</p>
       )}
       {children}
+      <h2 className="section-title">{words.replication}</h2>
       <Setting name={words.entriesPerRequest}>
         {words.atMost}
         <NumberInput
