@@ -91,7 +91,7 @@ const formsOf = (exchange: Exchange, showsTermsAlone = false) =>
 const textsOf = (...args: Parameters<typeof formsOf>) =>
   formsOf(...args).map((form) => {
     if (form.kind === 'entries') return form.entries.map(({ text }) => text).join();
-    return form.kind === 'words' ? form.text : form.sign;
+    return form.kind === 'words' ? `${form.sign} ${form.text}` : form.sign;
   });
 
 describe('A message on a track', () => {
@@ -101,12 +101,12 @@ describe('A message on a track', () => {
     ['a recorded request', append(1, undefined, -1, -1), ['?', 'entry ?', 'content']],
     ['a heartbeat', append(0), ['heartbeat']],
     ['the reply to a heartbeat', append(0, true), ['tick']],
-    ['the rejection of a heartbeat', append(0, false), ['✗ words', 'cross']],
-    ['a confirmation', append(1, true), ['✓ words', 'tick']],
+    ['the rejection of a heartbeat', append(0, false), ['cross words', 'cross']],
+    ['a confirmation', append(1, true), ['tick words', 'tick']],
     [
       'a request for a vote',
       { path: '/request_vote', request: { candidateId: 'S1' }, reply: null } as Exchange,
-      ['words', 'question'],
+      ['question words', 'question'],
     ],
   ])('has these forms if it is %s', (_, exchange, texts) => {
     expect(textsOf(exchange)).toEqual(texts);

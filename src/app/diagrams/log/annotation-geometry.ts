@@ -60,12 +60,7 @@ export interface PlacedHighlight {
 
 /** The most comparisons at one log index that are drawn individually. Any more are drawn as a single yellow column. */
 const MAX_JOINED_CHECKS = 3;
-/**
- * The minimum cell width for a badge at the side, in em. In a narrower cell it would cover the text, so it moves to the
- * corner.
- */
-export const SIDE_BADGE_MIN_CELL_WIDTH_EM = 5;
-const BADGE_RADIUS_EM = { side: 0.48, corner: 0.46, least: 0.36, dot: 0.22 } as const;
+const BADGE_RADIUS_EM = { most: 0.46, least: 0.36, dot: 0.22 } as const;
 const [BALLOT_WIDTH_EM, EMPTY_LOG_WIDTH_EM] = [2.1, 1.3];
 /** How far a yellow background extends above and below its cell, in px, if the rows are far enough apart. */
 const SPOT_MARGIN_PX = 3;
@@ -103,20 +98,13 @@ const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
   y: y + height / 2,
 });
 
-function badgeAt(
-  box: Box,
-  sign: CheckSymbolBadge['sign'],
-  { em, rows }: LogGeometry,
-): CheckSymbolBadge {
+/** A tick or a cross is at the corner of its box, where it covers no text. */
+function badgeAt(box: Box, sign: CheckSymbolBadge['sign'], { em }: LogGeometry): CheckSymbolBadge {
   const point = rightMiddleOf(box);
   if (sign === 'dot') return { ...point, sign, radius: BADGE_RADIUS_EM.dot * em };
-  // Put the badge at the side only in a tall, wide cell. In a short row, a long name or a deleted entry can reach that
-  // edge.
-  if (rows.isTall && box.width >= SIDE_BADGE_MIN_CELL_WIDTH_EM * em)
-    return { ...point, sign, radius: BADGE_RADIUS_EM.side * em };
   const radius = Math.max(
     BADGE_RADIUS_EM.least * em,
-    Math.min(BADGE_RADIUS_EM.corner * em, box.width / 3),
+    Math.min(BADGE_RADIUS_EM.most * em, box.width / 3),
   );
   return { x: point.x, y: box.y, sign, radius };
 }
@@ -172,6 +160,9 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
   const plainSpots = places.flatMap(({ spots = [] }) =>
     spots.flatMap((place) => boxOf(place, geometry) ?? []),
   );
+  // A cell gets at most one added outline.
+  const isUnframed = ({ x, y }: Box): boolean =>
+    !framed.some(({ box }) => box.x === x && box.y === y);
   const margin = Math.min(SPOT_MARGIN_PX, (geometry.rows.row - geometry.rows.cell) / 2 - 1);
   const withMargin = (box: Box): Box => ({
     ...box,
@@ -179,7 +170,7 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
     height: box.height + 2 * margin,
   });
   return {
-    spots: [...all.map(({ box }) => box), ...plainSpots].map(withMargin),
+    spots: [...all.map(({ box }) => box), ...plainSpots].filter(isUnframed).map(withMargin),
     gains: contradiction ? [] : gainedBoxesOf(event, geometry).map(withMargin),
     frames: framed.map(({ box }) => box),
     emptySlots: [...all, ...framed].filter(isEmpty).map(({ box }) => box),

@@ -8,7 +8,6 @@ import {
   shortenCommand,
 } from '../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
-import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
 import type { LogColumns } from './log-columns.js';
 import type { CellHeight } from './row-layout.js';
 
@@ -35,10 +34,10 @@ interface CellForm extends CellLayout {
 const LARGE_TEXT_EM = 1.1;
 const MIN_WIDTH_EM = { beside: 4.25, above: 2 } as const;
 /**
- * The width in a cell that text cannot use: gap, border and padding, plus the term's “t” if it is beside the command. A
- * wide cell also reserves room for a tick.
+ * The width in a cell that text cannot use: gap, border and padding, plus the term's “t” if it is beside the command.
+ * Large text has more padding than small text.
  */
-const SPARE_EM = { wide: 2, narrow: 1.45, above: 0.44, dense: 0.55 } as const;
+const SPARE_EM = { large: 2, small: 1.45, above: 0.44, dense: 0.55 } as const;
 /** The letter spacing of a dense cell, and the gap before its term, as in `log-cell.css`. */
 const DENSE_EM = { spacing: -0.04 * SMALL_TEXT_EM, gap: 0.35 } as const;
 
@@ -63,12 +62,11 @@ export function layOutCell(
   const textEm = smallWidthEm(text);
   const isWide = widthEm >= MIN_WIDTH_EM.beside;
   const restEm = widthEm - smallWidthEm(`${term}`);
-  const besideEm =
-    restEm - (widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM ? SPARE_EM.wide : SPARE_EM.narrow);
+  const besideEm = restEm - SPARE_EM.small;
   const aboveEm = widthEm - SPARE_EM.above;
   const fitsBeside = textEm <= besideEm;
   const fitsAbove = hasTwoLines && widthEm >= MIN_WIDTH_EM.above && textEm <= aboveEm;
-  if (isWide && textWidth(text, LARGE_TEXT_EM, 'mono') <= restEm - SPARE_EM.wide)
+  if (isWide && textWidth(text, LARGE_TEXT_EM, 'mono') <= restEm - SPARE_EM.large)
     return { className: 'beside', lines };
   if (fitsAbove && !(isWide && fitsBeside)) return { className: 'above', lines };
   if (fitsBeside) return { className: 'beside small-text', lines };
@@ -167,7 +165,7 @@ export function cellWidthsFor(text: string, term: number, height: CellHeight): C
   if (text === '') return { value: 0, command: 0, entry: 0 };
   if (!isLongCommand(text)) {
     const spareEm =
-      height.maxLines > 1 ? SPARE_EM.above : SPARE_EM.narrow + smallWidthEm(`${term}`);
+      height.maxLines > 1 ? SPARE_EM.above : SPARE_EM.small + smallWidthEm(`${term}`);
     const textEm = Math.max(smallWidthEm(text), smallWidthEm(`t${term}`));
     const entry =
       Math.min(CELL_WIDTH_EM.max, Math.max(MIN_WIDTH_EM.above, textEm + spareEm)) + TOLERANCE_EM;

@@ -14,7 +14,6 @@ import { createEntryAppearanceLookup } from './entry-appearance.js';
 import { LogCell, logCellState, type CellState } from './log-cell.js';
 import { indexRangePixelBounds, type IndexRange, type LogColumns } from './log-columns.js';
 import { CollapsedEntries } from './collapsed-entries.js';
-import { SIDE_BADGE_MIN_CELL_WIDTH_EM } from './annotation-geometry.js';
 import type { CellHeight } from './row-layout.js';
 import { SnapshotBlock } from './snapshot-block.js';
 import type { PlacedStruckOutEntry } from './struck-layout.js';
@@ -112,7 +111,6 @@ export function LogEntries(props: Props) {
     const [fill, land] = [annotationOfKind('fill'), annotationOfKind('land')];
     const classes = [
       land && `landing phase ${isAfterCheck ? 'after-check' : ''}`,
-      widthEm >= SIDE_BADGE_MIN_CELL_WIDTH_EM && 'wide',
       (isPointed || (!isFold && isEntryNamed(log.at(to), pointed))) && 'pointed',
     ];
     return (

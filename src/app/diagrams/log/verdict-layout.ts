@@ -26,6 +26,8 @@ interface VerdictLayout {
   readonly below: readonly VerdictBelowRows[];
 }
 
+/** The distance that is added between the commitIndex and a verdict, in em. */
+const START_GAP_EM = 0.4;
 /** The distance between a verdict and the end of its row, in em. */
 const END_GAP_EM = 0.3;
 /** Font sizes in em. A verdict takes the first that fits. */
@@ -90,7 +92,7 @@ export function layOutVerdicts(
   usedWidth: number,
 ): VerdictLayout {
   const { logs, rows, spans, em } = geometry;
-  const left = spans.row.width - (spans.cells.width - usedWidth);
+  const left = spans.row.width - (spans.cells.width - usedWidth) + START_GAP_EM * em;
   const [width, height] = [spans.row.width - left - END_GAP_EM * em, rows.row];
   const fits = ({ text, compared }: VerdictText, size: number) =>
     heightOf(text, size * em, 'serif', width) +

@@ -1,5 +1,6 @@
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { SignIcon } from '../../ui/sign-icon.js';
 import type { MessageForm, MessageSign } from './message-forms.js';
 
 const SIGN_PATHS: Readonly<Record<MessageSign, string>> = {
@@ -38,7 +39,12 @@ export function Envelope({ form, heightEm, isReply, isLost }: Props): Markup {
           <path className="track-loss" d={`M${x},${y}L${neck - Math.sign(x) * UNITS.tip},${-y}`} />
         )}
       </svg>
-      {form.kind === 'words' && <span className="track-content">{form.text}</span>}
+      {form.kind === 'words' && (
+        <span className="track-content">
+          {isReply && <SignIcon isTick={form.sign === 'tick'} />}
+          {form.text}
+        </span>
+      )}
       {form.kind === 'entries' && (
         <span className="track-content">
           {Array.from(form.entries.entries(), ([position, { text, term }]) => (

@@ -18,12 +18,12 @@ export interface CarriedEntry {
 /** A form and its width in em. */
 export type MessageForm = { readonly widthEm: number } & (
   | { readonly kind: 'entries'; readonly entries: readonly CarriedEntry[] }
-  | { readonly kind: 'words'; readonly text: string }
+  | { readonly kind: 'words'; readonly text: string; readonly sign: MessageSign }
   | { readonly kind: 'icon'; readonly sign: MessageSign }
 );
 
-/** In em, as in `track-messages.css`: an envelope's tip and padding, an entry's padding and gap, and the icons. */
-const ROOM_EM = { envelope: 1.3, entry: 0.75, icon: 1.9, heartbeat: 1.72 } as const;
+/** In em, as in `track-messages.css`: an envelope's tip and padding, an entry's padding and gap, a reply's sign, and the icons. */
+const ROOM_EM = { envelope: 1.3, entry: 0.75, sign: 1.05, icon: 1.9, heartbeat: 1.72 } as const;
 /** No track has room for more entries. */
 const MAX_ENTRIES = 12;
 
@@ -44,9 +44,10 @@ export function messageFormsOf(
   const icon: MessageForm = { kind: 'icon', sign, widthEm: ROOM_EM.icon };
   const { request, reply } = exchange;
   if (reply !== null || !('entries' in request)) {
-    const text = `${reply === null ? '' : sign === 'tick' ? '✓ ' : '✗ '}${wording.label}`;
+    const text = wording.label;
+    const roomEm = ROOM_EM.envelope + (reply === null ? 0 : ROOM_EM.sign);
     return [
-      { kind: 'words', text, widthEm: ROOM_EM.envelope + textWidth(text, SMALL_TEXT_EM, 'bold') },
+      { kind: 'words', text, sign, widthEm: roomEm + textWidth(text, SMALL_TEXT_EM, 'bold') },
       icon,
     ];
   }

@@ -5,6 +5,7 @@ import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { SignIcon } from '../../ui/sign-icon.js';
 import type { LogGeometry } from '../log/annotation-geometry.js';
 import { findColumn } from '../log/log-columns.js';
 import { StripCells } from './strip-cells.js';
@@ -136,7 +137,9 @@ function StripResult({ message }: Pick<Props, 'message'>): Markup {
         <p className="at-receiver">{atReceiver}</p>
       ) : (
         <p className="at-receiver" data-accepted={atReceiver.isAccepted}>
-          <b>{`${atReceiver.isAccepted ? '✓' : '✗'} ${to} ${atReceiver.decision}`}</b>{' '}
+          <b>
+            <SignIcon isTick={atReceiver.isAccepted} /> {`${to} ${atReceiver.decision}`}
+          </b>{' '}
           {details(...detailsOf(atReceiver))}
         </p>
       )}

@@ -5,6 +5,7 @@ import { areElectionsScripted } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState } from '../../ui/app-context.js';
 import { termHueClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
+import { SignIcon } from '../../ui/sign-icon.js';
 import { PlayheadText } from '../../ui/playhead-text.js';
 import { useHighlight } from '../../ui/use-highlight.js';
 import { displayedTimerOf, formatTimeLeft } from '../stage/timer-display.js';
@@ -107,7 +108,7 @@ export function RecordCells({
       <span key={name} className="record">
         <b data-mark={isKnown ? mark : null}>
           {isKnown ? (value ?? '–') : '?'}
-          {isKnown && mark === 'counted' && ' ✓'}
+          {isKnown && mark === 'counted' && <SignIcon isTick />}
         </b>
       </span>
     );

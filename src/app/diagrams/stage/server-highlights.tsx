@@ -15,10 +15,8 @@ interface Props {
   readonly geometry: StageGeometry;
 }
 
-const SPOT_MARGIN_EM = 0.15;
-
 /** Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. */
-export function ServerSpotlights({ highlight, geometry: { spots, outerRadius, em } }: Props) {
+export function ServerSpotlights({ highlight, geometry: { spots, outerRadius } }: Props) {
   const pointed = usePointedName();
   return spots
     .filter(
@@ -27,13 +25,7 @@ export function ServerSpotlights({ highlight, geometry: { spots, outerRadius, em
         (pointed?.kind === 'server' && pointed.id === id),
     )
     .map(({ id, x, y }) => (
-      <circle
-        key={id}
-        className="server-spot"
-        cx={x}
-        cy={y}
-        r={outerRadius + SPOT_MARGIN_EM * em}
-      />
+      <circle key={id} className="server-spot" cx={x} cy={y} r={outerRadius} />
     ));
 }
 
