@@ -86,6 +86,56 @@ const findLayoutFaults = (frame: Frame): Promise<string[]> =>
     ];
   });
 
+/** The smallest clearances in px: under the top bar in any window, and around the strip in a window with room to spare. */
+const CLEARANCE_PX = { headline: 2, roomyHeadline: 10, strip: 8 };
+
+/** Lists parts that miss the page's left edge or come too close to a neighbour, and ticks that cover a cell's text. */
+const findClearanceFaults = (frame: Frame): Promise<string[]> =>
+  frame.evaluate((least) => {
+    const boxes = (selector: string) =>
+      [...document.querySelectorAll(selector)]
+        .filter((one) => one.checkVisibility({ visibilityProperty: true }))
+        .map((one) => one.getBoundingClientRect());
+    const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+    const isRoomy = innerWidth >= 85 * rem && innerHeight >= 53 * rem;
+    const [bar] = boxes('.headline-bar');
+    const [title] = boxes('.headline h1');
+    const [strip] = boxes('.strip');
+    const [firstAction] = boxes('.acts > *');
+    const hasMargins = isRoomy && boxes('.log-row').length <= 5;
+    const isLessThan = (gap: number, px: number, name: string) => (gap < px ? [name] : []);
+    // A narrow Replication gives its margin to the logs.
+    const rows = '.replication:not([data-narrow]) :is(.log-name, .strip-result > p)';
+    const edges = ['.main-view > .tabs > *', rows, '.acts > *', '.transport > .buttons'];
+    // The box of a text includes its line spacing, so only its middle line counts.
+    const covers = (badge: DOMRect, text: DOMRect) =>
+      Math.abs(badge.left + badge.width / 2 - (text.left + text.width / 2)) <
+        (badge.width + text.width) / 2 &&
+      Math.abs(badge.top + badge.height / 2 - (text.top + text.height / 2)) < badge.height / 2;
+    return [
+      ...edges.flatMap((selector) => {
+        const [first] = boxes(selector);
+        return first && Math.abs(first.left - title!.left) > 1 ? `${selector} is off the edge` : [];
+      }),
+      ...isLessThan(
+        title!.top - bar!.top,
+        isRoomy ? least.roomyHeadline : least.headline,
+        'the headline touches the top',
+      ),
+      ...(strip && hasMargins
+        ? [
+            ...isLessThan(firstAction!.top - strip.bottom, least.strip, 'the strip is too low'),
+            ...boxes('.strip-cells').flatMap(({ top }) =>
+              isLessThan(top - strip.top, least.strip, 'the cells touch the top of the strip'),
+            ),
+          ]
+        : []),
+      ...boxes('.badge:not(.dot)').flatMap((badge) =>
+        boxes('.log-row .cell > *').some((text) => covers(badge, text)) ? 'a tick is on text' : [],
+      ),
+    ];
+  }, CLEARANCE_PX);
+
 async function findFaults(frame: Frame): Promise<string[]> {
   await frame.evaluate(
     () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
@@ -93,6 +143,7 @@ async function findFaults(frame: Frame): Promise<string[]> {
   const { parts } = await measureDiagrams(frame);
   return [
     ...(await findLayoutFaults(frame)),
+    ...(await findClearanceFaults(frame)),
     ...findCoveredText(parts.filter(({ place }) => place === 'logs')),
   ];
 }
@@ -107,14 +158,15 @@ for (const view of ['replication', 'cluster']) {
       const faults: string[] = [];
       await frame.locator(`.tab-${view}`).dispatchEvent('click');
       await frame.locator(view === 'cluster' ? '.stage' : '.replication').waitFor();
-      const smallest = [
+      const fixedSizes = [
         { width: 320, height: 620 },
+        { width: 1440, height: 800 },
         ...(mode === 'an embed' ? [{ width: 480, height: 360 }] : []),
       ];
       for (const i of range(TRIES)) {
         const one = {
           ...randomCase(random, mode),
-          ...(smallest[i] && { ...smallest[i], servers: 5 }),
+          ...(fixedSizes[i] && { ...fixedSizes[i], servers: 5 }),
         };
         await page.setViewportSize(one);
         await frame.evaluate(`(async () => {${scriptOf(one)}})()`);
