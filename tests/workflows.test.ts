@@ -21,7 +21,6 @@ const jobsWith = (pattern: RegExp) => jobs.filter(({ text }) => pattern.test(tex
 const namesOfJobsWith = (pattern: RegExp) => jobsWith(pattern).map(({ name }) => name);
 
 it.each([
-  ['typecheck', 'types-and-lint'],
   ['lint', 'types-and-lint'],
   ['test:unit', 'unit-test'],
   ['test:browser', 'browser-test'],
@@ -29,7 +28,21 @@ it.each([
   expect(namesOfJobsWith(new RegExp(`npm run ${script}`))).toEqual([`${job} in ci.yml`]);
 });
 
-it('The package is published only after those jobs', () => {
+it('The type check runs once in CI, and once before the page is published', () => {
+  expect(namesOfJobsWith(/npm run typecheck/)).toEqual([
+    'types-and-lint in ci.yml',
+    'publish in publish.yml',
+  ]);
+});
+
+it('The page is deployed only after the type check and the quick tests', () => {
+  const steps = jobsWith(/deploy-pages/).map(({ text }) =>
+    text.match(/run: npm (run typecheck|test)$|deploy-pages/gm),
+  );
+  expect(steps).toEqual([['run: npm run typecheck', 'run: npm test', 'deploy-pages']]);
+});
+
+it('The package is published only after the jobs of ci.yml', () => {
   expect(namesOfJobsWith(/uses: \.\/\.github\/workflows\/ci\.yml/)).toEqual(['ci in release.yml']);
   expect(jobsWith(/npm publish/)).toMatchObject([{ text: expect.stringContaining('needs: ci\n') }]);
 });

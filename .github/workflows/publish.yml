@@ -16,7 +16,7 @@ concurrency:
 jobs:
   publish:
     runs-on: ubuntu-24.04
-    timeout-minutes: 15
+    timeout-minutes: 90
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
@@ -29,6 +29,9 @@ jobs:
       # The build takes preview pictures in a browser, and the runner has no Chinese font.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-wqy-microhei
       - run: npm ci
+      # Visitors store the page for offline use, so check it first. The slower tests run only in ci.yml.
+      - run: npm run typecheck
+      - run: npm test
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm run build
