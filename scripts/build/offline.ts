@@ -16,6 +16,14 @@ const MANIFEST = {
   ],
 };
 
+/**
+ * The service worker uses this hash to recognize the files that it already has. The hash in a file's name is not
+ * enough, because some plugins change a file after it has been named. For example, fonts are reduced to a subset.
+ */
+export function hashContent(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('base64').slice(0, 12);
+}
+
 /** Makes the page installable, and stores all its files so that it works offline after one visit. */
 export const offlinePlugin: Plugin = {
   name: 'offline',
@@ -31,18 +39,27 @@ export const offlinePlugin: Plugin = {
       if (page?.type !== 'asset') return;
       const manifest = JSON.stringify(MANIFEST);
       this.emitFile({ type: 'asset', fileName: 'manifest.webmanifest', source: manifest });
-      const built = Object.keys(bundle).filter((name) => name.startsWith('assets/'));
-      const files = ['index.html', ...built, 'manifest.webmanifest', 'icon.svg', 'icon.png'];
+      const built = Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
+      const { publicDir } = this.environment.config;
+      const hashes = JSON.stringify(
+        Object.fromEntries([
+          ...[page, ...built].map((file) => [
+            file.fileName,
+            hashContent(file.type === 'chunk' ? file.code : file.source),
+          ]),
+          ['manifest.webmanifest', hashContent(manifest)],
+          ...MANIFEST.icons.map(({ src }) => [
+            src,
+            hashContent(readFileSync(join(publicDir, src))),
+          ]),
+        ]),
+      );
       const pages = Object.keys(bundle).filter((name) => name.endsWith('index.html'));
-      // Hash the file names and the HTML. The names of built files contain a content hash, but `index.html` does not.
-      const version = createHash('sha256')
-        .update(`${files.join()} ${String(page.source)}`)
-        .digest('hex')
-        .slice(0, 12);
+      const version = createHash('sha256').update(hashes).digest('hex').slice(0, 12);
       const worker = readFileSync(join(import.meta.dirname, 'service-worker.js'), 'utf8')
         .replace('VERSION`', `${version}\``)
         .replace('= PAGES', `= ${JSON.stringify([...pages, 'raftarium.html'])}`)
-        .replace('= FILES', `= ${JSON.stringify(files)}`);
+        .replace('= HASHES', `= ${hashes}`);
       this.emitFile({ type: 'asset', fileName: 'service-worker.js', source: worker });
     },
   },

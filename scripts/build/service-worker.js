@@ -1,11 +1,13 @@
 // @ts-nocheck: a worker has globals of its own, other than a page.
 /*
- * Opens the page offline after the first visit. offline.ts fills in VERSION, FILES and PAGES. An open page keeps its version:
- * an old one is deleted when its last tab has been closed.
+ * Opens the page offline after the first visit. offline.ts fills in VERSION, HASHES and PAGES. An open page keeps its
+ * version: an old one is deleted when its last tab has been closed.
  */
 const scope = new URL('./', location.href).href;
 const cacheName = `${scope} VERSION`;
-const files = FILES;
+/** The hash of each file's content, by its path. */
+const hashes = HASHES;
+const files = Object.keys(hashes);
 const pages = PAGES;
 
 addEventListener('install', (event) => {
@@ -13,12 +15,16 @@ addEventListener('install', (event) => {
 });
 
 /**
- * Caches this release's files. It bypasses the HTTP cache, which may still have the previous release's page. If the
- * page refers to files of another release, nothing is stored, and the browser tries again on the next visit.
+ * Caches this release's files. If a file is missing, or the page refers to files of another release, nothing is stored,
+ * and the browser tries again on the next visit.
  */
 async function storeFiles() {
+  const copies = await Promise.all(files.map(findExactCopy));
   const cache = await caches.open(cacheName);
-  await cache.addAll(files.map((file) => new Request(file, { cache: 'reload' })));
+  // The HTTP cache may have had an outdated copy, or the host may alter files, for example by adding a script.
+  const remaining = files.filter((_, i) => copies[i] === null);
+  await cache.addAll(remaining.map((file) => new Request(file, { cache: 'reload' })));
+  await Promise.all(copies.map((copy, i) => copy && cache.put(files[i], copy)));
   const page = await cache.match('index.html', { ignoreVary: true });
   const named = (await page.clone().text()).match(/assets\/[\w.-]+/g) ?? [];
   if (!named.every((file) => files.includes(file))) {
@@ -30,6 +36,27 @@ async function storeFiles() {
   for (const name of [cacheName, ...(await otherCacheNames())]) {
     const target = await caches.open(name);
     await target.put(scope, page.clone());
+  }
+}
+
+/**
+ * Returns this release's version of a file, or null. It looks in earlier releases first, then in the HTTP cache, and
+ * downloads the file only if neither has it.
+ */
+async function findExactCopy(file) {
+  const stored = await caches.match(file, { ignoreVary: true });
+  if (stored !== undefined && (await hasHash(stored, hashes[file]))) return stored;
+  const fetched = await fetch(file, { cache: 'force-cache' });
+  return (await hasHash(fetched, hashes[file])) ? fetched : null;
+}
+
+/** Compares the content with a result of `hashContent` in offline.ts. An unreadable response does not match. */
+async function hasHash(response, hash) {
+  try {
+    const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+    return btoa(String.fromCodePoint(...new Uint8Array(digest))).startsWith(hash);
+  } catch {
+    return false;
   }
 }
 

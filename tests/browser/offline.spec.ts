@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContext, Page } from '@playwright/test';
 import { words } from '../support/words.js';
@@ -112,6 +112,17 @@ test('The page starts in a sandboxed tab, where service workers are forbidden', 
 
 const entryScript = (tab: Page, build: string) => tab.locator(`script[src*="index-${build}"]`);
 
+/** Waits until the site's new worker is installed, and returns a function that reads its state. */
+async function installUpdate(page: Page) {
+  const [worker] = await Promise.all([
+    page.context().waitForEvent('serviceworker'),
+    page.evaluate('navigator.serviceWorker.ready.then((registration) => registration.update())'),
+  ]);
+  const workerState = () => worker.evaluate('serviceWorker.state');
+  await expect.poll(workerState).toBe('installed');
+  return workerState;
+}
+
 test.describe('After a new release', () => {
   let site: ReleaseServer;
 
@@ -120,6 +131,41 @@ test.describe('After a new release', () => {
     await page.goto(site.address);
     // From then on, the page gets its scripts from the worker, and no longer from the site.
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  });
+
+  test('the update fetches only the files that changed', async ({ page, context }) => {
+    const font = readdirSync('dist/assets').find((name) => name.endsWith('.woff2'));
+    const changed = [`assets/${font}`, 'index.html'];
+    // Without the HTTP cache, the unchanged files can come only from the stored release.
+    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+    site.releaseEdits('second', changed);
+    const requestsBefore = site.requests.length;
+    const workerState = await installUpdate(page);
+    const requests = site.requests.slice(requestsBefore);
+    expect(requests.filter((path) => path !== 'service-worker.js').toSorted()).toEqual(changed);
+    // The old release is deleted with its last tab, so the new one needs its own copies.
+    await page.goto('about:blank');
+    await expect.poll(workerState).toBe('activated');
+    await expectBuildToOpenOffline(context, 'first');
+  });
+
+  test('the old page opens offline if the new worker received the page of another release', async ({
+    page,
+    context,
+  }) => {
+    site.release('second');
+    site.replacePage('third');
+    const workerState = await page.evaluate(async () => {
+      const registration = await navigator.serviceWorker.ready;
+      await registration.update();
+      const worker = registration.installing;
+      await new Promise((resolve) => {
+        worker?.addEventListener('statechange', resolve);
+      });
+      return worker?.state;
+    });
+    expect(workerState).toBe('redundant');
+    await expectBuildToOpenOffline(context, 'first');
   });
 
   test('the new page opens offline although the browser has cached the old one', async ({
@@ -154,15 +200,9 @@ test.describe('After a new release', () => {
     await expectBuildToOpenOffline(context, 'first');
   });
 
-  async function installSecondRelease(page: Page) {
+  function installSecondRelease(page: Page) {
     site.release('second');
-    const [worker] = await Promise.all([
-      page.context().waitForEvent('serviceworker'),
-      page.evaluate('navigator.serviceWorker.ready.then((registration) => registration.update())'),
-    ]);
-    const workerState = () => worker.evaluate('serviceWorker.state');
-    await expect.poll(workerState).toBe('installed');
-    return workerState;
+    return installUpdate(page);
   }
 
   async function expectBuildToOpenOffline(context: BrowserContext, build: string) {

@@ -2,6 +2,9 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
+import { hashContent } from '../../../scripts/build/offline.js';
+
+type Files = ReadonlyMap<string, Buffer | string>;
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -16,6 +19,8 @@ const ENTRY_SCRIPT = /assets\/(index-[\w-]+)\.js/;
 
 /** A site on which a new build replaces the old one. Browsers may keep its files for an hour, as on many hosts. */
 export class ReleaseServer {
+  /** The path of every request so far. */
+  readonly requests: string[] = [];
   readonly #server: Server;
   #files = filesOfBuild('first');
   #missingStatus = 404;
@@ -23,6 +28,7 @@ export class ReleaseServer {
   private constructor(folderIndex: string) {
     this.#server = createServer((request, response) => {
       const path = new URL(request.url ?? '', 'http://site').pathname.slice(1) || folderIndex;
+      this.requests.push(path);
       const file = this.#files.get(path);
       response.writeHead(file === undefined ? this.#missingStatus : 200, {
         'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',
@@ -49,6 +55,22 @@ export class ReleaseServer {
     this.#files = filesOfBuild(name);
   }
 
+  /** Replaces this build with one that has the same file names, and differs only in the given files. */
+  releaseEdits(name: string, paths: readonly string[]): void {
+    this.#files = editBuild(this.#files, name, (path, content) => [
+      path,
+      paths.includes(path) ? Buffer.concat([Buffer.from(content), Buffer.from('\n')]) : content,
+    ]);
+  }
+
+  /** As if the page of a later release had arrived before that release's service worker. */
+  replacePage(name: string): void {
+    this.#files = new Map(this.#files).set(
+      'index.html',
+      filesOfBuild(name).get('index.html') ?? '',
+    );
+  }
+
   /** As if the connection broke after the page, and before its script. */
   removeEntryScript(): void {
     this.#files = new Map([...this.#files].filter(([path]) => !ENTRY_SCRIPT.test(path)));
@@ -69,22 +91,35 @@ export class ReleaseServer {
 }
 
 /** The built page as another build would have made it, with other names for its scripts. */
-function filesOfBuild(build: string): ReadonlyMap<string, Buffer | string> {
-  const renameBuild = (text: string) =>
-    text
-      .replaceAll(/-([\w-]{8}\.js)\b/g, `-${build}-$1`)
-      // The service worker stores the build under this name.
-      .replace(/(\$\{scope\} )[\da-f]{12}`/, `$1${build}\``);
-  const names = readdirSync('dist', { recursive: true, withFileTypes: true }).filter((file) =>
-    file.isFile(),
+function filesOfBuild(build: string): Files {
+  const renameScripts = (text: string) => text.replaceAll(/-([\w-]{8}\.js)\b/g, `-${build}-$1`);
+  const paths = readdirSync('dist', { recursive: true, withFileTypes: true })
+    .filter((file) => file.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+  const files = new Map(
+    paths.map((path) => [path.slice('dist/'.length).replaceAll('\\', '/'), readFileSync(path)]),
   );
-  return new Map(
-    names.map(({ parentPath, name }) => {
-      const path = join(parentPath, name);
-      const bytes = readFileSync(path);
-      const isText = ['.html', '.js', '.css'].includes(extname(name));
-      const urlPath = renameBuild(path.slice('dist/'.length).replaceAll('\\', '/'));
-      return [urlPath, isText ? renameBuild(bytes.toString()) : bytes] as const;
-    }),
-  );
+  return editBuild(files, build, (path, content) => {
+    const isText = ['.html', '.js', '.css'].includes(extname(path));
+    return [renameScripts(path), isText ? renameScripts(content.toString()) : content];
+  });
+}
+
+/** Edits the path and content of each file, and updates the version and the hashes in the service worker. */
+function editBuild(
+  files: Files,
+  build: string,
+  edit: (path: string, content: Buffer | string) => [string, Buffer | string],
+): Files {
+  const edited = new Map<string, Buffer | string>();
+  const newHashes = new Map<string, string>();
+  for (const [path, content] of files) {
+    const [newPath, newContent] = edit(path, content);
+    edited.set(newPath, newContent);
+    newHashes.set(hashContent(content), hashContent(newContent));
+  }
+  const worker = String(edited.get('service-worker.js'))
+    .replace(/(\$\{scope\} )\w+`/, `$1${build}\``)
+    .replaceAll(/(?<=":")[^"]+/g, (hash) => newHashes.get(hash) ?? hash);
+  return edited.set('service-worker.js', worker);
 }
