@@ -7,6 +7,7 @@ import { median, type Measurement } from './measurements.js';
 const FULL_SIZE = { rounds: 5, speed: '1/50' };
 const STEPS = 5;
 const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true };
+const MAX_SEND_MS = 200;
 const LONG_FRAME_MS = 100;
 /** Real time until a page has fetched and drawn what it needs. */
 const SETTLE_MS = 1000;
@@ -38,7 +39,12 @@ export async function measurePhone(
     const page = median(taps.page.flatMap((times) => times[tap]));
     const release = median(taps.release.flatMap((times) => times[tap]));
     return [
-      { name: `phone.${tap}_ms`, value: page, unit: 'ms' },
+      {
+        name: `phone.${tap}_ms`,
+        value: page,
+        unit: 'ms',
+        ...(tap === 'send' && { atMost: MAX_SEND_MS }),
+      },
       { name: `phone.release.${tap}_ms`, value: release, unit: 'ms' },
       { name: `phone.${tap}.per_release`, value: page / release, unit: '×', atMost: 1 },
     ];
