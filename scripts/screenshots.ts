@@ -20,8 +20,8 @@ const WAIT_MS = 5000;
 /** The time in ms of the stop in Figure 8 at which x = 2 is overwritten. The clip leads up to that stop. */
 const OVERWRITTEN_AT = 684;
 
-/** The time in ms of the stop in Figure 7 that shows the backward search. */
-const SEARCH_AT = 259;
+/** A time in ms at which all servers of the opening run have committed its write, and no message is in flight. */
+const SETTLED_AT = 470;
 
 const executablePath = findChromium();
 if (executablePath === null)
@@ -60,10 +60,15 @@ async function saveGuidePictures(app: RaftariumPage): Promise<void> {
   }
 }
 
+/** Saves the moment at which the first follower stores a write. */
 async function saveReplication(app: RaftariumPage): Promise<void> {
-  await app.open('/scenario/figure-7/?play=no');
-  await app.seek(SEARCH_AT);
-  await app.page.locator('.repair-trail').waitFor();
+  await app.page.emulateMedia({ reducedMotion: 'reduce' });
+  await app.open('/?play=no');
+  await app.advance(SETTLED_AT);
+  await app.showView('replication');
+  await app.sendCommand('SET y = 2');
+  await app.step();
+  await app.page.locator('.at-receiver[data-accepted]').waitFor();
   await saveScreenshot(app, 'replication.png');
 }
 
