@@ -106,6 +106,7 @@ export async function openOffscreenPage(
   );
   await waitUntilDrawn();
   await frameDocument.fonts.ready;
+  await waitUntilSettled(frameDocument.body);
   const measurer = frameDocument
     .createElement('canvas')
     .getContext('2d') as CanvasRenderingContext2D;
@@ -149,6 +150,18 @@ export async function openOffscreenPage(
       frame.remove();
     },
   };
+}
+
+/** The most waits for a picture's layout. It only guards against a page that never stops changing. */
+const MAX_LAYOUT_ROUNDS = 5;
+
+/** Waits until the page stops changing. A part that measures itself can resize the next one, which takes another frame. */
+async function waitUntilSettled(body: HTMLElement): Promise<void> {
+  for (let round = 0; round < MAX_LAYOUT_ROUNDS; round++) {
+    const before = body.innerHTML;
+    await waitUntilDrawn();
+    if (body.innerHTML === before) return;
+  }
 }
 
 /** Loads the parts that a picture or clip can reach although the page has not drawn them, so that their styles can be copied. */
