@@ -34,11 +34,19 @@ describe('The view', () => {
   it.each([
     ['has no room to spare', 97, 19, 1],
     ['is as wide as a projector', 58, 60, 1],
-    ['is limited by its height', 106, 26, 1.3],
+    ['is limited by its height', 106, 26, 1.2],
     ['is limited by its width', 70, 60, 1.2],
     ['is huge', 200, 100, 1.6],
   ])('that %s has its scale', (_, width, height, scale) => {
     expect(layOutView(width, height, 3).scale).toBe(scale);
+  });
+
+  it.each([
+    ['lacks room for cells with two lines', 16, 0, 1],
+    ['has a little room', 19.15, 0.5, 1],
+    ['has more than its margins can take', 26, 0.75, 1.2],
+  ])('that %s gets its margins before it grows', (_, height, margin, scale) => {
+    expect(layOutView(106, height, 3)).toMatchObject({ margin: expect.closeTo(margin), scale });
   });
 
   it('gives its heights to the style sheets, enlarged by its scale', () => {
