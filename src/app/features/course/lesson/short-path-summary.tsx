@@ -15,7 +15,7 @@ export function ShortPathSummarySheet(): Markup {
     raftarium.returnToFreePlay();
   }
   return (
-    <div className="short-path-summary">
+    <div className="short-path-summary stack reading-column">
       <h1>{words.title}</h1>
       <ol className="tiles">
         {SHORT_PATH.map(({ lesson }) => (

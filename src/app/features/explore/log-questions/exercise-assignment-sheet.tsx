@@ -67,7 +67,7 @@ export function AssignmentSheet() {
     </label>
   );
   return (
-    <div className="exercise stack narrow">
+    <div className="exercise stack reading-column">
       <p>{words.intro}</p>
       <fieldset className="stack">
         <legend>{words.kinds}</legend>

@@ -45,7 +45,7 @@ function Exercise({ code }: { readonly code: string }) {
   if (attempt === null) return <NameForm code={code} onStart={setAttempt} />;
   const { who, began, finished, exercise } = attempt;
   return (
-    <div className="exercise stack" key={began}>
+    <div className="exercise stack reading-column" key={began}>
       <header className="row">
         <h2 className="section-title" key={finished} ref={takeFocus} tabIndex={-1}>
           {isPractice ? words.title : words.titleFor(who)}
@@ -98,13 +98,13 @@ function NameForm({
   const assignment = parseAssignment(code);
   if (assignment === null)
     return (
-      <p className="exercise stack narrow" role="alert">
+      <p className="exercise stack reading-column" role="alert">
         {words.badLink}
       </p>
     );
   return (
     <Form
-      className="exercise stack narrow"
+      className="exercise stack reading-column"
       onSubmit={() => {
         onStart(startOrResumeAttempt(assignment, name));
         setName(undefined);

@@ -9,7 +9,7 @@ import './help-sheet.css';
 export function HelpSheet() {
   const words = useLocalizedCatalog(helpWords);
   return (
-    <div className="help">
+    <div className="help reading-column">
       <h2 className="section-title">{words.help.title}</h2>
       <p>{words.help.intro}</p>
       <p>{words.help.covers}</p>
