@@ -117,7 +117,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
       <AppProvider value={popupApp}>
         <div className="presenter-window">
           <header className="bar">
-            <div className="bar-start">
+            <div className="bar-start line">
               {SHEETS.map((name) => (
                 <SheetToggleButton key={name} sheet={name}>
                   {sheets[name]}

@@ -25,12 +25,12 @@ export function TopBar() {
   return (
     <header className={`bar ${kind}`}>
       <SkipLink />
-      <div className="bar-start">
+      <div className="bar-start line">
         {!presenting && <HomeButton />}
         {kind === 'with-nav' && <LearningButtons />}
       </div>
       <PageModeBar />
-      <div className="bar-end">
+      <div className="bar-end line">
         {kind === 'with-nav' && (
           <>
             <ToolButtons />

@@ -23,7 +23,7 @@ export function LinkLatencyField({ from, to, onDone }: Props): Markup {
   const errorId = useId();
   return (
     <div className="wide link-latency">
-      <label>
+      <label className="line">
         {menu.latency}
         <MsInput
           aria-describedby={isValid ? undefined : errorId}

@@ -29,7 +29,7 @@ export function RetryButtons({ node }: { readonly node: NodeId }): Markup {
         raftarium.dispatch({ do: 'request', to: CURRENT_LEADER_ALIAS, command, ...options });
       }}
     >
-      {words.retry} <code>{command}</code>{' '}
+      {words.retry} <code className="truncated">{command}</code>{' '}
       {session && (
         <small className="note" translate="no">
           {session.client} #{session.sequence}

@@ -22,7 +22,7 @@ export function SendToServerButton({ to, onSent }: Props) {
           if (send()) onSent?.();
         }}
       >
-        {words.send} <code>{label}</code>
+        {words.send} <code className="truncated">{label}</code>
       </button>
       {error !== null && (
         <p className="action-hint popup error" role="alert">

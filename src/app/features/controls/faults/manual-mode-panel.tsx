@@ -31,8 +31,8 @@ export function ManualModePanel() {
   const { messages, timers } = useMemo(() => listOrderedChoices(world), [world]);
   return (
     <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
-      <header>
-        <div className="timer-buttons" role="group" aria-label={words.timers}>
+      <header className="row">
+        <div className="timer-buttons line" role="group" aria-label={words.timers}>
           <span className="note">{words.runOut}</span>
           {timers.map((choice) => (
             <TimerButton key={`${choice.node} ${choice.kind}`} choice={choice} />

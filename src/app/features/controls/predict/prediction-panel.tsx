@@ -132,7 +132,7 @@ function PredictionFooter({ pending }: { readonly pending: PredictionQuestionSta
         </button>
       )}
       {score !== undefined && score.answerCount > 0 && (
-        <span className="score">{words.score(score.correctCount, score.answerCount)}</span>
+        <span className="score muted">{words.score(score.correctCount, score.answerCount)}</span>
       )}
     </footer>
   );

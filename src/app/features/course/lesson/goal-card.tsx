@@ -75,7 +75,10 @@ export function GoalCard({ attempt, headline }: Props): Markup {
   const endsLesson = hasEnded && turn.outcome?.why === 'solved' && isLessonFinished(runDescription);
   return (
     <section className="lesson-card goal-card" aria-label={yourTurn} tabIndex={-1}>
-      <div className="lesson-text" ref={showsHint || reason !== null ? undefined : followNewText}>
+      <div
+        className="lesson-text scrolling"
+        ref={showsHint || reason !== null ? undefined : followNewText}
+      >
         <div className="stack" ref={text}>
           <h1>
             {solutionMoves === null ? yourTurn : words.solutionStep(solutionMoves, solution.length)}
@@ -94,7 +97,7 @@ export function GoalCard({ attempt, headline }: Props): Markup {
             </p>
           )}
           {turn === null ? (
-            <p className="goal-waits">{isStepwise ? words.waitsForPlayOn : words.waits}</p>
+            <p className="goal-waits muted">{isStepwise ? words.waitsForPlayOn : words.waits}</p>
           ) : (
             // The key makes a turn count as new text even if it reads like the one before.
             <TurnReport

@@ -22,7 +22,7 @@ export function GoalMoves({ attempt, onExplain }: Props): Markup {
   return (
     <div className="goal-moves" role="group" aria-label={words.moves} tabIndex={-1}>
       {[...new Set(moves.map(rowOf))].map((row) => (
-        <div key={row}>
+        <div key={row} className="line">
           {row !== null && <span aria-hidden="true">{labels[row]}</span>}
           {moves
             .filter((move) => rowOf(move) === row)

@@ -37,7 +37,7 @@ export function LessonCard({ headline, children }: Props): Markup {
       {narration === false && <h1 className="in-words">{title}</h1>}
       {/* The key makes each step start at its top, and be announced in full. */}
       <div
-        className="lesson-text"
+        className="lesson-text scrolling"
         key={`${lessonIdOf(runDescription)} ${current?.progress.step}`}
         ref={followNewText}
       >

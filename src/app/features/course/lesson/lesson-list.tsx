@@ -57,7 +57,7 @@ export function LessonListSheet() {
   };
   return (
     <div className="gallery lesson-list">
-      <div className="gallery-index">
+      <div className="gallery-index column scrolling">
         {GROUPS.map((group) => (
           <button
             key={group}
@@ -77,12 +77,12 @@ export function LessonListSheet() {
         ))}
         <TeacherLinks />
       </div>
-      <div className="gallery-sections">
+      <div className="gallery-sections scrolling">
         <ShortPathCard lessons={shortPath} />
         {GROUPS.map((group) => (
           <section key={group} id={`${id}${group}`}>
             <header>
-              <h2>{words.groups[group].title}</h2>
+              <h2 className="section-title">{words.groups[group].title}</h2>
               <p className="note">{words.groups[group].note}</p>
             </header>
             <ul className="cards">

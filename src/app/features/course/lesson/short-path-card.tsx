@@ -24,9 +24,9 @@ export function ShortPathCard({
   const isNew = number === 1;
   const forward = isNew ? words.start : words.goOn;
   return (
-    <section className="short-path-card">
+    <section className="short-path-card row">
       <div className="stack">
-        <h2>{title}</h2>
+        <h2 className="section-title">{title}</h2>
         <p className="muted">{about}</p>
         {!isNew && (
           <p>{number === null ? finished : words.stoppedAt(number, SHORT_PATH_STEP_COUNT)}</p>

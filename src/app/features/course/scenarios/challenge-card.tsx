@@ -137,7 +137,7 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
       {solvedAt !== null && <SubmitChallengeForm about={name} steps={steps} />}
       {solvedAt === null && hint !== null && (
         <details key={name}>
-          <summary>{card.hint}</summary>
+          <summary className="detail">{card.hint}</summary>
           <p>{hint}</p>
         </details>
       )}

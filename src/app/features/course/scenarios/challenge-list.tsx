@@ -16,10 +16,10 @@ export function ChallengeList() {
   const words = useScenarioWords();
   const best = loadBestChallengeScores();
   return (
-    <div className="gallery-sections challenges">
+    <div className="gallery-sections challenges scrolling">
       <section>
         <header>
-          <h2>{words.challenges.title}</h2>
+          <h2 className="section-title">{words.challenges.title}</h2>
           <p className="note">{words.challenges.intro}</p>
         </header>
         <ul className="cards">

@@ -41,7 +41,7 @@ export function GoalChecklist({ expectations }: { readonly expectations: readonl
       <h3 className="spread" id={titleId}>
         {card.goals} <span className="note">{card.since}</span>
       </h3>
-      <ul className="expected" aria-labelledby={titleId}>
+      <ul className="expected detail" aria-labelledby={titleId}>
         {lines.map(({ expectation, is }) => {
           const Icon = ICONS[is];
           return (

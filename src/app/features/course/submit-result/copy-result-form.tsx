@@ -39,7 +39,7 @@ export function CopyResultForm({ result, student }: Props): Markup {
     }
   }
   return (
-    <Form className="copy-result" onSubmit={() => void copy()}>
+    <Form className="copy-result row" onSubmit={() => void copy()}>
       <p role="status">{line === copiedLine ? words.copied : words.note}</p>
       {student === undefined && (
         <input

@@ -65,7 +65,7 @@ export function EarlierVersionNotice({
   const results = attempts.filter(isAttemptFinished).map(buildEarlierResult);
   if (!hasChanged && results.length === 0) return null;
   return (
-    <div className="earlier-version">
+    <div className="earlier-version stack">
       {hasChanged && <p>{runDescription.lesson?.test ? words.testChanged : words.lessonChanged}</p>}
       {results.map((result) => {
         const version = versionLabelOf(result.about, result.version) ?? '';

@@ -29,7 +29,11 @@ export function CounterexampleSearchAnswer({
     const [answer, ...notes] = finding;
     return (
       <>
-        <h2 className={verdictOf(search) === 'unsafe' ? 'broken' : undefined}>{answer}</h2>
+        <h2
+          className={verdictOf(search) === 'unsafe' ? 'section-title error-text' : 'section-title'}
+        >
+          {answer}
+        </h2>
         {notes.map((note) => (
           <p key={note}>{note}</p>
         ))}
@@ -39,7 +43,7 @@ export function CounterexampleSearchAnswer({
   const isDone = search?.state === 'done';
   return (
     <>
-      <h2>{isDone ? words.survived : words.title}</h2>
+      <h2 className="section-title">{isDone ? words.survived : words.title}</h2>
       <p>{search === null ? words.what : <SearchOutcome search={search} />}</p>
     </>
   );

@@ -21,7 +21,7 @@ export function KnownBugSummary({ bug }: Props) {
   const { breaks } = BUG_REPROS[bug];
   return (
     <>
-      <h2 className="broken">
+      <h2 className="section-title error-text">
         {breaks in safety.properties
           ? words.breaks(safety.properties[breaks as keyof typeof safety.properties])
           : words.symptoms[breaks as keyof typeof words.symptoms]}

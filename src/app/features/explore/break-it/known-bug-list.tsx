@@ -39,7 +39,7 @@ export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: P
     .filter(({ bugs }) => bugs.length > 0)
     .toSorted((a, b) => a.rank - b.rank);
   return (
-    <div className="gallery-index bug-index">
+    <div className="gallery-index bug-index column scrolling">
       <input
         type="search"
         aria-label={words.search}

@@ -59,7 +59,9 @@ export function RuleEditor({
   return (
     <section className="rule-editor column" aria-labelledby={`${id}-title`}>
       <header className="row spread">
-        <h2 id={`${id}-title`}>{words.title}</h2>
+        <h2 className="section-title" id={`${id}-title`}>
+          {words.title}
+        </h2>
         {children}
       </header>
       <p className="muted">{words.intro}</p>

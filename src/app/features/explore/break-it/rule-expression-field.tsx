@@ -116,7 +116,7 @@ export function RuleExpressionField({
         )}
       </p>
       {isEdited && (
-        <p className="rule-note">
+        <p className="rule-note muted">
           {words.was}{' '}
           <code lang="en" translate="no">
             {original}
@@ -124,7 +124,7 @@ export function RuleExpressionField({
         </p>
       )}
       {isEdited && hasTyped && (
-        <p className="rule-note can-use">
+        <p className="rule-note can-use muted">
           {words.canUse}{' '}
           {[
             ...scope.map(([word]) => word),

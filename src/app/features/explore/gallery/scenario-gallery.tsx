@@ -66,7 +66,7 @@ export function ScenarioGallery() {
           onChange={({ target }) => search(target.value)}
         />
       </label>
-      <div className="gallery-index">
+      <div className="gallery-index column scrolling">
         <nav className="column" aria-label={gallery.index}>
           {GALLERY_SECTIONS.map((name) => (
             <button
@@ -82,7 +82,7 @@ export function ScenarioGallery() {
         </nav>
         <OpenFileButton>{gallery.openFile}</OpenFileButton>
       </div>
-      <div className="gallery-sections" ref={list} onScroll={followScroll}>
+      <div className="gallery-sections scrolling" ref={list} onScroll={followScroll}>
         <Suspense>
           {isSearching ? <SearchResults query={query} otherwise={sections} /> : sections}
         </Suspense>
@@ -98,7 +98,7 @@ function Section({ name }: { readonly name: GallerySection }) {
   return (
     <section data-section={name} aria-label={title} tabIndex={-1}>
       <header>
-        <h2>{title}</h2>
+        <h2 className="section-title">{title}</h2>
         {name in notes && <p className="note">{notes[name]}</p>}
       </header>
       <SectionContent name={name} />

@@ -44,7 +44,7 @@ export function CapabilityLegend({ shapes }: { readonly shapes: readonly Capabil
   return (
     <section className="wide">
       <h3>{words.title}</h3>
-      <ul className="legend-beyond tiles">
+      <ul className="legend-beyond tiles muted">
         {shapes.map((shape) => (
           <li key={shape}>
             <div aria-hidden="true">{FIGURES[shape]}</div>

@@ -37,7 +37,7 @@ export function SnapshotControls({ world, initialId }: Props) {
   );
   if (useIsRecorded() || !isAllowed) return null;
   return (
-    <footer className="spread">
+    <footer className="spread note">
       <p>{isOn ? words.idea : words.off}</p>
       <MenuButton label={words.take} button={words.take}>
         {(close) =>

@@ -37,7 +37,7 @@ export function StateMachineValuesView() {
   }, []);
   return (
     <section className="values-view" aria-label={words.name}>
-      <header className="spread" aria-hidden="true">
+      <header className="spread note" aria-hidden="true">
         <span>{words.heading}</span>
         <span data-field="lastApplied">{words.applied}</span>
       </header>

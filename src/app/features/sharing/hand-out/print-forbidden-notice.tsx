@@ -12,7 +12,7 @@ export function PrintForbiddenNotice({ link }: { readonly link: string }): Marku
   const { wholePage } = useWords().top;
   const [isCopied, setCopied] = useState(false);
   return (
-    <div className="print-forbidden">
+    <div className="print-forbidden stack">
       <p className="note" role="alert">
         {isCopied ? words.linkCopied : words.forbidden}
       </p>

@@ -57,7 +57,7 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
           <li key={entry.id}>
             <button
               type="button"
-              className="class-editor-item text-button"
+              className="class-editor-item text-button plain"
               aria-current={entry.id === selected?.id}
               onClick={() => void editor.show({ itemId: entry.id, stop: 0 })}
             >

@@ -49,6 +49,7 @@ export function LogsFields({
           <button
             key={answer ?? 'logs'}
             type="button"
+            className="plain"
             aria-current={answer === shown}
             onClick={() => scratch.showLogSheet(logSlideOfItem(item, answer))}
           >

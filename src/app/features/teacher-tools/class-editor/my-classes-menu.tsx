@@ -53,7 +53,7 @@ export function MyClassesMenu({ editor, onClose, onRename }: Props): Markup {
           <li key={id}>
             <button
               type="button"
-              className="class-editor-choice text-button"
+              className="class-editor-choice text-button plain"
               aria-current={id === shown?.id}
               onClick={() => perform(() => editor.show({ classId: id }))}
             >
@@ -84,7 +84,7 @@ export function MyClassesMenu({ editor, onClose, onRename }: Props): Markup {
         <button
           key={one.id}
           type="button"
-          className="class-editor-choice text-button"
+          className="class-editor-choice text-button plain"
           onClick={() => perform(() => editor.addClass(one))}
         >
           {one.stored.name} <b>{words.restore}</b>

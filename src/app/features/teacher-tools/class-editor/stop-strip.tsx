@@ -65,6 +65,7 @@ export function StopStrip({ editor }: { readonly editor: ClassEditor }): Markup 
         <button
           key={stopKeyOf(stop, stops)}
           type="button"
+          className="plain"
           aria-label={[stopLabelOf(stop, stops, words), thumbnails[i]?.headline]
             .filter(Boolean)
             .join(words.separator)}

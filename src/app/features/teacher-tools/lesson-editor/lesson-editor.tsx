@@ -115,7 +115,7 @@ function MomentPreview() {
   const nodes = useAppState(({ moment }) => moment.world.servers.length);
   return (
     <div className="moment-preview" style={{ '--nodes': nodes }} inert>
-      <p>{useHeadlineContent().title}</p>
+      <p className="panel-title">{useHeadlineContent().title}</p>
       <Stage />
       <LogPanel />
     </div>
