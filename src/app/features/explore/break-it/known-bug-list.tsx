@@ -51,7 +51,7 @@ export function KnownBugList({ query, bug: current, onQuery, onPick, onEdit }: P
         <button type="button" className="index-item text-button edit-freely" onClick={onEdit}>
           <Pencil size="1em" aria-hidden="true" /> {words.editFreely}
         </button>
-        <p className="bug-count subheading" role="status">
+        <p className="subheading" role="status">
           {words.count(listed.length)}
         </p>
         {groups.map(({ group, bugs }) => (
