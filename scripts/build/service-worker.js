@@ -24,7 +24,7 @@ async function storeFiles() {
   // The HTTP cache may have had an outdated copy, or the host may alter files, for example by adding a script.
   const remaining = files.filter((_, i) => copies[i] === null);
   await cache.addAll(remaining.map((file) => new Request(file, { cache: 'reload' })));
-  await Promise.all(copies.map((copy, i) => copy && cache.put(files[i], copy)));
+  await Promise.all(copies.flatMap((copy, i) => (copy === null ? [] : cache.put(files[i], copy))));
   const page = await cache.match('index.html', { ignoreVary: true });
   const named = (await page.clone().text()).match(/assets\/[\w.-]+/g) ?? [];
   if (!named.every((file) => files.includes(file))) {
