@@ -43,7 +43,7 @@ describe('The view', () => {
 
   it.each([
     ['lacks room for cells with two lines', 16, 0, 1],
-    ['has a little room', 19.15, 0.5, 1],
+    ['has a little room', 19.15, 0.333, 1],
     ['has more than its margins can take', 26, 0.75, 1.2],
   ])('that %s gets its margins before it grows', (_, height, margin, scale) => {
     expect(layOutView(106, height, 3)).toMatchObject({ margin: expect.closeTo(margin), scale });

@@ -109,9 +109,8 @@ function badgeAt(box: Box, sign: CheckSymbolBadge['sign'], { em }: LogGeometry):
   return { x: point.x, y: box.y, sign, radius };
 }
 
-/** Returns the points of a line that joins two boxes. Its vertical part follows the rightmost edge of the two. */
-function lineBetween(from: Box, to: Box): readonly Point[] {
-  const [start, end] = [rightMiddleOf(from), rightMiddleOf(to)];
+/** Returns the points of a line that joins two badges. Its vertical part follows the one that is further right. */
+function lineBetween(start: Point, end: Point): readonly Point[] {
   const x = Math.max(start.x, end.x);
   return [start, { x, y: start.y }, { x, y: end.y }, end];
 }
@@ -175,8 +174,9 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
     frames: framed.map(({ box }) => box),
     emptySlots: [...all, ...framed].filter(isEmpty).map(({ box }) => box),
     lines: placed.flatMap((chain) => {
-      const [first, last] = [chain[0], chain.at(-1)];
-      return first && last && first !== last ? [lineBetween(first.box, last.box)] : [];
+      const badges = chain.map(({ box, sign }) => badgeAt(box, sign, geometry));
+      const [first, last] = [badges[0], badges.at(-1)];
+      return first && last && first !== last ? [lineBetween(first, last)] : [];
     }),
     badges: [...all, ...framed.filter(({ sign }) => sign !== 'dot')].map(({ box, sign }) =>
       badgeAt(box, sign, geometry),

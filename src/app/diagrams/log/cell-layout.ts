@@ -164,8 +164,7 @@ const narrowestOf = (forms: readonly CellForm[]): number =>
 export function cellWidthsFor(text: string, term: number, height: CellHeight): CellWidths {
   if (text === '') return { value: 0, command: 0, entry: 0 };
   if (!isLongCommand(text)) {
-    const spareEm =
-      height.maxLines > 1 ? SPARE_EM.above : SPARE_EM.small + smallWidthEm(`${term}`);
+    const spareEm = height.maxLines > 1 ? SPARE_EM.above : SPARE_EM.small + smallWidthEm(`${term}`);
     const textEm = Math.max(smallWidthEm(text), smallWidthEm(`t${term}`));
     const entry =
       Math.min(CELL_WIDTH_EM.max, Math.max(MIN_WIDTH_EM.above, textEm + spareEm)) + TOLERANCE_EM;

@@ -6,23 +6,27 @@ import { CheckSymbolBadgeShape } from '../../../diagrams/log/annotation-layers.j
 type AnnotationWords = HelpWords['legend']['annotations'];
 
 /** The middles of three rows in a figure, and the right edge of their cells. */
-const [ROWS, EDGE] = [[12, 36, 60], 62] as const;
+const [ROWS, EDGE] = [[18, 40, 62], 62] as const;
+
+/** The distance from the middle of a cell to its top, where a tick or a cross is drawn. */
+const TOP = -9;
 
 function Cell({ y, isCommitted = false }: { readonly y: number; readonly isCommitted?: boolean }) {
   const className = isCommitted ? 'sample-cell committed' : 'sample-cell';
-  return <rect className={className} x={8} y={y - 9} width={EDGE - 11} height={18} rx={4} />;
+  return <rect className={className} x={8} y={y + TOP} width={EDGE - 11} height={18} rx={4} />;
 }
 
 /** Three copies of an entry, with a sign beside some of them. */
 function Rows({ signs }: { readonly signs: readonly (CheckSymbolBadge['sign'] | null)[] }) {
-  const signed = ROWS.filter((_, i) => signs[i] !== null);
+  const signYs = ROWS.map((y, i) => (signs[i] === 'dot' ? y : y + TOP));
+  const signed = signYs.filter((_, i) => signs[i] !== null);
   return (
     <>
       {ROWS.map((y) => (
         <Cell key={y} y={y} />
       ))}
       <path className="sample-line" d={`M${EDGE},${signed[0]}V${signed.at(-1)}`} />
-      {ROWS.map((y, i) => {
+      {signYs.map((y, i) => {
         const sign = signs[i];
         return (
           sign && (
@@ -57,7 +61,7 @@ const FIGURES: Readonly<Record<keyof AnnotationWords['items'], ReactNode>> = {
         </g>
       ))}
       <Cell y={ROWS[1]} />
-      <CheckSymbolBadgeShape x={EDGE} y={ROWS[2]} sign="tick" radius={8} />
+      <CheckSymbolBadgeShape x={EDGE} y={ROWS[2] + TOP} sign="tick" radius={8} />
     </>
   ),
   count: <Rows signs={['tick', null, 'tick']} />,
