@@ -82,8 +82,8 @@ const NARROW_FORMS: readonly Form[] = [
 const NARROW_REM = 51;
 /** The view grows only while it keeps a projector's width in em, and rows of this height. */
 const GROWTH = { max: 1.6, minWidthEm: 58, rowEm: 3.3 } as const;
-/** The strip has a margin at its top, at its bottom and below it. These take half of the spare height, up to a limit. */
-const MARGINS = { count: 3, share: 0.5, maxRem: 0.75 } as const;
+/** The strip has a margin at its top, at its bottom and below it. These take a third of the spare height, up to a limit. */
+const MARGINS = { count: 3, share: 1 / 3, maxRem: 0.75 } as const;
 /** Higher rows would only move the logs apart. */
 const MAX_ROW_EM = 4.2;
 /** Margins never make a row lower than this, because its cells could then lose their second line. */
