@@ -21,7 +21,7 @@ const WAIT_MS = 5000;
 const OVERWRITTEN_AT = 684;
 
 /** A time in ms at which all servers of the opening run have committed its write, and no message is in flight. */
-const SETTLED_AT = 470;
+const SETTLED_AT = 640;
 
 const executablePath = findChromium();
 if (executablePath === null)
