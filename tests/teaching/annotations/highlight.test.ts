@@ -29,6 +29,7 @@ describe('An event’s annotations', () => {
       203,
       { kind: 'tally', granted: ['S3', 'S1'], result: 'elected' },
     ],
+    ['the votes that arrived first', 'split-vote', 323, { granted: ['S4', 'S1', 'S3'] }],
     ['a split vote', 'split-vote', 145, { kind: 'tally', node: 'S2', result: 'split' }],
     [
       'a used vote',
