@@ -70,10 +70,12 @@ export function findUnreadableText(
         if (box.width > 1) lines.push({ ...line, box });
       }
     }
-    // If the page scrolls, its text passes behind the controls at the bottom.
-    const main = document.querySelector('.page > main');
+    // If the page or a sheet scrolls, its text passes behind the controls at the bottom.
+    const main = document.querySelector('.sheet') ?? document.querySelector('.page > main');
     const foot =
-      main && main.scrollHeight > main.clientHeight ? main.querySelector('.transport') : null;
+      main && main.scrollHeight > main.clientHeight
+        ? main.querySelector('.transport, .log-sheet > footer')
+        : null;
     lines.forEach((a, i) => {
       for (const b of lines.slice(i + 1)) {
         if (foot?.contains(a.of) !== foot?.contains(b.of)) continue;
