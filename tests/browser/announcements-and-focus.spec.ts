@@ -156,11 +156,9 @@ test('A screen reader finds the structure of the page', async ({ app, page }) =>
     expect(content).toContain(words.page.log.committedUpTo(1));
   });
 
-  await test.step('The first heading in the list of lessons is the course', async () => {
+  await test.step('The first heading in the list of lessons is the short path', async () => {
     await app.openDoor('lessons');
-    await expect(app.sheet().getByRole('heading').first()).toHaveText(
-      words.lesson.groups.course.title,
-    );
+    await expect(app.sheet().getByRole('heading').first()).toHaveText(words.lesson.shortPath.title);
   });
 });
 
@@ -190,7 +188,7 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   await page.keyboard.press('Escape');
   await expect(liveRegion).toContainText(enAnnouncements.back);
   await page.locator('.to-lessons').press('Enter');
-  await app.sheet().locator('.next').press('Enter');
+  await app.sheet().locator('.short-path-card .primary').press('Enter');
   await expect(page.locator('.lesson-controls .primary')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(liveRegion).toContainText(words.lesson.did(''));

@@ -109,7 +109,7 @@ function TeacherLinks() {
   const { sheets } = useWords();
   return (
     <>
-      {/* This is not a heading, so that a screen reader's first heading leads to the course. */}
+      {/* This is not a heading, so that a screen reader's first heading leads to the lessons. */}
       <p className="subheading">{useLessonWords().forTeachers}</p>
       {TEACHER_SHEETS.map((sheet) => (
         <button
