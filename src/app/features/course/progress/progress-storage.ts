@@ -175,9 +175,9 @@ export function findEarlierAttempts(
   runDescription: RunDescription,
   all: ProgressByLesson = loadAllProgress(),
 ): readonly EarlierAttempt[] {
+  const own = findVersionProgress(all, runDescription, runDescription.version);
   return versionsBefore(lessonIdOf(runDescription), runDescription.version).flatMap((lesson) => {
     const progress = findVersionProgress(all, runDescription, lesson.version);
-    const own = findVersionProgress(all, runDescription, runDescription.version);
     if (progress === undefined || (own && restartsOf(own) > restartsOf(progress))) return [];
     return [{ lesson, progress }];
   });

@@ -1,4 +1,5 @@
 /* The short path stores nothing of its own. Its progress is computed from the progress in its lessons. */
+import { sum } from 'd3';
 import { LESSON_LOADERS } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { SHORT_PATH } from '../../../../teaching/scenarios/short-path.js';
@@ -31,15 +32,15 @@ export const shortPathIndexOf = ({ isOnShortPath, lesson }: RunDescription): num
 export const countEssentialSteps = (runDescription: RunDescription): number =>
   SHORT_PATH[shortPathIndexOf(runDescription)]?.lastStep ?? 0;
 
-const countStepsOf = (rows: readonly { readonly lastStep: number }[]): number =>
-  rows.reduce((count, { lastStep }) => count + lastStep, 0);
+const countStepsBefore = (lessonIndex: number): number =>
+  sum(SHORT_PATH.slice(0, lessonIndex), ({ lastStep }) => lastStep);
 
-export const SHORT_PATH_STEP_COUNT = countStepsOf(SHORT_PATH);
+export const SHORT_PATH_STEP_COUNT = countStepsBefore(SHORT_PATH.length);
 
 /** Returns the number of a step within the whole short path, from 1. Returns null if the step is not on the path. */
 export function shortPathStepNumber({ runDescription, step }: LessonPosition): number | null {
   if (step >= countEssentialSteps(runDescription)) return null;
-  return countStepsOf(SHORT_PATH.slice(0, shortPathIndexOf(runDescription))) + step + 1;
+  return countStepsBefore(shortPathIndexOf(runDescription)) + step + 1;
 }
 
 /** Returns the step at which the learner continues the short path, or undefined if they have finished it. */
