@@ -74,3 +74,7 @@ export interface LessonPart extends RunWithSavedView {
   readonly expect: readonly Expectation[];
   readonly marks: LetteredStopTimes | undefined;
 }
+
+/** Lists the steps of all runs of a lesson, in order. */
+export const stepsOfLesson = ({ parts }: Lesson): readonly LessonStep[] =>
+  parts.flatMap((part) => part.steps);

@@ -1,3 +1,4 @@
+import { stepsOfLesson } from '../../../teaching/scenarios/run-description.js';
 import type {
   PictureNeeds,
   PictureStyle,
@@ -28,7 +29,7 @@ function picturesSoFar({
     (lastStop?.number ?? 0) + (isAtStop ? 0 : 1),
   );
   const reached = lesson
-    ? lesson.parts.flatMap(({ steps }) => steps).slice(0, (lessonProgressOf(tool)?.step ?? 0) + 1)
+    ? stepsOfLesson(lesson).slice(0, (lessonProgressOf(tool)?.step ?? 0) + 1)
     : (outline?.stops.filter(({ number }) => number <= stopNumber) ?? []);
   return reached.flatMap(({ picture }) => picture ?? []);
 }

@@ -2,6 +2,7 @@ import type { TimedCommand } from '../../../core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import { stepsOfLesson } from '../../../teaching/scenarios/run-description.js';
 import {
   lessonGoalOf,
   lessonProgressOf,
@@ -18,7 +19,7 @@ export function currentLessonStep({
 }: AppState): LessonStep | undefined {
   const progress = lessonProgressOf(tool);
   if (progress?.path !== branch.id || lessonGoalOf(tool) !== undefined) return undefined;
-  return runDescription?.lesson?.parts.flatMap(({ steps }) => steps)[progress.step];
+  return runDescription?.lesson && stepsOfLesson(runDescription.lesson)[progress.step];
 }
 
 /** Lists the lesson's steps that play on the open run. There are none during the lesson's goal. */

@@ -4,7 +4,7 @@ import {
   textInFirstLanguage,
   type LocalizedText,
 } from '../../../../teaching/scenarios/localized-text.js';
-import type { Lesson } from '../../../../teaching/scenarios/run-description.js';
+import { stepsOfLesson, type Lesson } from '../../../../teaching/scenarios/run-description.js';
 
 /** The assumed time to read a word, choose an answer, write an answer, and watch a step play. */
 const SECONDS = { word: 1 / 3, choice: 15, writtenAnswer: 120, playback: 6 } as const;
@@ -18,9 +18,6 @@ export const estimateLessonMinutes = (lesson: Lesson): number =>
 
 export const estimateStepsMinutes = (steps: readonly LessonStep[]): number =>
   Math.ceil(sum(steps, secondsOfStep) / 60);
-
-export const stepsOfLesson = ({ parts }: Lesson): readonly LessonStep[] =>
-  parts.flatMap((part) => part.steps);
 
 function secondsOfStep(step: LessonStep): number {
   const { say, ask, answers = [], points = [], do: action, until, seen } = step;

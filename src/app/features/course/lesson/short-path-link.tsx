@@ -1,9 +1,10 @@
+import { stepsOfLesson } from '../../../../teaching/scenarios/run-description.js';
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import { countEssentialSteps } from '../progress/short-path-progress.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
-import { estimateStepsMinutes, stepsOfLesson } from './lesson-duration.js';
+import { estimateStepsMinutes } from './lesson-duration.js';
 import { continueShortPath, openLessonStep } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 

@@ -17,7 +17,10 @@ import {
 import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { loadScenario } from '../../../../teaching/scenarios/load-scenario.js';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
 import { SCENARIOS_BY_TOPIC } from '../../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { bugSearchTexts } from './bug-search-texts.js';
@@ -148,7 +151,7 @@ function comparisonEntries(): readonly SearchEntry[] {
 function lessonEntries(lessons: readonly RunDescription[]): readonly SearchEntry[] {
   return LESSON_NAMES.flatMap((name, i) => {
     const { title, watch, lesson } = lessons[i] ?? {};
-    const steps = lesson?.parts.flatMap((part) => part.steps) ?? [];
+    const steps = lesson === undefined ? [] : stepsOfLesson(lesson);
     const entry = (textsIn: SearchEntry['textsIn']): SearchEntry => ({
       kind: 'lesson',
       runDescription: `lesson/${name}`,

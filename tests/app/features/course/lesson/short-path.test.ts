@@ -1,8 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import {
-  estimateStepsMinutes,
-  stepsOfLesson,
-} from '../../../../../src/app/features/course/lesson/lesson-duration.js';
+import { estimateStepsMinutes } from '../../../../../src/app/features/course/lesson/lesson-duration.js';
 import {
   activeLessonStep,
   continueShortPath,
@@ -28,6 +25,7 @@ import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-ru
 import { toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { formatRunFile } from '../../../../../src/formats/run-file.js';
+import { stepsOfLesson } from '../../../../../src/teaching/scenarios/run-description.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 
 const lessons = await loadShortPathLessons();
