@@ -13,6 +13,8 @@ export interface RunDescription extends ScenarioStopFields {
   readonly name: ScenarioName | null;
   /** The name of a recording that comes with the page. */
   readonly recording?: BuiltInTraceName;
+  /** Returns the most serious finding at an event of a recording's first branch, or null. It is not saved. */
+  readonly findingAt?: (event: number) => RecordingFinding | null;
   readonly title: LocalizedText | null;
   /** The headline at the start. Default: the title. */
   readonly headline?: LocalizedText;
@@ -33,6 +35,14 @@ export interface RunDescription extends ScenarioStopFields {
   readonly challenge?: CustomChallenge;
   /** The author's version label, which submitted results contain. */
   readonly version?: string;
+}
+
+/** A step in which a recorded server broke a rule. */
+export interface RecordingFinding {
+  /** Names the server, its action and the deciding values. */
+  readonly text: LocalizedText;
+  /** The broken rule, with its sections of the paper. */
+  readonly rule: LocalizedText;
 }
 
 /** Returns the description that belongs in a run's link or file. */

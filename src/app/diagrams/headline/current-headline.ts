@@ -11,6 +11,7 @@ import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.
 import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline } from './counterexample-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
+import { findingHeadline } from './finding-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { headlineSourceOf, type HeadlineEvents, type HeadlineRemark } from './headline-source.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
@@ -47,6 +48,8 @@ function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): 
   switch (remark.kind) {
     case 'greeting':
       return greetingHeadline(currentGreetingStep(state)!, playing, words);
+    case 'finding':
+      return findingHeadline(remark.finding, words.language);
     case 'logged':
       return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
     case 'counterexample':

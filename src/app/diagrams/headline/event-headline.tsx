@@ -2,6 +2,7 @@ import { timerResetToWarnOf } from '../../store/playback/drop-offer.js';
 import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
+import { citationOf } from './headline-content.js';
 import { HeadlineText } from './headline-text.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
@@ -9,7 +10,8 @@ import { pendingMessageNoteOf } from './pending-message-note.js';
 export function CurrentEventHeadline() {
   const words = useWords();
   const pausedWhileHidden = useAppState((state) => state.pausedWhileHidden);
-  const { title, why, section } = useHeadlineContent();
+  const headline = useHeadlineContent();
+  const { title, why } = headline;
   const verdict = useAppState((state) => describeVerdict(state, words));
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
@@ -19,7 +21,7 @@ export function CurrentEventHeadline() {
       title={title}
       why={pausedWhileHidden ? words.playback.hidden : (note ?? why)}
       isAnnounced={isWarning}
-      cite={section && words.sections(section)}
+      cite={citationOf(headline, words)}
     >
       {verdict !== '' && <span className="without-logs">{`${verdict} `}</span>}
       <WhyButton />

@@ -2,6 +2,7 @@
  * Decides what the headline is about, without any words. The text, the subject, the strip, pictures, the lecturer's
  * window, announcements and embeds all read this one answer.
  */
+import type { RecordingFinding } from '../../../teaching/scenarios/run-description.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
@@ -17,6 +18,7 @@ import {
 } from '../../store/modes/lesson-view.js';
 import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
 import { isAtCounterexampleStart } from './counterexample-headline.js';
+import { currentFinding } from './finding-headline.js';
 import { findLeaderAttemptStatus, type LeaderAttemptStatus } from './leader-attempt-headline.js';
 import { latestLoggedFact } from './logged-headline.js';
 
@@ -38,6 +40,7 @@ export type HeadlineEvents =
 
 export type HeadlineRemark =
   | { readonly kind: 'greeting' | 'logged' | 'counterexample' | 'deviation' }
+  | { readonly kind: 'finding'; readonly finding: RecordingFinding }
   | { readonly kind: 'make-leader'; readonly status: LeaderAttemptStatus }
   | { readonly kind: 'edited-stop' | 'hint'; readonly stop: StoryStop };
 
@@ -48,13 +51,26 @@ export function headlineSourceOf(state: AppState): HeadlineSource {
   let source = cache.get(state);
   if (source === undefined) {
     const events = chooseEvents(state);
-    source = { kind: chooseKind(state), remark: chooseRemark(state, events), events };
+    const kind = chooseKind(state);
+    const remark = chooseRemark(state, events);
+    // A finding replaces the report of a violation, because it names the step that was wrong.
+    source = {
+      kind: kind === 'broken' && remark?.kind === 'finding' ? 'run' : kind,
+      remark,
+      events,
+    };
     cache.set(state, source);
   }
   return source;
 }
 
 export const headlineKindOf = (state: AppState): HeadlineKind => headlineSourceOf(state).kind;
+
+/** Returns true if the headline area shows a recording's finding. */
+export function showsFinding(state: AppState): boolean {
+  const { kind, remark } = headlineSourceOf(state);
+  return kind === 'run' && remark?.kind === 'finding';
+}
 
 function chooseEvents(state: AppState): HeadlineEvents {
   const { playing, keepsConclusion, skipped, span } = state;
@@ -66,6 +82,8 @@ function chooseEvents(state: AppState): HeadlineEvents {
 
 function chooseRemark(state: AppState, events: HeadlineEvents): HeadlineRemark | null {
   if (state.showsGreeting) return { kind: 'greeting' };
+  const finding = currentFinding(state);
+  if (finding !== null) return { kind: 'finding', finding };
   if (latestLoggedFact(state.moment) !== null) return { kind: 'logged' };
   if (isAtCounterexampleStart(state)) return { kind: 'counterexample' };
   const status = findLeaderAttemptStatus(state);

@@ -8,7 +8,11 @@ import { isInClass } from '../../store/modes/class-item.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
-import { headlineKindOf, type HeadlineKind } from '../../diagrams/headline/headline-source.js';
+import {
+  headlineKindOf,
+  showsFinding,
+  type HeadlineKind,
+} from '../../diagrams/headline/headline-source.js';
 import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
@@ -40,6 +44,7 @@ export function HeadlineBar() {
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
     (['description', 'stop', 'entry', 'run'].includes(kind) || (inClass && kind === 'broken'));
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
+  const isFinding = useAppState(showsFinding);
   const isPresenting = useAppState((state) => state.presenting);
   const isLive = useIsLive();
   const isRecorded = useIsRecorded();
@@ -56,7 +61,7 @@ export function HeadlineBar() {
     !offersToWatch;
   return (
     <section
-      className={`headline-bar by-${kind === 'stop' && isBroken ? 'broken' : kind}`}
+      className={`headline-bar by-${(kind === 'stop' || isFinding) && isBroken ? 'broken' : kind}`}
       aria-label={label}
     >
       <Suspense fallback={KINDS_WITHOUT_PLACEHOLDER.has(kind) ? null : <CurrentEventHeadline />}>

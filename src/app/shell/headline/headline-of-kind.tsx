@@ -1,7 +1,5 @@
-import { useIsRecorded } from '../../ui/app-context.js';
 import { PartitionHeadline } from '../../features/controls/faults/lazy.js';
 import { ViolationHeadline } from '../../features/panels/violations/lazy.js';
-import { WrongStepHeadline } from '../../features/real-systems/recordings/lazy.js';
 import { ChallengeGoalButton, ScenarioHeadline } from '../../features/course/scenarios/lazy.js';
 import { CurrentEventHeadline } from '../../diagrams/headline/event-headline.js';
 import { MembershipHeadline } from '../../features/controls/members/lazy.js';
@@ -38,12 +36,8 @@ const HEADLINE_COMPONENTS = {
   run: CurrentEventHeadline,
 };
 
-/**
- * Shows the headline of the given kind. If a recorded server broke a rule at this event, that finding replaces the
- * event's normal headline.
- */
+/** Shows the headline of the given kind. */
 export function HeadlineOfKind({ kind }: { readonly kind: HeadlineKind }) {
   const Component = HEADLINE_COMPONENTS[kind];
-  const mayShowWrongStep = useIsRecorded() && (kind === 'run' || kind === 'broken');
-  return mayShowWrongStep ? <WrongStepHeadline otherwise={<Component />} /> : <Component />;
+  return <Component />;
 }

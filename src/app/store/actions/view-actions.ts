@@ -49,8 +49,10 @@ export function createViewActions(
     setRunDescription(runDescription: RunDescription): void {
       const { modeStack } = get();
       const entry = findMode(modeStack, 'content') ?? { mode: 'content', returnTo: null };
+      // A recording keeps its findings under any description.
+      const findingAt = get().runDescription?.findingAt;
       set({
-        runDescription,
+        runDescription: findingAt ? { ...runDescription, findingAt } : runDescription,
         modeStack: withMode(modeStack, entry),
         lastStop: null,
         isAtStop: false,

@@ -13,6 +13,7 @@ import {
   type TraceInputFile,
 } from '../../../external/traces/parse-trace.js';
 import type { TraceStep } from '../../../external/traces/trace.js';
+import { describeFindingAt } from './describe-finding.js';
 import { loadWithProgress } from './load-with-progress.js';
 import type { Raftarium } from '../store.js';
 
@@ -100,6 +101,7 @@ function showRecordedRun(
     title: run.report.files.join(', '),
     watch: null,
     expect: null,
+    findingAt: (event: number) => describeFindingAt(run, event),
   };
   raftarium.openRun(run, 0, { moment, time: moment.world.time }, runDescription);
   raftarium.selectTab('story');

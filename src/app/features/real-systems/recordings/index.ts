@@ -1,3 +1,2 @@
 export { ReplacedWrongStepNotice } from './replaced-wrong-step-notice.js';
 export { TraceReportPanel } from './trace-report-panel.js';
-export { WrongStepHeadline } from './wrong-step-headline.js';

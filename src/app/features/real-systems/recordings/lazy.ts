@@ -5,10 +5,6 @@ export const loadTraceReport = () => import('./index.js');
 export const TraceReportPanel = lazyComponent(
   async () => (await loadTraceReport()).TraceReportPanel,
 );
-export const WrongStepHeadline = lazyComponent(
-  async () => (await loadTraceReport()).WrongStepHeadline,
-  ({ otherwise }) => otherwise,
-);
 export const ReplacedWrongStepNotice = lazyComponent(
   async () => (await loadTraceReport()).ReplacedWrongStepNotice,
   null,

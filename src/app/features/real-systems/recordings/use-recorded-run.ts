@@ -1,7 +1,7 @@
 import { RecordedRun } from '../../../../external/trace-replay/recorded-run.js';
-import { traceFindingWords } from '../../../../i18n/catalogs/trace-findings.js';
 import type { TraceFileLocation } from '../../../../external/traces/trace.js';
-import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { formatTraceLocation } from '../../../store/runs/describe-finding.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
 
 /** The recorded run on the page; null if the page shows something else. */
 export function useRecordedRun(): RecordedRun | null {
@@ -14,8 +14,7 @@ export function useRecordedRun(): RecordedRun | null {
 export function useTraceLocationFormatter(
   run: RecordedRun | null,
 ): (location: TraceFileLocation) => string {
-  const words = useLocalizedCatalog(traceFindingWords);
+  const language = useAppState(({ preferences }) => preferences.language);
   const files = run?.report.files ?? [];
-  return (location) =>
-    words.place(location, files.length > 1 ? (files[location.file - 1] ?? null) : null);
+  return (location) => formatTraceLocation(location, files, language);
 }

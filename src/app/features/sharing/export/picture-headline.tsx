@@ -1,5 +1,6 @@
 import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
+import { citationOf } from '../../../diagrams/headline/headline-content.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { useWords, useAppState } from '../../../ui/app-context.js';
@@ -14,7 +15,9 @@ export function PictureHeadline() {
       ? state.moment.safety.violations.at(-1)
       : undefined,
   );
-  const { title, why, section }: HeadlineContent =
+  const headline: HeadlineContent =
     violation === undefined ? shown : formatViolationHeadline(words.facts, violation);
-  return <HeadlineText title={title} why={why} cite={section && words.sections(section)} />;
+  return (
+    <HeadlineText title={headline.title} why={headline.why} cite={citationOf(headline, words)} />
+  );
 }
