@@ -100,8 +100,10 @@ function causePhrases({
 }
 
 /** Says which timer was forced in an event, or ran out as it was set. The list is empty if none did. */
-const forcedTimerPhrases = ({ facts, setTimerMs: ms }: EventSummary) => [
-  ...(ms === null ? [] : [phrase('set-time-ran-out', { ms })]),
+const forcedTimerPhrases = ({ mainFact, facts, setTimerMs: ms }: EventSummary) => [
+  ...(ms !== null && 'node' in mainFact
+    ? [phrase('set-time-ran-out', { node: mainFact.node, ms })]
+    : []),
   ...facts.flatMap((fact) =>
     fact.kind === 'timed-out-by-hand' ? nodeProcessPhrases[fact.kind](fact) : [],
   ),

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { DiskLoss } from '../../core/server/raft-server.js';
 import { phrase } from '../phrases.js';
@@ -11,10 +12,10 @@ const diskPartPhrase = (part: DiskLoss) => {
   return phrase(part.newest === 1 ? 'newest-entry' : 'newest-entries', part);
 };
 
-export const diskLossPhrase = (loses: readonly DiskLoss[]) => {
+export const diskLossPhrase = (node: NodeId, loses: readonly DiskLoss[]) => {
   const last = loses.at(-1);
   const count = typeof last === 'object' ? loses.length - 1 + last.newest : loses.length;
-  return phrase('is-lost', { loses, parts: loses.map(diskPartPhrase), count });
+  return phrase('is-lost', { node, loses, parts: loses.map(diskPartPhrase), count });
 };
 
 /** Says that a restarted server is a follower, and what it has read from its disk or has lost. */
@@ -22,7 +23,7 @@ export function restartPhrases(restart: Restart) {
   const { node, term, votedFor, loses } = restart;
   const inTerm = phrase('returns-in-term', restart);
   if (loses === 'wiped') return [inTerm, phrase('disk-gone', restart)];
-  const losses = loses.length === 0 ? [] : [phrase('was-lost', diskLossPhrase(loses).values)];
+  const losses = loses.length === 0 ? [] : [phrase('was-lost', diskLossPhrase(node, loses).values)];
   if (term === 0 || loses.includes('currentTerm') || loses.includes('votedFor'))
     return [inTerm, ...losses];
   const ofVote = votedFor === node ? 'returns-with-own-vote' : 'returns-with-vote';
@@ -60,7 +61,9 @@ export const nodeProcessPhrases = {
       snapshot === undefined
         ? phrase(fact.entries === 0 ? 'log-is-empty' : 'keeps-entries', fact)
         : phrase('keeps-snapshot', { ...fact, snapshot, entries: fact.entries - snapshot });
-    return [title, fact.loses.length === 0 ? phrase('is-silent') : diskLossPhrase(fact.loses), log];
+    const effect =
+      fact.loses.length === 0 ? phrase('is-silent', fact) : diskLossPhrase(fact.node, fact.loses);
+    return [title, effect, log];
   },
   panicked: panicPhrases,
   restarted: (fact: FactOfKind<'restarted'>) => [

@@ -32,7 +32,7 @@ const byStepKind = {
   crash: (step: StepOf<'crash'>) =>
     step.loses.length === 0
       ? [phrase('crashes', step)]
-      : [phrase('crashes', step), diskLossPhrase(step.loses)],
+      : [phrase('crashes', step), diskLossPhrase(step.node, step.loses)],
   restart: (step: StepOf<'restart'>) => [
     phrase(step.snapshot > 0 ? 'restarts-with-snapshot' : 'restarts', {
       ...step,

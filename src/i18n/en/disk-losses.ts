@@ -1,6 +1,6 @@
 /** The parts of its disk that a node lost. */
 export const enDiskLosses = {
-  'is-lost': 'Its {parts} {count|is|are} lost.',
+  'is-lost': '{node}’s {parts} {count|is|are} lost.',
   'the-term': 'term',
   'the-vote': 'vote',
   'the-log': 'log',

@@ -1,6 +1,6 @@
 /** The parts of its disk that a node lost. */
 export const zhDiskLosses = {
-  'is-lost': '{parts}已丢失。',
+  'is-lost': '{node} 的{parts}已丢失。',
   'the-term': '任期',
   'the-vote': '投票记录',
   'the-log': '日志',

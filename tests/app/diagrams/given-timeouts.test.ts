@@ -126,7 +126,7 @@ it('blames the rival’s links only if they are slower to every voter', () => {
 it('gives the typed time when a set timer runs out', () => {
   const page = pageAfter([16, setTimer('S1', 20)]);
   page.stepOver(1);
-  expect(textOf(page)).toContain(sentence(phrase('set-time-ran-out', { ms: 20 })));
+  expect(textOf(page)).toContain(sentence(phrase('set-time-ran-out', { node: 'S1', ms: 20 })));
   expect(textOf(page)).not.toContain('36');
 });
 

@@ -65,7 +65,7 @@ describe('A restart', () => {
 
   it('says that a wiped disk is empty', () => {
     expect(textAfter([...vote, { do: 'wipe', node: 'S2' }, restart('S2')])).toContain(
-      'in term 0. Its term, vote and log are gone.',
+      'in term 0. S2’s term, vote and log are gone.',
     );
   });
 
@@ -77,7 +77,7 @@ describe('A restart', () => {
 });
 
 describe('A refused vote', () => {
-  const sentence = 'Its election timer keeps running.';
+  const sentence = 'S2’s election timer keeps running.';
 
   it('leaves a follower’s timer running', () => {
     expect(

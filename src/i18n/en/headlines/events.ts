@@ -20,11 +20,11 @@ export const enEventHeadlines = {
     '{servers|installs|install} a snapshot up to entry {lastIncludedIndex}',
 
   // Elections
-  'own-term-ended': 'Its own term {from} is over, so it becomes a follower.',
+  'own-term-ended': '{node}’s own term {from} is over, so it becomes a follower.',
   'retry-due': 'Its timer for repeating requests ran out at {at} ms.',
   'deciding-vote': '{voter}’s vote completes a majority.',
   'announces-itself': '{node} sends heartbeats at once, to announce that it is the leader.',
-  'knows-leader-now': 'It now knows that {leader} is the leader of term {term}.',
+  'knows-leader-now': '{node} now knows that {leader} is the leader of term {term}.',
 
   // Replication
   'heartbeat-due': 'Its heartbeat timer ran out at {at} ms.',
@@ -35,7 +35,8 @@ export const enEventHeadlines = {
   'heartbeats-with-commit':
     '{node} sends heartbeats to tell {followers} that it has committed entry {index}.',
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
-  'keeps-surplus': 'It keeps its extra {range}, because the message contains no conflicting entry.',
+  'keeps-surplus':
+    '{node} keeps its extra {range}, because the message contains no conflicting entry.',
   'proves-match-up-to':
     'The leader’s commit index was {leaderCommit}, but its message proves that {node}’s log matches only up to entry {end}.',
   'proves-no-match':

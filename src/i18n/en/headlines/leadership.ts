@@ -5,9 +5,9 @@ export const enLeadershipHeadlines = {
   'no-op-term-wrong':
     'It labels the entry with term {term}: correct Raft would use the leader’s own term.',
   'tells-conflict':
-    'It tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}.',
-  'tells-length': 'It tells {leader} that its log ends at index {lastLogIndex}.',
-  'tells-empty': 'It tells {leader} that its log is empty.',
+    '{node} tells {leader} that its entries from term {ownTerm} begin at index {conflictIndex}.',
+  'tells-length': '{node} tells {leader} that its log ends at index {lastLogIndex}.',
+  'tells-empty': '{node} tells {leader} that its log is empty.',
   'hint-length':
     '{follower} reported that its log ends at index {last}, so {node} continues right after that.',
   'hint-empty': '{follower} reported that its log is empty, so {node} goes back to the beginning.',
@@ -19,7 +19,7 @@ export const enLeadershipHeadlines = {
 
   // Pre-vote
   'asks-first': '{node} asks whether it would win an election in term {term}.',
-  'stays-in-term': 'It stays in term {currentTerm} until a majority says yes.',
+  'stays-in-term': '{node} stays in term {currentTerm} until a majority says yes.',
   'would-vote': '{node} would vote for {candidate} in term {term}.',
   'would-vote-because':
     'It has not heard from a leader recently, and has no objection to {candidate}’s log.',
@@ -31,7 +31,7 @@ export const enLeadershipHeadlines = {
   'would-not-vote-hears': '{node} would not vote for {candidate}: {heard}.',
   'would-not-vote-log':
     '{node} would not vote for {candidate}: it considers its own log more up to date.',
-  'leader-is-active': 'It opposes an election while a leader may still be active.',
+  'leader-is-active': '{node} opposes an election while a leader may still be active.',
   'counts-support': '{voter} would vote for {node}: that makes {votes} of the {needed} it needs.',
   'hears-no-support':
     '{voter} would not vote for {node}, which still has {votes} of the {needed} pre-votes it needs.',
@@ -43,7 +43,7 @@ export const enLeadershipHeadlines = {
   'heard-or-started': 'it started up, or heard from a leader, only {ago} ms ago',
   'support-as-vote-wrong':
     'The election has already started: correct Raft would not count a pre-vote reply.',
-  'has-support': 'It has received enough pre-votes.',
+  'has-support': '{node} has received enough pre-votes.',
 
   // CheckQuorum
   'ignores-as-leader': '{node} is the leader, so it ignores {candidate}’s request for a vote.',
@@ -67,7 +67,7 @@ export const enLeadershipHeadlines = {
   'takes-no-commands': 'Meanwhile, {node} must not accept requests.',
   'tells-to-start': '{node} tells {to} to start an election now.',
   'need-not-wait': 'That way, {to} need not wait for its election timer.',
-  'was-asked-to-lead': 'The leader asked it to take over.',
+  'was-asked-to-lead': '{node} was asked by the leader to take over.',
   'ignores-transfer': '{node} ignores {leader}’s request to take over, sent in term {term}.',
   'is-in-other-term': '{node} is in term {currentTerm}.',
   'has-no-timer': 'It cannot start an election in its current role.',

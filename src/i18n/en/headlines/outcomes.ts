@@ -47,7 +47,7 @@ export const enOutcomeHeadlines = {
   'write-committed': '{leader} has committed {command}.',
   'writes-committed': '{leader} has committed everything up to {command}.',
   'write-is-safe':
-    '{count|It is|They are} safe: {count|it|the last} is from this term, and a majority confirmed it.',
+    '{count|The entry is|The entries are} safe: {count|it|the last} is from this term, and a majority confirmed it.',
   'write-blocked': '{leader} cannot commit {command} for now.',
   'read-blocked': '{leader} cannot answer {command} for now.',
   'majority-out-of-reach': '{leader} cannot reach a majority.',

@@ -26,7 +26,8 @@ export const enSituationHeadlines = {
   'next-timer': 'The next server to time out starts a new election.',
 
   campaign: '{candidates} {count|asks|ask} for votes in term {term}.',
-  needs: '{count|It|Each} needs {needed} of {nodes} votes, including its own.',
+  needs:
+    '{candidates} {count|needs|each need} {needed} of {nodes} votes, including {count|its|their} own.',
   leaderless: 'There is no leader.',
   'leads-by-report': 'According to {followers}, {leader} leads term {term}.',
   'known-by-messages': 'The page cannot read {leader}’s state, and sees only its messages.',
@@ -39,20 +40,20 @@ export const enSituationHeadlines = {
   'own-copy': 'So far the leader knows of one copy, its own.',
   copies: 'So far the leader knows of {copies} copies.',
   withheld: '{leader} cannot mark {command} as committed yet, although a majority has it.',
-  'committed-before': 'It is committed already, but {leader} cannot know that yet.',
+  'committed-before': 'The entry is committed already, but {leader} cannot know that yet.',
   'entry-from-earlier-term':
-    'It is from term {entryTerm}, and {leader} counts copies only of entries from its own term, {term}.',
+    'The entry is from term {entryTerm}, and {leader} counts copies only of entries from its own term, {term}.',
 
   'is-leading': '{leader} leads term {term}.',
   'only-node': 'It is the only server.',
-  heartbeats: 'Its heartbeats show that it is still alive.',
+  heartbeats: '{leader}’s heartbeats show that it is still alive.',
   unheard: '{leader} leads term {term}, but cannot reach a majority.',
-  'leader-frozen': 'It is frozen and sends nothing.',
-  reached: 'Its messages reach {reached} of {nodes} servers, including itself.',
+  'leader-frozen': '{leader} is frozen and sends nothing.',
+  reached: '{leader}’s messages reach {reached} of {nodes} servers, including itself.',
   'hears-too-few': '{leader} cannot confirm a new write, because replies to it are lost.',
   'heartbeats-prevent-election':
-    'Its heartbeats still get through, and keep its followers from starting an election.',
+    '{leader}’s heartbeats still get through, and keep its followers from starting an election.',
   'change-was-undone': 'The change was undone: {nodes} {count|is not a member|are not members}.',
   'still-use-change':
-    '{count|Its log still lists it as a voter, so it keeps|Their logs still list them as voters, so they keep} trying to get elected.',
+    '{nodes} {count|is still a voter according to its log, so it keeps|are still voters according to their logs, so they keep} trying to get elected.',
 } as const;

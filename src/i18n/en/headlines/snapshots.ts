@@ -22,7 +22,7 @@ export const enSnapshotHeadlines = {
     '{node} wrongly replaces its log with a snapshot up to index {lastIncludedIndex}.',
   'keeps-newer': 'It had the snapshot’s last entry, so it keeps {kept} newer {kept|entry|entries}.',
   'replaces-log': 'The snapshot replaces its whole log.',
-  'takes-state': 'It loads its state from the snapshot instead of applying entries.',
+  'takes-state': '{node} loads its state from the snapshot instead of applying entries.',
   'snapshot-old-wrong':
     'It already knew that those entries are committed: correct Raft would ignore the snapshot.',
   'snapshot-tail-kept-wrong':

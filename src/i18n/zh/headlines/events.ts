@@ -19,7 +19,7 @@ export const zhEventHeadlines = {
   'clause-installs-snapshot': '安装到条目 {lastIncludedIndex} 为止的快照',
 
   // Elections
-  'own-term-ended': '它原来的任期 {from} 已经结束，所以它转为跟随者。',
+  'own-term-ended': '{node} 原来的任期 {from} 已经结束，所以它转为跟随者。',
   'retry-due': '它的重发计时器在 {at} 毫秒时到期。',
   'deciding-vote': '加上 {voter} 的一票，得票已过半数。',
   'announces-itself': '{node} 立即发送心跳，宣布自己是领导者。',

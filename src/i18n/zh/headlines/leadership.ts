@@ -17,7 +17,7 @@ export const zhLeadershipHeadlines = {
 
   // Pre-vote
   'asks-first': '{node} 询问其他服务器：自己能否在任期 {term} 当选',
-  'stays-in-term': '得到过半数的支持之前，它仍处于任期 {currentTerm}。',
+  'stays-in-term': '得到过半数的支持之前，{node} 仍处于任期 {currentTerm}。',
   'would-vote': '{node} 愿意在任期 {term} 投票给 {candidate}',
   'would-vote-because': '它最近没有收到领导者的消息，也认为 {candidate} 的日志够新。',
   'would-vote-wrong': '它自己是领导者，或最近收到过领导者的消息；正确的 Raft 会拒绝。',
@@ -37,7 +37,7 @@ export const zhLeadershipHeadlines = {
   'heard-by-edit': '按修改后的规则，当作刚收到过领导者的消息',
   'heard-or-started': '在 {ago} 毫秒前刚启动，或刚收到领导者的消息',
   'support-as-vote-wrong': '正式选举已经开始；正确的 Raft 不会计入预投票的应答。',
-  'has-support': '它在预投票中得到了足够的支持。',
+  'has-support': '{node} 在预投票中得到了足够的支持。',
 
   // CheckQuorum
   'ignores-as-leader': '{node} 不理会 {candidate} 的投票请求：{node} 自己就是领导者',
@@ -59,7 +59,7 @@ export const zhLeadershipHeadlines = {
   'takes-no-commands': '在此期间，{node} 不应接受请求。',
   'tells-to-start': '{node} 让 {to} 立即发起选举',
   'need-not-wait': '这样，{to} 不必等选举计时器到期。',
-  'was-asked-to-lead': '领导者让它接任。',
+  'was-asked-to-lead': '{node} 应领导者的要求接任。',
   'ignores-transfer': '{node} 不理会 {leader} 的接任请求：请求属于任期 {term}',
   'is-in-other-term': '{node} 处于任期 {currentTerm}。',
   'has-no-timer': '以它当前的角色，不能发起选举。',

@@ -40,16 +40,16 @@ export const zhSituationHeadlines = {
   withheld: '多数派已存有 {command}，但 {leader} 还不能把它标记为已提交',
   'committed-before': '这个条目已提交，但 {leader} 还无从得知。',
   'entry-from-earlier-term':
-    '它属于任期 {entryTerm}，而 {leader} 只统计自己任期 {term} 的条目的副本。',
+    '这个条目属于任期 {entryTerm}，而 {leader} 只统计自己任期 {term} 的条目的副本。',
 
   'is-leading': '{leader} 是任期 {term} 的领导者',
   'only-node': '它是唯一的服务器。',
-  heartbeats: '它用心跳表明自己仍在工作。',
+  heartbeats: '{leader} 用心跳表明自己仍在工作。',
   unheard: '{leader} 是任期 {term} 的领导者，但它的消息到不了多数派',
-  'leader-frozen': '它已被冻结，不发送消息。',
-  reached: '{nodes} 台服务器中有 {reached} 个能收到它的消息，包括它自己。',
+  'leader-frozen': '{leader} 已被冻结，不发送消息。',
+  reached: '{nodes} 台服务器中有 {reached} 个能收到 {leader} 的消息，包括它自己。',
   'hears-too-few': '应答丢失，{leader} 无法确认新写入',
-  'heartbeats-prevent-election': '它的心跳仍在阻止选举。',
+  'heartbeats-prevent-election': '{leader} 的心跳仍在阻止选举。',
   'change-was-undone': '成员变更已被撤销：{nodes} 不是成员',
   'still-use-change': '{nodes} 的日志里还留着那个配置，所以会不断尝试当选。',
 } as const;
