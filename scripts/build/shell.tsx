@@ -40,7 +40,7 @@ function renderFirstPaint(language: Language, kind: (typeof START_KINDS)[number]
     text: 1,
     letterKeys: true,
     skipQuiet: true,
-    everyEvent: false,
+    stepSize: 'round',
     inspectDetails: false,
     newcomer: true,
   });

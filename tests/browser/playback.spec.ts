@@ -119,14 +119,15 @@ test.describe('Playback', () => {
       expect(await countReads()).toBeLessThan(3);
     });
 
-    await test.step('The speed menu switches quiet periods and heartbeats, and closes with Escape', async () => {
+    await test.step('The speed menu switches quiet periods and the step size, and closes with Escape', async () => {
       await app.advanceUntilQuiet();
       await app.speedButton.click();
-      const { skipQuiet, everyEvent } = words.page.playback;
+      const { skipQuiet, stepSizes } = words.page.playback;
       await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();
-      await page.getByRole('switch', { name: everyEvent }).check();
+      await expect(page.getByRole('radio', { name: stepSizes.round })).toBeChecked();
+      await page.getByRole('radio', { name: stepSizes.event }).check();
       await page.keyboard.press('Escape');
-      await expect(page.getByRole('switch', { name: everyEvent })).toBeHidden();
+      await expect(page.getByRole('radio', { name: stepSizes.event })).toBeHidden();
       const countEvents = () => page.evaluate<number>('raftarium.world().events');
       const before = await countEvents();
       await app.stepThrough(4);

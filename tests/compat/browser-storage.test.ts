@@ -98,7 +98,14 @@ describe('localStorage', () => {
     const restored = readPreferences();
     local.clear();
     writePreferences(restored, defaults);
-    expect(local.parse('raftarium.preferences')).toEqual(released);
+    // The switch for stepping through heartbeats has become one of three step sizes.
+    const expected = { ...released, everyEvent: undefined, stepSize: 'event' };
+    expect(local.parse('raftarium.preferences')).toEqual(expected);
+  });
+
+  it('prefers a chosen step size to the released switch', () => {
+    local.setItem('raftarium.preferences', '{"everyEvent":true,"stepSize":"round"}');
+    expect(readPreferences().stepSize).toBe('round');
   });
 
   it('holds the best result of each challenge in its released form', () => {

@@ -26,7 +26,7 @@ export function placedLabelsOf(
     world,
     highlight: null,
     groups: serverGroupsOfPartition(findNetworkSides(world), words),
-    tallies: visibleTallies(world, changes.highlight ?? null),
+    tallies: visibleTallies(world, changes.highlight ?? null, null),
     serversWithClients: [],
     captionDetailOf: (id) =>
       chooseCaptionDetail(findServer(world, id)!, geometry, {

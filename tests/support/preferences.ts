@@ -7,7 +7,7 @@ export const returningVisitorPreferences: Preferences = {
   text: 1,
   letterKeys: true,
   skipQuiet: true,
-  everyEvent: false,
+  stepSize: 'round',
   inspectDetails: false,
   newcomer: false,
 };

@@ -16,6 +16,7 @@ import {
   withAnnotatedEvent,
   type RecentEvents,
 } from '../../src/teaching/annotations/highlight.js';
+import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import type { Highlight } from '../../src/teaching/annotations/annotation-types.js';
 import { findNetworkSides } from '../../src/teaching/annotations/network-sides.js';
 import {
@@ -95,8 +96,20 @@ function votesReceived({ id, node }: RaftServer, highlight: Highlight | null): r
   return isByReply ? [...new Set([...earlier, ...replier])] : [id];
 }
 
-function checkTallies(world: World, highlight: Highlight | null): readonly CheckedText[] {
-  const tallies = visibleTallies(world, highlight);
+/** True if a candidate becomes the leader of its term when the run goes on without any command. */
+function winsLater(start: World, id: string, term: number): boolean {
+  const quiet: World = { ...start, agenda: [], weather: null };
+  for (let world = quiet, count = 0; count < 200; count++) {
+    const { node } = serverIn(world, id);
+    if (node.candidacy?.term !== term) return node.leadership !== null;
+    world = advanceWorldOneEvent(world);
+  }
+  return false;
+}
+
+function checkTallies(moment: Moment, highlight: Highlight | null): readonly CheckedText[] {
+  const { world } = moment;
+  const tallies = visibleTallies(world, highlight, moment);
   const missing = world.servers.filter(
     ({ id, node }) => node.candidacy !== null && !tallies.some((tally) => tally.node === id),
   );
@@ -134,6 +147,9 @@ function checkTallies(world: World, highlight: Highlight | null): readonly Check
         : [
             tallyWords.open(counts, tallyWords.needs(sets.map(([, size]) => rules.majority(size)))),
             ...(hasRival ? [tallyWords.decided(counts, tallyWords.split)] : []),
+            ...(tally.result === 'lost' && !winsLater(world, server.id, node.currentTerm)
+              ? [tallyWords.decided(counts, tallyWords.lost)]
+              : []),
           ];
     const kind = isPreVote ? 'pre-vote' : sets.length > 1 ? 'joint' : tally.result;
     return { kind, text, isTrue: trueTexts.includes(text) };
@@ -188,7 +204,7 @@ beforeAll(() => {
         }
       };
       record(findings.sides, checkSides(world));
-      record(findings.tallies, checkTallies(world, highlight));
+      record(findings.tallies, checkTallies(moment, highlight));
       record(findings.events, checkEventWords(world, highlight));
     }
   }
@@ -203,7 +219,7 @@ describe.each([
   {
     name: 'A tally',
     found: findings.tallies,
-    kinds: ['open', 'elected', 'split', 'pre-vote', 'joint'],
+    kinds: ['open', 'elected', 'split', 'lost', 'pre-vote', 'joint'],
   },
   {
     name: 'The word for what happened to a server',

@@ -92,8 +92,7 @@ function drawnCauses(page: Raftarium) {
 
 function shownStep(page: Raftarium) {
   // A step says that nothing will change only while it is the last one. `folds.test.ts` checks that sentence.
-  // Only a step forward says what it has skipped, which `checkSkippedEvents` checks.
-  const state = { ...page.store.getState(), isAtRest: false, skippedDecisions: null };
+  const state = { ...page.store.getState(), isAtRest: false };
   const { title, why = '' } = currentHeadline(state, en);
   const highlight = visibleHighlight(state);
   return {
@@ -138,76 +137,65 @@ function expectRest(previous: World, world: World): void {
   );
 }
 
-const outline = ({ servers }: World) =>
-  servers.map(({ node }) => [node.log.length, node.commitIndex, node.leadership !== null]);
-
-/**
- * Checks what the headline says about skipped events, and returns their number. They must be votes, late replies or
- * rejections of old requests, and none of them may change a log or a leader.
- */
-function checkSkippedEvents(page: Raftarium, previous: World): number {
-  const { why = '' } = currentHeadline(page.store.getState(), en);
-  const [, count = 0, term] =
-    /Skipped (\d+) repetitive \w+ from the election in term\s(\d+)/.exec(why) ?? [];
-  if (term === undefined) return 0;
-  let found = 0;
-  for (let event = previous.events + 1; event < worldOf(page).events; event++) {
-    const { world } = page.run().at(page.branch().id, event);
-    if (world.event.facts.some(({ kind }) => /vote|reply-ignored|append-refused/.test(kind)))
-      found++;
-    expect(outline(world)).toEqual(outline(previous));
-  }
-  expect(previous.servers.map(({ node }) => node.currentTerm)).toContain(+term);
-  expect(+count).toBeLessThanOrEqual(found);
-  return +count;
-}
-
-describe.each(Object.entries(SITUATIONS))('Stepping through %s', (_name, prepare) => {
-  it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
-    'explains, highlights and can reverse every step with seed %i',
-    (seed) => {
-      const capabilities = seed % 2 === 0 ? [] : randomCapabilities(createRandom(seed));
-      const page = createRaftarium(
-        { seed, nodes: 3 + (seed % 5), capabilities, settings: entryLimitFor(seed) },
-        returningVisitorPreferences,
-      );
-      prepare(page);
-      const steps: ReturnType<typeof shownStep>[] = [];
-      for (let press = 0; press < PRESSES; press++) {
-        const previous = worldOf(page);
-        page.stepOver(1);
-        const step = shownStep(page);
-        const before = page.run().at(page.branch().id, step.event - 1).world;
-        const isSkipping = checkSkippedEvents(page, previous) > 0;
-        steps.push(step);
-        if (step.describedEvent === undefined) {
-          expectRest(isSkipping ? before : previous, worldOf(page));
-          continue;
+describe.each(Object.entries(SITUATIONS))(
+  'Stepping by single messages through %s',
+  (_name, prepare) => {
+    it.each(Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i))(
+      'explains, highlights and can reverse every step with seed %i',
+      (seed) => {
+        const capabilities = seed % 2 === 0 ? [] : randomCapabilities(createRandom(seed));
+        const page = createRaftarium(
+          { seed, nodes: 3 + (seed % 5), capabilities, settings: entryLimitFor(seed) },
+          { ...returningVisitorPreferences, stepSize: 'message' },
+        );
+        prepare(page);
+        const steps: ReturnType<typeof shownStep>[] = [];
+        for (let press = 0; press < PRESSES; press++) {
+          const previous = worldOf(page);
+          page.stepOver(1);
+          const step = shownStep(page);
+          const before = page.run().at(page.branch().id, step.event - 1).world;
+          steps.push(step);
+          if (step.describedEvent === undefined) {
+            expectRest(previous, worldOf(page));
+            continue;
+          }
+          expect(step).toMatchObject({
+            describedEvent: step.event,
+            highlightedEvents: [step.event],
+          });
+          // A split vote is about all candidates, so it singles out none of them.
+          expect(step.highlightedServers).toHaveLength(
+            /^Split vote[^.]*\. (?!S\d)/.test(step.text) ? 0 : 1,
+          );
+          expect(step.text).not.toBe(steps.at(-2)?.text);
+          expect(
+            changesBetween(previous, worldOf(page))
+              .filter((words) => !words.test(step.text))
+              .map((words) => `${words} in ${step.text}`),
+          ).toEqual([]);
+          const cause = receivedMessage(before, worldOf(page));
+          const causes = cause === null ? [] : [{ id: cause.id, phase: cause.leg }];
+          // An election can fail because a request gets no reply. That request is then the cause.
+          const { event } = worldOf(page);
+          const unanswered =
+            cause === null && event.kind === 'message'
+              ? [{ id: event.exchange.id, phase: 'request' }]
+              : [];
+          expect(step.drawnCauses).toEqual([...causes, ...unanswered]);
+          // The message was already on its way when the step began.
+          expect(previous.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
         }
-        expect(step).toMatchObject({ describedEvent: step.event, highlightedEvents: [step.event] });
-        expect(step.highlightedServers).toHaveLength(1);
-        expect(step.text).not.toBe(steps.at(-2)?.text);
-        expect(
-          changesBetween(isSkipping ? before : previous, worldOf(page))
-            .filter((words) => !words.test(step.text))
-            .map((words) => `${words} in ${step.text}`),
-        ).toEqual([]);
-        const cause = receivedMessage(before, worldOf(page));
-        const causes = cause === null ? [] : [{ id: cause.id, phase: cause.leg }];
-        expect(step.drawnCauses).toEqual(causes);
-        // The message was already on its way when the step began, unless a skipped event has sent it.
-        const start = isSkipping ? before : previous;
-        expect(start.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
-      }
-      // The quiet steps have now been recorded, so one step back would skip them all.
-      page.updatePreferences({ skipQuiet: false });
-      // A jump forgets where the steps came from.
-      page.seekEvent(worldOf(page).events);
-      page.selectTab('inspect');
-      for (const step of steps.toReversed()) {
-        expect(shownStep(page)).toEqual(step);
-        page.stepOver(-1);
-      }
-    },
-  );
-});
+        // The quiet steps have now been recorded, so one step back would skip them all.
+        page.updatePreferences({ skipQuiet: false });
+        // A jump forgets where the steps came from.
+        page.seekEvent(worldOf(page).events);
+        page.selectTab('inspect');
+        for (const step of steps.toReversed()) {
+          expect(shownStep(page)).toEqual(step);
+          page.stepOver(-1);
+        }
+      },
+    );
+  },
+);

@@ -3,7 +3,6 @@ import { createPortal } from 'react-dom';
 import { presenterWords } from '../../i18n/catalogs/presenter.js';
 import { mirrorStyleSheets } from '../features/presenting/presenter/mirror-style-sheets.js';
 import { isOnDetour } from '../store/modes/detour.js';
-import { headlineForMoment } from '../diagrams/headline/headline-content.js';
 import {
   AppProvider,
   useApp,
@@ -15,7 +14,7 @@ import {
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
 import { RunTitle } from './run-title.js';
 import { useShownHeadline } from '../features/course/scenarios/stop-headline.js';
-import { StoryItemText } from '../features/panels/story/story-row.js';
+import { shownHeadlineOf } from '../features/course/scenarios/shown-headline.js';
 import { localizeText } from '../../i18n/localized-text.js';
 import { nextStop } from '../store/playback/scenario-stops.js';
 import { ActionBar } from '../features/controls/actions/action-bar.js';
@@ -38,7 +37,6 @@ import { senderOfDroppableMessages } from '../store/playback/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';
-import { skippedHeadline } from '../diagrams/headline/quiet-headline.js';
 import '../features/course/scenarios/scenarios.css';
 import './layout/presenter-window.css';
 
@@ -164,6 +162,9 @@ function NowAndNext() {
   const { raftarium } = useApp();
   const { title } = useShownHeadline();
   const playing = useAppState((state) => state.playing);
+  // Two steps in a row can have the same headline, so a new moment or step size must render this too.
+  useAppState((state) => !state.playing && state.moment);
+  useAppState((state) => state.preferences.stepSize);
   const isInDetour = useAppState(isOnDetour);
   const isLesson =
     useAppState((state) => lessonProgressOf(state.tool) !== undefined) && !isInDetour;
@@ -184,11 +185,9 @@ function NowAndNext() {
   );
   function nextText(): ReactNode {
     if (coming?.title !== undefined) return localizeText(coming.title, language);
-    if (coming !== null) return <StoryItemText item={coming} />;
-    if (isInClass && hasEnded) return <NextClassItemTitle />;
-    const { moment: next, skipped } = raftarium.peekNextStep();
-    if (skipped) return skippedHeadline(skipped, pageWords).title;
-    return headlineForMoment(next, pageWords, next.world.event.facts).title;
+    if (coming === null && isInClass && hasEnded) return <NextClassItemTitle />;
+    const next = coming === null ? raftarium.previewNextStep() : raftarium.previewStop(coming);
+    return shownHeadlineOf(next, pageWords).title;
   }
   if (INTERACTIVE_KINDS.has(kind))
     return (

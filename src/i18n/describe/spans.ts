@@ -2,7 +2,12 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import type { RunEvent } from '../../teaching/annotations/annotation-types.js';
 import type { SpanChange } from '../../teaching/spans/span-changes.js';
+import type { FailedElection } from '../../teaching/explain/failed-election.js';
+import type { RevivedElection } from '../../teaching/explain/revived-election.js';
+import type { Obstacle } from '../../teaching/spans/obstacle.js';
 import { phrase } from '../phrases.js';
+import { lossReasonPhrases, splitPhrases } from './election-outcomes.js';
+import { obstaclePhrases } from './obstacles.js';
 import { serverStateChangePhrases } from './event-changes.js';
 import { nodeIn } from './phrase-parts.js';
 
@@ -20,8 +25,11 @@ function repliersIn(facts: readonly Fact[]) {
  * Returns the clauses that follow the names of a change's servers, as in "S2 and S3 vote for S1". Returns none if the
  * change needs a sentence of its own.
  */
-export function changeClausePhrases({ fact, facts, nodes, namesTerm }: SpanChange) {
+export function changeClausePhrases(change: SpanChange) {
+  const { fact, facts, nodes, namesTerm, refusesSecondVotes } = change;
   const servers = nodes.length;
+  if (refusesSecondVotes && fact.kind === 'vote-refused')
+    return [phrase('clause-refuses-second-vote', { term: fact.term, servers })];
   if (namesTerm && fact.kind === 'vote-granted')
     return [phrase('clause-votes-in-term', { ...fact, servers })];
   if (namesTerm && fact.kind === 'vote-refused')
@@ -82,6 +90,7 @@ const reasonKeyOf = (fact: Refusal): string => JSON.stringify(rejectionPhrase(fa
 /** Says why requests were rejected in some changes. Servers with the same reason share a sentence. */
 export function rejectionPhrases(changes: readonly SpanChange[]) {
   const refusals = changes
+    .filter(({ refusesSecondVotes }) => !refusesSecondVotes)
     .flatMap(({ facts }) => facts)
     .filter(
       (fact) =>
@@ -117,4 +126,36 @@ export function noNewsPhrases(events: readonly RunEvent[]) {
       : phrase('nothing-changes'),
     ...(count > 0 ? [phrase('some-undelivered', { count })] : []),
   ];
+}
+
+/** Gives the title for a failed election whose tallies are final, and then the reasons. */
+export function failurePhrases(failure: FailedElection, obstacle: Obstacle | null) {
+  if (failure.kind === 'split-election') return splitPhrases(failure);
+  const isFinal = obstacle === null && failure.absent.length === 0;
+  return [
+    phrase(isFinal ? 'cannot-win' : 'cannot-win-for-now', failure),
+    ...(failure.refusals.length > 0 ? lossReasonPhrases(failure) : []),
+    ...obstaclePhrases(obstacle),
+  ];
+}
+
+export const revivalPhrases = (elections: readonly RevivedElection[]) =>
+  elections.map((election) => phrase('may-still-win', election));
+
+const RULE_BY_KIND = {
+  'vote-granted': 'voters-rule',
+  'vote-counted': 'count-rule',
+  'append-accepted': 'followers-store-rule',
+  'append-acknowledged': 'confirmation-rule',
+  'next-index-lowered': 'retry-rule',
+  'commit-learned': 'followers-learn-rule',
+} as const satisfies Partial<Record<Fact['kind'], string>>;
+
+type RuleKey = (typeof RULE_BY_KIND)[keyof typeof RULE_BY_KIND];
+
+/** Gives the rule of Raft that several servers have followed in a change. */
+export function changeRulePhrases({ fact }: SpanChange) {
+  const rules: Partial<Record<Fact['kind'], RuleKey>> = RULE_BY_KIND;
+  const key = rules[fact.kind];
+  return key === undefined ? [] : [phrase(key)];
 }

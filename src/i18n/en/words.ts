@@ -146,6 +146,7 @@ export const en = {
       of: (id: string, tally: string) => `${id} has ${tally}`,
       elected: 'elected',
       split: 'split',
+      lost: 'cannot win',
       open: (counts: readonly string[], needs: string) => `${counts.join(', ')}, ${needs}`,
       decided: (counts: readonly string[], result: string) => `${counts.join(', ')}: ${result}`,
     },
@@ -211,8 +212,6 @@ export const en = {
         `${candidates} started ${count === 1 ? 'one more election' : `${count} more elections`} without winning.`,
       preVotes: (nodes: string) => `${nodes} kept asking for pre-votes.`,
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
-      repeats: (count: number, term: number) =>
-        `Skipped ${count} repetitive ${count === 1 ? 'event' : 'events'} from the election in term ${term}.`,
       atRest: 'Nothing will change until you act.',
     },
     rivals: (able: string | null, count: number) =>
@@ -356,7 +355,8 @@ export const en = {
     slower: 'slower',
     faster: 'faster',
     skipQuiet: 'Skip quiet periods',
-    everyEvent: 'Step through heartbeats',
+    stepSize: 'Step through',
+    stepSizes: { round: 'Rounds', message: 'Single messages', event: 'Every event' },
     time: 'Simulated time',
     recordedTime: 'Time since the servers were first seen',
     stops: 'Stops on the timeline',

@@ -36,7 +36,7 @@ export interface TallyAnnotation {
   readonly granted: readonly NodeId[];
   readonly refused: readonly NodeId[];
   readonly isPreVote: boolean;
-  readonly result: 'open' | 'elected' | 'split';
+  readonly result: 'open' | 'elected' | 'split' | 'lost';
 }
 
 /** The index and term of an entry. Both are 0 for the end of an empty log. */

@@ -1,7 +1,9 @@
 import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
+import type { Moment } from '../../core/history/moment.js';
 import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
+import { findFailureOf } from '../explain/failed-election.js';
 import { tallyOf } from './election-annotations.js';
 import {
   isTargetReferencedByText,
@@ -41,10 +43,16 @@ export function findServerEvent(highlight: Highlight | null, id: NodeId): Server
   return null;
 }
 
-/** Returns the tally of each candidate, and of a leader whose election is highlighted. */
+const RESULT_BY_FAILURE = { 'split-election': 'split', 'lost-election': 'lost' } as const;
+
+/**
+ * Returns the tally of each candidate, and of a leader whose election is highlighted. `moment` tells which elections
+ * have failed. It is null in one server's view, because no server knows that.
+ */
 export function visibleTallies(
   world: World,
   highlight: Highlight | null,
+  moment: Moment | null,
 ): readonly TallyAnnotation[] {
   const annotations = (highlight?.events ?? []).flatMap((event) =>
     event.annotations.filter((annotation) => annotation.kind === 'tally'),
@@ -57,7 +65,8 @@ export function visibleTallies(
     );
     if (node.leadership !== null) return annotation?.result === 'elected' ? [annotation] : [];
     if (node.candidacy === null) return [];
-    const result = annotation?.result === 'split' ? 'split' : 'open';
+    const failure = moment && findFailureOf(moment, id);
+    const result = failure === null ? 'open' : RESULT_BY_FAILURE[failure.kind];
     // More replies may have arrived since the highlighted event, so use the candidate's current count.
     return tallyOf(node, result);
   });

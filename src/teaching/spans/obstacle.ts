@@ -70,6 +70,10 @@ export function findObstacle(event: RunEvent): Obstacle | null {
   return waiting == null ? null : minority(after, waiting);
 }
 
+/** Finds what keeps one server from exchanging messages with a majority. */
+export const findMinorityOf = (world: World, id: NodeId): Obstacle | null =>
+  canCountMajorities(world) ? minority(world, id) : null;
+
 /** False if the page cannot see every server, or if an edit has changed the size of a majority. */
 function canCountMajorities(world: World): boolean {
   const sizes = world.servers.flatMap(({ node }) => voterSetsOf(node).map(({ length }) => length));

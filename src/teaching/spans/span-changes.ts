@@ -3,7 +3,7 @@ import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { isRefusedVote } from '../../core/history/news.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 
@@ -20,6 +20,8 @@ export interface SpanChange {
   readonly rank: number;
   /** True if the span has votes from several terms, so that a sentence about a vote must name its term. */
   readonly namesTerm: boolean;
+  /** True if it joins the refusals of several candidates by servers that had already voted. */
+  readonly refusesSecondVotes: boolean;
 }
 
 /** A change below this rank, such as a leader's bookkeeping, is left out if the span has a more important one. */
@@ -83,6 +85,10 @@ function decidesElection(fact: Fact, events: readonly RunEvent[]): boolean {
       : outcome.kind === 'split-election' && outcome.term === term,
   );
 }
+
+/** True if an event adds anything to the summary of a span. */
+export const hasNews = ({ after }: RunEvent): boolean =>
+  after.event.facts.some((fact) => rankOf(fact) > 0);
 
 /** True if an event changes more than a server's bookkeeping. */
 export const hasMajorNews = ({ after }: RunEvent): boolean =>
@@ -158,6 +164,9 @@ function listNews(events: readonly RunEvent[]): readonly ReportedFact[] {
   return news;
 }
 
+const isSecondVote = (fact: Fact): fact is FactOfKind<'vote-refused'> =>
+  fact.kind === 'vote-refused' && fact.reason === 'already-voted';
+
 /** Lists what the servers did in some events, in the order in which it happened. Routine events add nothing. */
 export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChange[] {
   const changes = new Map<string, SpanChange>();
@@ -167,8 +176,13 @@ export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChang
       fact.kind === 'vote-granted' || fact.kind === 'vote-refused' ? fact.term : [],
     ),
   );
+  const secondVotes = news.map(({ fact }) => fact).filter(isSecondVote);
   for (const { fact, event, since } of news) {
-    const key = JSON.stringify([fact.kind, rankOf(fact), ...sharedValuesOf(fact)]);
+    const refusesSecondVotes =
+      isSecondVote(fact) &&
+      secondVotes.some(({ term, candidate }) => term === fact.term && candidate !== fact.candidate);
+    const shared = refusesSecondVotes ? [fact.term] : sharedValuesOf(fact);
+    const key = JSON.stringify([fact.kind, rankOf(fact), ...shared]);
     const { facts = [], nodes = [], events: earlier = [] } = changes.get(key) ?? {};
     const node = 'node' in fact ? (fact.node ?? []) : [];
     changes.set(key, {
@@ -176,10 +190,14 @@ export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChang
       facts: [...facts, fact],
       nodes: [...new Set(nodes.concat(node))].toSorted(),
       events: [...new Set([...earlier, since, event])],
-      rank: decidesElection(fact, events) ? DECIDING_REFUSAL_RANK : rankOf(fact),
+      rank:
+        !refusesSecondVotes && decidesElection(fact, events) ? DECIDING_REFUSAL_RANK : rankOf(fact),
       namesTerm: voteTerms.size > 1,
+      refusesSecondVotes,
     });
   }
-  const major = [...changes.values()].filter(({ rank }) => rank >= MAJOR_RANK);
-  return major.length > 0 ? major : [...changes.values()];
+  const all = [...changes.values()];
+  if (all.every(({ rank }) => rank < MAJOR_RANK)) return all;
+  // A retry stays, because the follower's next rejection would otherwise answer a request that nobody has mentioned.
+  return all.filter(({ rank, fact }) => rank >= MAJOR_RANK || fact.kind === 'next-index-lowered');
 }

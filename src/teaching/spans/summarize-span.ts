@@ -7,8 +7,15 @@ import { isRefusedVote } from '../../core/history/news.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
-import { findObstacle, type Obstacle } from './obstacle.js';
-import { listSpanChanges, type SpanChange } from './span-changes.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
+import {
+  candidatesOf,
+  findSettledFailure,
+  type FailedElection,
+} from '../explain/failed-election.js';
+import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
+import { hasMajorNews, hasNews, listSpanChanges, type SpanChange } from './span-changes.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 
@@ -23,32 +30,102 @@ export interface SpanSummary {
   /** What the servers did, in the order in which it happened. The list is empty if the main event says it all. */
   readonly changes: readonly SpanChange[];
   readonly obstacle: Obstacle | null;
+  /** The one server that answered a sender differently from the others, and what those did. */
+  readonly dissent: Dissent | null;
+  /** The failed election whose tallies became final in the span. */
+  readonly failure: FailedElection | null;
+}
+
+export interface Dissent {
+  readonly exception: SpanChange;
+  readonly others: SpanChange;
 }
 
 /** Summarizes consecutive events of a run. */
 export function summarizeSpan(events: readonly RunEvent[]): SpanSummary {
-  const changes = events.length > 1 ? listSpanChanges(events) : [];
-  const only = findOnlyEvent(events, changes);
+  const failure = findFailureIn(events);
+  const chosen =
+    failure === null || events.some(hasMajorNews) ? events : eventsOfFailure(failure, events);
+  const changes = chosen.length > 1 ? listSpanChanges(chosen) : [];
+  const only = findOnlyEvent(chosen, changes);
   const mainEvents = only === undefined ? (mainChangeOf(changes)?.events ?? []) : [only];
   const relevant = mainEvents.length > 0 ? mainEvents : events;
+  const end = events.at(-1)?.after;
   return {
     events,
     mainEvents,
     changes: only === undefined ? changes : [],
-    obstacle: findLatestObstacle(relevant),
+    obstacle:
+      end && failure?.kind === 'lost-election'
+        ? findMinorityOf(end, failure.candidate)
+        : findLatestObstacle(relevant),
+    dissent: only === undefined ? findDissent(changes) : null,
+    failure,
   };
 }
 
+/** Keeps the events in which a request from a failed election's candidate, or its reply, arrived or was lost. */
+const eventsOfFailure = (
+  failure: FailedElection,
+  events: readonly RunEvent[],
+): readonly RunEvent[] =>
+  events.filter(({ before, after }) =>
+    candidatesOf(failure).includes(findExchangeOfEvent(before, after)?.from ?? ''),
+  );
+
+function findFailureIn(events: readonly RunEvent[]): FailedElection | null {
+  const [first, last] = [events[0], events.at(-1)];
+  if (first === undefined || last === undefined || events.some(isViolation)) return null;
+  if (exchangeIdOfEvent(last.after.event) === null) return null;
+  return findSettledFailure(first.before, last.moment);
+}
+
+/** Returns the server whose request a change answers, or null if the change is no answer. */
+function askerOf({ fact, refusesSecondVotes }: SpanChange): NodeId | null {
+  if (refusesSecondVotes) return null;
+  if (fact.kind === 'append-accepted' || fact.kind === 'append-refused') return fact.leader;
+  const isVote = fact.kind === 'vote-granted' || fact.kind === 'pre-vote-granted';
+  return isVote || isRefusedVote(fact) ? fact.candidate : null;
+}
+
+const isRefusal = (
+  fact: Fact,
+): fact is FactOfKind<'append-refused' | 'vote-refused' | 'pre-vote-refused'> =>
+  fact.kind === 'append-refused' || isRefusedVote(fact);
+
+/** Finds a single server that disagrees with the main change, or is the main change. Of two, the refusal stands out. */
+function findDissent(changes: readonly SpanChange[]): Dissent | null {
+  const main = mainChangeOf(changes);
+  const asker = main && askerOf(main);
+  const answers = changes.filter((change) => asker != null && askerOf(change) === asker);
+  const [exception, others] = answers.toSorted(
+    (a, b) =>
+      a.nodes.length - b.nodes.length || Number(isRefusal(b.fact)) - Number(isRefusal(a.fact)),
+  );
+  if (answers.length !== 2 || exception?.nodes.length !== 1 || others === undefined) return null;
+  return exception.nodes.some((id) => others.nodes.includes(id)) ? null : { exception, others };
+}
+
+/** Lists the events whose messages the picture marks. The exception comes first, or else the first main event. */
+export const shownEventsOf = ({
+  events,
+  mainEvents,
+  dissent,
+}: SpanSummary): readonly RunEvent[] => [
+  ...new Set([...(dissent?.exception.events ?? []), ...mainEvents, ...events.filter(hasNews)]),
+];
+
 /** Lists the events that get marks on the logs: the refusals whose logs are still as they were, and the main events. */
-export function markedEventsOf({ events, mainEvents, changes }: SpanSummary): readonly RunEvent[] {
+export function markedEventsOf(span: SpanSummary): readonly RunEvent[] {
+  const { events, mainEvents, changes, dissent } = span;
   const end = events.at(-1)?.after;
   if (end === undefined || changes.length === 0) return mainEvents;
   const refusals = events.filter(
-    ({ fact, after }) =>
-      (fact.kind === 'append-refused' || isRefusedVote(fact)) &&
-      !hasLogChanged(fact.node, after, end),
+    ({ fact, after }) => isRefusal(fact) && !hasLogChanged(fact.node, after, end),
   );
-  return [...refusals.filter((event) => !mainEvents.includes(event)), ...mainEvents];
+  const answers = dissent === null ? [] : [...dissent.exception.events, ...dissent.others.events];
+  const others = new Set([...refusals, ...answers]);
+  return [...[...others].filter((event) => !mainEvents.includes(event)), ...mainEvents];
 }
 
 /** True if a server's log ends differently in two worlds. A snapshot alone changes nothing. */

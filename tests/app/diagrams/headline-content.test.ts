@@ -7,7 +7,7 @@ import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
-import { isSignificantEvent } from '../../../src/app/store/playback/step-targets.js';
+import { isSignificantEvent } from '../../../src/app/store/playback/step-events.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
 import { factPattern, outcomePattern } from '../../support/words.js';

@@ -261,7 +261,7 @@ describe('While the clock stands still', () => {
   });
 });
 
-it('After Deliver all, the title names the refusals that decided an election, and not a vote for it', () => {
+it('After Deliver all, the title names the only vote, and the refusals that decided the election', () => {
   const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
   startManualMode(page);
   settle(
@@ -275,6 +275,5 @@ it('After Deliver all, the title names the refusals that decided an election, an
   );
   page.dispatch(timeOut('S2'));
   deliverAll(page);
-  expect(headlineOf(page).title).toMatch(/S4 and S5 refuse to vote for S2/);
-  expect(headlineOf(page).why).toMatch(/S3.* votes for S2/);
+  expect(headlineOf(page).title).toBe('S3 votes for S2. S1, S4 and S5 refuse to vote for S2.');
 });

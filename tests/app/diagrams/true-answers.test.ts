@@ -69,7 +69,7 @@ describe('The headline', () => {
 
   it('tells the votes of two terms apart', () => {
     expect(textOf(play([...['S1', 'S2', 'S2'].map(timeOut), 'all']))).toMatch(
-      /for S2 in term 1.* for S2 in term 2/,
+      /vote for S2 in term 2\..* refuse to vote for S2 in term 1\./,
     );
   });
 

@@ -73,7 +73,7 @@ export const PROGRESS: Readonly<Record<string, InputAction>> = {
     return { name, value, read: () => loadLessonProgress(runDescription).wrote?.[0] };
   },
   changeSetting(page, choice) {
-    const name = pick(['letterKeys', 'skipQuiet', 'everyEvent'], choice);
+    const name = pick(['letterKeys', 'skipQuiet', 'inspectDetails'], choice);
     const before = page.store.getState().preferences;
     page.updatePreferences({ [name]: !before[name] });
     writePreferences(page.store.getState().preferences, before);

@@ -7,7 +7,7 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 import { factPattern, situationPattern, votePattern, words } from '../../support/words.js';
 
 const openPage = (): Raftarium =>
-  createRaftarium({ seed: 1 }, { ...returningVisitorPreferences, everyEvent: true });
+  createRaftarium({ seed: 1 }, { ...returningVisitorPreferences, stepSize: 'event' });
 
 function press(page: Raftarium, key: string, { shiftKey = false } = {}): void {
   shortcutActionFor(page, { key, shiftKey })?.();

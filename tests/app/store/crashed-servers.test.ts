@@ -8,7 +8,7 @@ import { actionPattern, factPattern, words } from '../../support/words.js';
 
 /** A paused run in which S1 leads term 1. */
 function openWithLeader(preset: Origin['preset'] = 'figure-2'): Raftarium {
-  const preferences = { ...returningVisitorPreferences, everyEvent: true };
+  const preferences = { ...returningVisitorPreferences, stepSize: 'event' } as const;
   const raftarium = createRaftarium({ seed: 1, preset }, preferences);
   raftarium.dispatch({ do: 'time-out', node: 'S1' });
   raftarium.seekBy(100);

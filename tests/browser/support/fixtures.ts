@@ -41,7 +41,9 @@ export const test = base.extend<TestFixtures, { idleTabs: Map<string, ReusableTa
   context: ({ page }, provide) => provide(page.context()),
   /** Steps stop at every event, including heartbeats, unless a test changes that. */
   app: async ({ page }, provide) => {
-    await page.evaluate(() => localStorage.setItem('raftarium.preferences', '{"everyEvent":true}'));
+    await page.evaluate(() =>
+      localStorage.setItem('raftarium.preferences', '{"stepSize":"event"}'),
+    );
     await provide(new RaftariumPage(page));
   },
   expectedErrors: [null, { option: true }],

@@ -32,14 +32,14 @@ const stepUntil: Action = async (app, headline) => {
 export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: rewind, headline: 'Three servers, no leader yet' },
   { act: stepOnce, headline: 'S3 starts an election in term 1' },
-  { act: stepOnce, headline: 'S2 sees term 1 and votes for S3' },
-  { act: stepUntil, headline: 'S3 leads term 1 with 2 of 3 votes', picture: 'election.png' },
+  { act: stepOnce, headline: 'S1 and S2 vote for S3' },
+  { act: stepOnce, headline: 'S3 leads term 1 with 2 of 3 votes', picture: 'election.png' },
 
   { act: stepUntil, headline: 'S3 commits entry 1' },
   { act: (app) => app.sendCommand('SET y = 2'), headline: 'S3 stores y = 2 at index 2' },
-  { act: stepUntil, headline: 'S2 stores entry 2' },
+  { act: stepUntil, headline: 'store entry 2 from S3' },
   { act: stepOnce, headline: 'S3 commits entry 2', picture: 'commit.png' },
-  { act: stepUntil, headline: 'S2 learns that entry 2 is committed' },
+  { act: stepUntil, headline: 'S1 and S2 learn that entry 2 is committed' },
 
   { act: (app) => app.action('crashLeader').click(), headline: 'You crashed S3' },
   { act: stepUntil, headline: 'S2 leads term 2 with 2 of 3 votes' },
@@ -82,7 +82,7 @@ export const TIMER_STEPS: readonly GuideStep[] = [
     },
     headline: 'You set S2’s election timer to 105 ms',
   },
-  { act: stepUntil, headline: 'refuses to vote' },
+  { act: stepUntil, headline: 'Split vote' },
   {
     async act(app, headline) {
       await app.page.getByRole('button', { name: /^Undo/ }).click();

@@ -18,7 +18,7 @@ import {
 const RECENT_MS = 10;
 
 /** True if a sentence names the server before the words for its change. A fault's sentence names it last. */
-const names = (text: string, { name, server }: StateChange): boolean =>
+export const names = (text: string, { name, server }: StateChange): boolean =>
   splitSentences(text).some((sentence) => {
     const at = sentence.search(CHANGES[name].words);
     return (
@@ -68,10 +68,6 @@ function latestChanges(
     : latest;
 }
 
-/** A step that says that it has skipped repeated decisions need not name them. `stepping.test.ts` checks which they are. */
-const changesToName = (worlds: readonly World[], why: string): readonly StateChange[] =>
-  changesIn(/Skipped \d+ repetitive/.test(why) ? worlds.slice(-2) : worlds);
-
 /** True if a title is about refusing a candidate that, because of the refusals, can no longer get a majority. */
 const namesHopelessCandidate = (title: string, world: World): boolean =>
   [...title.matchAll(/refuses? to vote for (S\d)/g)].some(([, id]) => isHopeless(id!, world));
@@ -101,9 +97,7 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const highlighted = visibleHighlight(state)?.latest;
   const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
   const changes =
-    kind === 'playback'
-      ? latestChanges(worlds, page.playhead().time, shown)
-      : changesToName(worlds, why);
+    kind === 'playback' ? latestChanges(worlds, page.playhead().time, shown) : changesIn(worlds);
   const failures: string[] = [];
   const expect = (holds: boolean, failure: string) => holds || failures.push(`${failure}: ${text}`);
 

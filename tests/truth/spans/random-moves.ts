@@ -80,6 +80,14 @@ export function* playRandomMoves(
     const moments = [page.playhead().moment];
     if (kind === 'action') act();
     else go[kind]();
+    // A step that begins inside a round must explain the whole round.
+    const roundStart = worldOf(page).events - (page.playhead().spanLength ?? 0);
+    if (
+      kind === 'step' &&
+      roundStart < moments[0]!.world.events &&
+      moments[0] !== page.playhead().moment
+    )
+      moments[0] = page.run().at(page.branch().id, roundStart);
     while (moments.at(-1)!.world.events < worldOf(page).events)
       moments.push(page.run().peek(page.branch().id, moments.at(-1)!));
     yield { kind, page, worlds: moments.map(({ world }) => world) };

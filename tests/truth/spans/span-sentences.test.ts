@@ -8,6 +8,7 @@ import type { World } from '../../../src/core/simulation/world.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../src/i18n/describe/obstacles.js';
 import {
   changeClausePhrases,
+  changeRulePhrases,
   noNewsPhrases,
   rejectionPhrases,
 } from '../../../src/i18n/describe/spans.js';
@@ -140,6 +141,14 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
         request.term === term &&
         (body['voteGranted'] === false || body['isAssumed'] === true),
     ),
+  'clause-refuses-second-vote': (server, { term }) =>
+    server.answered(
+      ({ from, request }, _, was) =>
+        'term' in request &&
+        request.term === term &&
+        was.currentTerm === term &&
+        (was.votedFor ?? from) !== from,
+    ),
   'clause-rejects': (server, { leader }) =>
     server.answered(({ from }, body) => from === leader && body['success'] === false),
   'clause-appends': (server) => server.did('stores'),
@@ -202,6 +211,27 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
         request.prevLogIndex === prevLogIndex &&
         request.prevLogTerm === prevLogTerm &&
         termIn(was.log, prevLogIndex) !== prevLogTerm,
+    ),
+
+  'voters-rule': (server) =>
+    server.answered(
+      ({ from, request }, body, was) =>
+        'lastLogTerm' in request &&
+        body['voteGranted'] === true &&
+        !isLogBehind(request, was.log) &&
+        (was.currentTerm < request.term || (was.votedFor ?? from) === from),
+    ),
+  'followers-store-rule': (server) =>
+    server.did('stores') &&
+    server.answered(
+      ({ request }, _, was) =>
+        'prevLogTerm' in request &&
+        request.entries.length > 0 &&
+        (termIn(was.log, request.prevLogIndex) ?? 0) === request.prevLogTerm,
+    ),
+  'followers-learn-rule': (server) =>
+    server.answered(
+      ({ request }, _, was) => 'leaderCommit' in request && request.leaderCommit > was.commitIndex,
     ),
 
   'no-news': changesNothing,
@@ -276,6 +306,10 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
   };
   for (const change of changes)
     for (const id of change.nodes) check(changeClausePhrases(change), id);
+  for (const change of changes) {
+    const rules = changeRulePhrases(change).filter(({ text }) => text in enSpanHeadlines);
+    for (const id of change.nodes) check(rules, id);
+  }
   for (const reason of rejectionPhrases(changes))
     for (const id of reason.values.nodes) check([reason], id);
   if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
@@ -332,5 +366,7 @@ it('Every sentence about a span is true of the servers’ states', () => {
 });
 
 it('Each sentence about a span is used in at least one run', () => {
-  expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual([]);
+  // `rounds.test.ts` checks these by playing on.
+  const outlooks = ['cannot-win', 'cannot-win-for-now', 'may-still-win'];
+  expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual(outlooks);
 });

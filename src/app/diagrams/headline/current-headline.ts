@@ -16,7 +16,7 @@ import { headlineForMoment } from './headline-content.js';
 import { headlineSourceOf, type HeadlineEvents, type HeadlineRemark } from './headline-source.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
-import { spanHeadline } from './span-headline.js';
+import { spanHeadline, withRuleOfSpan } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
 import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
@@ -75,8 +75,11 @@ function describeEvents(
   switch (events.kind) {
     case 'fold':
       return skippedHeadline(events.skipped, words);
-    case 'span':
-      return spanHeadline(events.span, words, cellsShowCommands);
+    case 'span': {
+      const headline = spanHeadline(events.span, words, cellsShowCommands);
+      // A generated stop adds notes and rules of its own.
+      return state.isAtStop ? headline : withRuleOfSpan(headline, events.span, words);
+    }
     case 'between-events':
       return headlineForMoment(moment, words, [], cellsShowCommands);
     case 'episode':
@@ -90,18 +93,15 @@ function describeEvents(
   }
 }
 
-/** Appends what a step has skipped, which of several leaders can commit, and that nothing will change. */
+/** Appends which of several leaders can commit, and that nothing will change. */
 function withClusterNotes(
   headline: HeadlineContent,
   state: AppState,
   words: Words,
 ): HeadlineContent {
-  const { playing, isAtRest, isAtStop, skippedDecisions } = state;
+  const { playing, isAtRest } = state;
   const rivals = findRivalsToMention(state);
   const notes = [
-    skippedDecisions && !playing && !isAtStop
-      ? words.headline.quiet.repeats(skippedDecisions.count, skippedDecisions.term)
-      : [],
     rivals === null
       ? []
       : words.headline.rivals(rivals.able, findAllLeaders(state.moment.world).length),

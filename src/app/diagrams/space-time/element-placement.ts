@@ -70,6 +70,8 @@ export interface SpaceTimePlacement {
 /** What the diagram shows of the current step. */
 export interface StepMessageHighlights {
   readonly partOf: (message: Exchange) => MessageRoleInStep | null;
+  /** True for the main one of the messages that caused the step. Only that message gets `causeLabel`. */
+  readonly isMainCause?: (message: Exchange) => boolean;
   readonly causeLabel: string;
   /** True if the picture is too long to name every message, so that its events must tell the story. */
   readonly isLong?: boolean;
@@ -132,7 +134,7 @@ export function placeSpaceTimeElements(
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   reachedX = layout.width,
-  { partOf, causeLabel, isLong = false }: StepMessageHighlights = NO_STEP,
+  { partOf, isMainCause = () => true, causeLabel, isLong = false }: StepMessageHighlights = NO_STEP,
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
@@ -224,7 +226,9 @@ export function placeSpaceTimeElements(
   );
   const glyphs: (Point | null)[] = [];
   // A message that waited at a frozen server has two lines, and needs only one label.
-  const cause = lines.find(({ part }) => part === 'cause')?.flight;
+  const cause = lines.find(
+    ({ part, flight }) => part === 'cause' && isMainCause(flight.exchange),
+  )?.flight;
   let placedCauseLabel: PlacedLabel | null = null;
   for (const { flight, line, endsAtBand } of lines) {
     // By hand, a square and its label show where an entry is stored, and the entry's glyph would hide the fan.

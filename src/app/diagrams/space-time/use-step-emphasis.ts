@@ -27,6 +27,7 @@ export function useStepMessageHighlights(): StepMessageHighlights {
     const partOf = createMessageRoleLookup(step, ofSubject);
     return {
       partOf: (message) => partOf(message) ?? 'unrelated',
+      isMainCause: ({ id }) => id === findStepTriggerMessage(step)?.exchange.id,
       causeLabel: formatCauseLabelWithRoute(step, words, vocabulary),
     };
   }, [vocabulary, step, ofSubject, words]);

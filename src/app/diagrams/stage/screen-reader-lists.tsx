@@ -31,7 +31,11 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
   // A run can be paused between two events.
   const { time } = useApp().raftarium.playhead();
   const clients = visibleClients(appState);
-  const tallies = visibleTallies(world, visibleHighlight(appState));
+  const tallies = visibleTallies(
+    world,
+    visibleHighlight(appState),
+    appState.viewpoint === null ? appState.moment : null,
+  );
   const flying = world.exchanges.filter((one) => isInFlight(one) && !isConnectionError(one));
   return (
     <div className="in-words">

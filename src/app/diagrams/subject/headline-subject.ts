@@ -37,7 +37,10 @@ export function headlineSubjectOf(state: AppState): TextSubject {
   ];
   return {
     discussed: facts.flatMap(discussedIndexOf),
-    marks: span.mainEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
+    marks: [
+      ...span.mainEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
+      ...(span.failure === null ? [] : (['votes', 'countdowns'] as const)),
+    ],
     keepsClients:
       facts.some((fact) => fact.kind === 'client-answered') ||
       findClientDisagreement(moment, facts) !== null,

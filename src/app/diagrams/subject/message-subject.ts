@@ -3,6 +3,7 @@ import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js'
 import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
+import { shownEventsOf } from '../../../teaching/spans/summarize-span.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
@@ -73,6 +74,8 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
     );
   }
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
+  if (described.kind === 'span' && !isAtStop && described.span.mainEvents.at(-1) === latest)
+    return shownEventsOf(described.span).flatMap(messagesOfEvent);
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
   const main = !isAtStop && described.kind === 'episode' ? first : latest;

@@ -1,14 +1,16 @@
 import { axisOf } from '../../../core/history/run-axis.js';
-import { lessonProgressOf, type Tool } from '../state/app-state.js';
+import { lessonProgressOf, type AppState, type Tool } from '../state/app-state.js';
 import type { BranchActions } from './branch-actions.js';
 import { delegateToTool } from './active-tool.js';
 import { isOnDetour, stepBackEndsDetour } from '../modes/detour.js';
 import type { ViewActions } from './view-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
+import type { StepSize } from '../state/preferences.js';
 import { planStepAnimation } from '../state/step-animation.js';
 import { activeStops, stopAtSameMoment } from '../playback/scenario-stops.js';
 import {
+  explainedAsStep,
   findNextStep,
   findPreviousStep,
   isEarlier,
@@ -20,6 +22,16 @@ import { presentedClass } from '../modes/class-item.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;
+
+/**
+ * Returns the step size that applies. Lessons, Predict and By hand are about single messages. So are real servers, where
+ * any one message can reveal a bug.
+ */
+function stepSizeOf({ preferences: { stepSize }, tool, moment }: AppState): StepSize {
+  const needsMessages =
+    moment.isObserved || ['lesson', 'predict', 'by-hand'].includes(tool?.name ?? '');
+  return stepSize === 'round' && needsMessages ? 'message' : stepSize;
+}
 
 /** Actions that move the playhead by one step or one event. They all pause the run. */
 export function createStepActions(
@@ -42,7 +54,7 @@ export function createStepActions(
     stops: get().tool === null ? activeStops(get()) : [],
     folds: foldsOf({ ...get(), branch: controller.latestBranch }),
     tip: controller.latestBranch.tip,
-    stopsAtEveryEvent: get().preferences.everyEvent,
+    stepSize: stepSizeOf(get()),
   });
 
   function stepForward(): void {
@@ -153,8 +165,15 @@ export function createStepActions(
       controller.pause();
     },
 
-    /** Returns the playhead to which the next step leads. */
-    peekNextStep: (): Playhead => findNextStep(controller.playhead, steppedBranch()),
+    /** Returns the state to which the next step leads, without moving there. */
+    previewNextStep: (): AppState =>
+      controller.previewAt(findNextStep(controller.playhead, steppedBranch())),
+
+    /** Explains the event at the playhead as the step that ends there, which can be a whole round. */
+    explainAsStep(): void {
+      const playhead = explainedAsStep(controller.playhead, steppedBranch());
+      if (playhead.spanLength !== controller.playhead.spanLength) controller.moveTo(playhead);
+    },
 
     stepBackEvent(): void {
       controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));

@@ -9,6 +9,9 @@ import {
   previousStop,
   stopAtSameMoment,
 } from '../playback/scenario-stops.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { AppState } from '../state/app-state.js';
+import type { Playhead } from '../state/playhead.js';
 import type { createStepActions } from './step-actions.js';
 import { panelVisibilityOf } from '../modes/story-layout.js';
 import type { ViewActions } from './view-actions.js';
@@ -25,15 +28,25 @@ const MAX_EVENTS_IN_JUMP = 20_000;
 export function createScenarioStopActions(controller: PlayheadController, actions: Actions) {
   const { getState: get } = controller.store;
 
-  function goToStop(stop: StoryStop): void {
+  /** Returns the playhead at a stop, or as far towards it as a jump may go. `next` plays or only peeks at an event. */
+  function findWayTo(
+    stop: StoryStop,
+    next: (moment: Moment) => Moment,
+  ): { readonly playhead: Playhead; readonly isReached: boolean } {
     const { moments, past } = controller;
     let moment = momentAtStop(stop, past);
     for (let count = 0; !isNextEventPast(stop, moment.world, moments.nextAt(moment)); count++) {
       if (count === MAX_EVENTS_IN_JUMP)
-        return controller.moveTo({ moment, time: moment.world.time });
-      moment = moments.next(moment);
+        return { playhead: { moment, time: moment.world.time }, isReached: false };
+      moment = next(moment);
     }
-    controller.moveToStop(stop, { moment, time: Math.max(stop.at, moment.world.time) });
+    return { playhead: { moment, time: Math.max(stop.at, moment.world.time) }, isReached: true };
+  }
+
+  function goToStop(stop: StoryStop): void {
+    const { playhead, isReached } = findWayTo(stop, controller.moments.next);
+    if (isReached) controller.moveToStop(stop, playhead);
+    else controller.moveTo(playhead);
   }
 
   /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
@@ -50,6 +63,10 @@ export function createScenarioStopActions(controller: PlayheadController, action
   return {
     goToStop,
     advanceToNextStop,
+
+    /** Returns the state at a stop, without moving there. */
+    previewStop: (stop: StoryStop): AppState =>
+      controller.previewAt(findWayTo(stop, controller.past.peek).playhead, stop),
 
     /**
      * Handles a presentation clicker by moving to the next or previous scenario stop. If there is no such stop, it

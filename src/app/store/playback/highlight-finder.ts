@@ -26,6 +26,7 @@ import {
   findRecentSpan,
   replaySpan,
 } from '../../../teaching/spans/span-events.js';
+import { hasMajorNews } from '../../../teaching/spans/span-changes.js';
 import {
   markedEventsOf,
   summarizeSpan,
@@ -40,7 +41,7 @@ import type { HighlightTarget } from '../../../teaching/scenarios/highlight-targ
 import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
-import { canSteppingStopAt, isQuietEndOfRound } from './step-targets.js';
+import { canSteppingStopAt, isQuietEndOfRound } from './step-events.js';
 import { senderOfLeftoverEntries } from './drop-offer.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that are still in flight after a crash or a snapshot. */
@@ -109,9 +110,14 @@ function highlightOfSpan(
   struckOutEntries: readonly DeletionAnnotation[],
 ): Highlight | null {
   const latest = span.mainEvents.at(-1);
-  return latest === undefined
-    ? null
-    : highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
+  if (latest === undefined) return null;
+  const highlight = highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
+  const { failure, events } = span;
+  if (failure === null || events.some(hasMajorNews)) return highlight;
+  // The headline is about the candidates, and not about the server that got the last reply.
+  if (failure.kind === 'lost-election')
+    return { ...highlight, highlightedServers: [failure.candidate] };
+  return { ...highlight, highlightedServers: [] };
 }
 
 /**
@@ -216,7 +222,9 @@ export class HighlightFinder {
     const isAtEvent =
       last?.after.events === world.events &&
       (isKnownMove ? Math.floor(time) : time) === world.time &&
-      (isByUser(world.event) || preferences.everyEvent || canSteppingStopAt(last.before, moment));
+      (isByUser(world.event) ||
+        preferences.stepSize === 'event' ||
+        canSteppingStopAt(last.before, moment));
     if (isAtEvent) {
       const events = this.#spanCache.get(playhead) ?? this.#replayMove(playhead);
       this.#spanCache.set(playhead, events);

@@ -67,7 +67,7 @@ export class PlayheadController {
   readonly past: BranchHistory = {
     atTime: (time) => this.source.atTime(this.branch.id, time),
     first: () => this.source.at(this.branch.id, 0),
-    at: (events) => this.source.at(this.branch.id, events),
+    at: (events) => this.#peekAt(events),
     peek: (moment) => this.peek(moment),
   };
   readonly #highlightFinder = new HighlightFinder(this.past);
@@ -153,6 +153,22 @@ export class PlayheadController {
       : this.moments.next(moment);
   }
 
+  /** The moment after a number of events, which may lie beyond the recorded part of the branch. */
+  #peekAt(events: number): Moment {
+    const { source, latestBranch } = this;
+    if (events <= latestBranch.tip.world.events) return source.at(latestBranch.id, events);
+    let moment = latestBranch.tip;
+    for (let count = moment.world.events; count < events; count++) moment = this.peek(moment);
+    return moment;
+  }
+
+  /** Returns the state that pausing at a playhead would publish. `stop` decides between stops that share a moment. */
+  previewAt(playhead: Playhead, stop?: StoryStop): AppState {
+    const state = { ...this.store.getState(), playing: false, showsGreeting: false };
+    const stopPosition = this.#stopPositionAt(playhead, stop?.number ?? this.#stopNumber);
+    return { ...state, ...this.#position(state, playhead, stopPosition), moment: playhead.moment };
+  }
+
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
   recordMoment(moment: Moment, before: Moment): boolean {
     this.#unpublishedMoments.push(moment);
@@ -207,20 +223,21 @@ export class PlayheadController {
       runDescription,
       playing,
     }: Pick<AppState, 'runDescription' | 'playing'> = this.store.getState(),
+    playhead = this.playhead,
+    position = this.#stopPosition(runDescription),
   ) {
-    const position = this.#stopPosition(runDescription);
     const about = position.isAtStop
       ? position.lastStop?.about
-      : this.store.getState().tool?.highlightTargetAt?.(this.playhead.moment);
+      : this.store.getState().tool?.highlightTargetAt?.(playhead.moment);
     const explains = currentStop({ ...this.store.getState(), ...position })?.explains;
     const keepsConclusion =
       !playing &&
       (explains === undefined
-        ? this.playhead.isPausedByUser === true && showsConclusion(this.playhead.moment)
+        ? playhead.isPausedByUser === true && showsConclusion(playhead.moment)
         : explains === 'result');
     const now = { ...this.store.getState(), ...position };
     const coming = about ?? nextStop(now)?.about;
-    const highlightState = this.#highlightFinder.highlightStateAt(this.playhead, about, {
+    const highlightState = this.#highlightFinder.highlightStateAt(playhead, about, {
       ...now,
       isHurried: playing && !pausesForAnimations(now),
       comingEventAt: coming && 'event' in coming ? coming.event : undefined,
@@ -239,18 +256,16 @@ export class PlayheadController {
       ...position,
       ...highlightState,
       keepsConclusion,
-      skipped: this.playhead.skipped ?? null,
-      skippedDecisions: this.playhead.skippedDecisions ?? null,
-      isAtRest: !playing && this.#hasSteppedToRest(),
+      skipped: playhead.skipped ?? null,
+      isAtRest: !playing && this.#hasSteppedToRest(playhead),
       isAnimatingStep: false,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),
-      isFastForwarding: this.pacer.isFastForwarding(state, this.playhead),
+      isFastForwarding: this.pacer.isFastForwarding(state, playhead),
     };
   }
 
   /** True if a step has led to the end of a simulated run without finding news, and none will ever come. */
-  #hasSteppedToRest(): boolean {
-    const { moment, spanLength } = this.playhead;
+  #hasSteppedToRest({ moment, spanLength }: Playhead): boolean {
     return (
       spanLength !== undefined &&
       this.source === this.run &&
@@ -261,16 +276,25 @@ export class PlayheadController {
     );
   }
 
+  /** Returns the playhead's position among the stops, and remembers the stop that it has reached. */
   #stopPosition(runDescription = this.store.getState().runDescription) {
-    const { branch, playhead } = this;
+    const position = this.#stopPositionAt(this.playhead, this.#stopNumber, runDescription);
+    this.#stopNumber = position.lastStop?.number ?? 0;
+    return position;
+  }
+
+  #stopPositionAt(
+    playhead: Playhead,
+    stopNumber: number,
+    runDescription = this.store.getState().runDescription,
+  ) {
     const { liveSource } = this.store.getState();
     const position = playheadPositionAmongStops(
-      { runDescription, branch, liveSource },
+      { runDescription, branch: this.branch, liveSource },
       playhead,
       () => this.moments.nextAt(playhead.moment),
-      this.#stopNumber,
+      stopNumber,
     );
-    this.#stopNumber = position.lastStop?.number ?? 0;
     return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }
 

@@ -7,36 +7,31 @@
  * 4. A scenario's stop.
  * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
  *
- * Once an election is decided, an event that repeats one of its decisions is no step.
+ * When the user steps by rounds, events that change nothing are left out, and the others of kinds 1 and 2 are grouped.
  *
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
  */
-import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import {
   compareRunPoints,
   isNextEventPast,
   type RunPoint,
 } from '../../../core/history/run-point.js';
-import { factPriority } from '../../../core/history/fact-priority.js';
-import { hasFactPurpose } from '../../../core/history/fact-traits.js';
-import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
-import { isInFlight } from '../../../core/simulation/exchange.js';
-import type { Fact } from '../../../core/simulation/facts.js';
+import type { Moment } from '../../../core/history/moment.js';
 import type { World } from '../../../core/simulation/world.js';
-import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
-import { hasChangedCell, variableRowsOf } from '../../../teaching/explain/variable-table.js';
-import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
-import { areWorldsEqualIgnoringTimers } from '../util/equal-ignoring-timers.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
+import type { StepSize } from '../state/preferences.js';
 import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
 import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
-import { holdsBack } from '../../../teaching/spans/holds-back.js';
 import type { Fold } from './folds.js';
 import {
-  termOfRepeatedDecision,
-  type SkippedDecisions,
-} from '../../../teaching/spans/repeated-decisions.js';
+  emptiesNetwork,
+  isHeartbeatRound,
+  isOrCauses,
+  isProductiveEvent,
+  isSignificantEvent,
+} from './step-events.js';
+import { findRoundOf, type StepRound } from './step-rounds.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
   /** The scenario's stops, in the order of the run. */
@@ -44,8 +39,7 @@ export interface BranchHistoryWithStops extends BranchHistory {
   readonly folds: readonly Fold[];
   /** The last moment that has been recorded. */
   readonly tip: Moment;
-  /** True if the user has chosen to make every event a step. */
-  readonly stopsAtEveryEvent: boolean;
+  readonly stepSize: StepSize;
 }
 
 /** A fold that is shorter than this many ms holds too little to get a step of its own. */
@@ -57,54 +51,6 @@ const MAX_EVENTS_PER_STEP = 20_000;
 /** Step back first searches this many past events, and doubles that until it finds a step. */
 const FIRST_LOOKBACK_EVENTS = 16;
 
-const isLateVote = (fact: Fact): boolean =>
-  fact.kind === 'reply-ignored' && fact.reason === 'election-over';
-
-const isDecision = (fact: Fact): boolean =>
-  updatesVoteCount(fact) ||
-  isLateVote(fact) ||
-  (factPriority(fact) > 0 && !hasFactPurpose(fact, 'passes'));
-
-/** Compares the variables that Inspect shows. The first check is a shortcut for events that only reset a timer. */
-const changesVariable = (before: World, after: World): boolean =>
-  !areWorldsEqualIgnoringTimers(before, after) &&
-  variableRowsOf(before, after).some(hasChangedCell);
-
-/** True if an event makes a decision or changes a variable. A duplicated message counts, to show that it has no effect. */
-export const isSignificantEvent = (before: World, moment: Moment): boolean =>
-  moment.world.event.facts.some(isDecision) ||
-  moment.deviations.current !== null ||
-  isAtDuplicatedMessage(moment) ||
-  isViolation(moment) ||
-  changesVariable(before, moment.world) ||
-  holdsBack(before, moment);
-
-const isHeartbeatRound = ({ event }: World): boolean =>
-  event.facts.some(({ kind }) => kind === 'heartbeat-sent');
-
-/** True if the last message in flight has arrived in an event. */
-const emptiesNetwork = (before: World, after: World): boolean =>
-  before.exchanges.some(isInFlight) && !after.exchanges.some(isInFlight);
-
-/** The IDs of the exchanges in which an event sends a message. A connection error is not a message. */
-const sentExchangeIds = (before: World, after: World): readonly number[] =>
-  findSentExchanges(before, after)
-    .filter(({ reply }) => reply?.failure == null)
-    .map(({ id }) => id);
-
-/**
- * Returns whether stepping could stop at this event, judging by the event alone. Whether it really stops there can
- * depend on later events.
- */
-export const canSteppingStopAt = (before: World, moment: Moment): boolean =>
-  isHeartbeatRound(moment.world) ||
-  sentExchangeIds(before, moment.world).length > 0 ||
-  isSignificantEvent(before, moment);
-
-/** True if stepping can rest at this event only because it leaves nothing in flight. The event itself is no news. */
-export const isQuietEndOfRound = (before: World, moment: Moment): boolean =>
-  emptiesNetwork(before, moment.world) && !isSignificantEvent(before, moment);
-
 /** Makes one search simulate each event only once, however often it looks ahead. */
 function withCachedEvents(branch: BranchHistoryWithStops): BranchHistoryWithStops {
   const following = new Map<Moment, Moment>();
@@ -114,24 +60,6 @@ function withCachedEvents(branch: BranchHistoryWithStops): BranchHistoryWithStop
     return next;
   }
   return { ...branch, peek };
-}
-
-/** True if a message that an event sends, or the reply to that message, causes a significant event. */
-function sendsSignificantMessage(before: World, sender: Moment, { peek }: BranchHistory): boolean {
-  const ids = sentExchangeIds(before, sender.world);
-  const isOnItsWay = ({ exchanges }: World) =>
-    exchanges.some((exchange) => ids.includes(exchange.id) && isInFlight(exchange));
-  for (
-    let moment = sender;
-    isOnItsWay(moment.world) && peek(moment) !== moment;
-    moment = peek(moment)
-  ) {
-    const next = peek(moment);
-    const cause = exchangeIdOfEvent(next.world.event);
-    if (cause !== null && ids.includes(cause) && isSignificantEvent(moment.world, next))
-      return true;
-  }
-  return false;
 }
 
 const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops): boolean =>
@@ -152,18 +80,17 @@ const isRestingPlace = (before: World, moment: Moment, branch: BranchHistory): b
   emptiesNetwork(before, moment.world) ||
   (isHeartbeatRound(moment.world) && !endsBeforeNextRound(moment, branch));
 
-const isViolation = ({ safety, world }: Moment): boolean =>
-  safety.violations.at(-1)?.event === world.events;
+const isWorthShowing = (
+  before: World,
+  moment: Moment,
+  { stepSize, peek }: BranchHistoryWithStops,
+): boolean =>
+  stepSize === 'event' ||
+  isOrCauses(stepSize === 'round' ? isProductiveEvent : isSignificantEvent, before, moment, peek);
 
-function isStep(before: World, moment: Moment, branch: BranchHistoryWithStops): boolean {
-  if (branch.stopsAtEveryEvent || isViolation(moment)) return true;
-  const hasNews =
-    isSignificantEvent(before, moment) || sendsSignificantMessage(before, moment, branch);
-  return (
-    (hasNews && termOfRepeatedDecision(moment) === null) ||
-    (isRestingPlace(before, moment, branch) && isNothingComing(moment, branch))
-  );
-}
+const isStep = (before: World, moment: Moment, branch: BranchHistoryWithStops): boolean =>
+  isWorthShowing(before, moment, branch) ||
+  (isRestingPlace(before, moment, branch) && isNothingComing(moment, branch));
 
 /** A step is explained by its last event alone, because the events that it passes bring nothing new. */
 const playheadAt = (moment: Moment): Playhead => ({
@@ -188,12 +115,54 @@ function stopsAfter(moment: Moment, { stops, peek }: BranchHistoryWithStops): re
     .map(({ at }) => ({ moment, time: at }));
 }
 
+/** Returns the round of the event at a playhead, or null if the step to that playhead is no part of a round. */
+function findRoundAt(step: Playhead, branch: BranchHistoryWithStops): StepRound | null {
+  if (branch.stepSize !== 'round' || step.spanLength === undefined || step.skipped) return null;
+  return findRoundOf(step.moment.world.events, {
+    ...branch,
+    isWorthShowing: (before, moment) => isWorthShowing(before, moment, branch),
+    hasStopAfter: (moment) => stopsAfter(moment, branch).length > 0,
+  });
+}
+
+const playheadAfter = ({ first, last }: StepRound): Playhead => ({
+  ...playheadAt(last),
+  spanLength: last.world.events - first.world.events + 1,
+});
+
+/** Returns the same position, explained as the step that ends there. */
+export function explainedAsStep(playhead: Playhead, history: BranchHistoryWithStops): Playhead {
+  const round = findRoundAt(playhead, withCachedEvents(history));
+  return round?.last.world.events === playhead.moment.world.events
+    ? { ...playheadAfter(round), moment: playhead.moment, time: playhead.time }
+    : playhead;
+}
+
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
 export function findNextStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
   const branch = withCachedEvents(history);
+  const step = findNextSingleStep(from, branch);
+  const round = isEarlier(from, step) ? findRoundAt(step, branch) : null;
+  if (round === null) return step;
+  return { ...playheadAfter(round), time: Math.max(from.time, round.last.world.time) };
+}
+
+/** Returns the last step before a playhead. If there is none, it returns the start of the run. */
+export function findPreviousStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
+  const branch = withCachedEvents(history);
+  for (let end = from; ;) {
+    const step = findPreviousSingleStep(end, branch);
+    const round = findRoundAt(step, branch);
+    if (round === null) return step;
+    if (isEarlier(playheadAfter(round), from)) return playheadAfter(round);
+    end = playheadAt(round.first);
+  }
+}
+
+/** Like `findNextStep`, but does not group events into rounds. */
+function findNextSingleStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   const fold = skippableFolds(branch).find(({ end }) => end > from.time);
   let { moment } = from;
-  let skippedDecisions: SkippedDecisions | undefined;
   for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
     const stop = stopsAfter(moment, branch).find((one) => isEarlier(from, one));
     const next = branch.peek(moment);
@@ -203,19 +172,15 @@ export function findNextStep(from: Playhead, history: BranchHistoryWithStops): P
     const isLast = next === moment || isStep(moment.world, next, branch);
     moment = next;
     if (isLast) break;
-    const term = termOfRepeatedDecision(moment);
-    if (term !== null) skippedDecisions = { term, count: (skippedDecisions?.count ?? 0) + 1 };
   }
-  const time = Math.max(from.time, moment.world.time);
-  return { ...playheadAt(moment), time, ...(skippedDecisions && { skippedDecisions }) };
+  return { ...playheadAt(moment), time: Math.max(from.time, moment.world.time) };
 }
 
 /**
- * Returns the last step before a playhead. If there is none, it returns the start of the run. A step that begins inside
- * a fold stops where the fold starts, in order to say what it has skipped.
+ * Like `findPreviousStep`, but does not group events into rounds. A step that begins inside a fold stops where the fold
+ * starts, in order to say what it has skipped.
  */
-export function findPreviousStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
-  const branch = withCachedEvents(history);
+function findPreviousSingleStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   const fold = skippableFolds(branch).findLast(({ newsAt }) => newsAt < from.time);
   if (fold === undefined)
     return findLastStepAfter(branch.first(), from, branch) ?? playheadAt(branch.first());
@@ -228,7 +193,7 @@ export function findPreviousStep(from: Playhead, history: BranchHistoryWithStops
     return skipQuiet(from.time, fold.from, branch);
   const afterNews = { moment: branch.atTime(fold.newsAt), time: fold.newsAt + 0.5 };
   const folds = branch.folds.filter(({ newsAt }) => newsAt < fold.newsAt);
-  return findPreviousStep(afterNews, { ...history, folds });
+  return findPreviousSingleStep(afterNews, { ...branch, folds });
 }
 
 export const isInsideFold = ({ time }: Playhead, branch: BranchHistoryWithStops): boolean =>
@@ -239,9 +204,9 @@ function skippableFolds({
   folds,
   tip,
   first,
-  stopsAtEveryEvent,
+  stepSize,
 }: BranchHistoryWithStops): readonly (Fold & { readonly end: number })[] {
-  if (stopsAtEveryEvent) return [];
+  if (stepSize === 'event') return [];
   // The oldest moments of a live cluster are discarded.
   const start = first().world.time;
   return folds

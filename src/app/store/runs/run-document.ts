@@ -129,6 +129,7 @@ function showReplayedRun(
   const { speed, selected, events } = document.view;
   const runDescription = descriptionOf(document, replayed.run);
   raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, runDescription, isOwn);
+  if (runDescription?.lesson === undefined) raftarium.explainAsStep();
   const { difference } = replayed;
   const disks = findDiskProblems(document.run.origin);
   if (difference !== null || disks.length > 0) {

@@ -37,7 +37,6 @@ import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { Headline } from '../../../i18n/phrases.js';
-import type { SkippedDecisions } from '../../../teaching/spans/repeated-decisions.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -413,7 +412,6 @@ export interface AppState extends RunState {
   readonly keepsConclusion: boolean;
   /** What the latest step skipped, if it crossed a fold. */
   readonly skipped: QuietSummary | null;
-  readonly skippedDecisions: SkippedDecisions | null;
   /** True after a step to the end of the run, if nothing will change there until the user acts. */
   readonly isAtRest: boolean;
   /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */

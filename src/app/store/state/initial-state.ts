@@ -12,7 +12,6 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     span: null,
     keepsConclusion: false,
     skipped: null,
-    skippedDecisions: null,
     isAtRest: false,
     highlight: null,
     isAnimatingHighlight: false,

@@ -4,7 +4,6 @@ import type { Moment } from '../../../core/history/moment.js';
 import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
-import type { SkippedDecisions } from '../../../teaching/spans/repeated-decisions.js';
 
 /** A moment and the time of the playhead, which is between the moment's last event and the next one. */
 export interface Playhead {
@@ -24,7 +23,6 @@ export interface Playhead {
   readonly spanLength?: number;
   /** What the step to this playhead skipped, if it crossed a fold. */
   readonly skipped?: QuietSummary;
-  readonly skippedDecisions?: SkippedDecisions;
   /** Set if the user paused playback here, and has not moved since. */
   readonly isPausedByUser?: true;
 }

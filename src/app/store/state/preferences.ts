@@ -3,6 +3,10 @@ import { readStoredFields, writeStored } from '../util/browser-storage.js';
 
 export type Theme = 'light' | 'dark';
 
+/** What one step plays: a round of messages, one message that matters, or one event of any kind. */
+export const STEP_SIZES = ['round', 'message', 'event'] as const;
+export type StepSize = (typeof STEP_SIZES)[number];
+
 /** The user's settings for the page, saved in the browser. */
 export interface Preferences {
   readonly theme: Theme;
@@ -12,8 +16,7 @@ export interface Preferences {
   readonly letterKeys: boolean;
   /** True if quiet stretches are folded, and time runs faster while no messages are in flight. */
   readonly skipQuiet: boolean;
-  /** True if steps also stop at heartbeats and lost messages. */
-  readonly everyEvent: boolean;
+  readonly stepSize: StepSize;
   /** True if Inspect shows full details: a message's JSON, and all of a server's state. */
   readonly inspectDetails: boolean;
   /**
@@ -32,15 +35,17 @@ const STORAGE_KEY = 'raftarium.preferences';
 export function readPreferences(): Preferences {
   const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';
-  const { theme, language, text, letterKeys, skipQuiet, everyEvent, inspectDetails, newcomer } =
-    readStoredFields('local', STORAGE_KEY);
+  const stored = readStoredFields('local', STORAGE_KEY);
+  const { theme, language, text, letterKeys, skipQuiet, inspectDetails, newcomer } = stored;
+  // Earlier releases stored a switch instead of a step size.
+  const defaultStepSize = stored['everyEvent'] === true ? 'event' : 'round';
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : browserTheme,
     language: language === 'en' || language === 'zh' ? language : browserLanguage,
     text: typeof text === 'number' && text >= 0.5 && text <= 3 ? text : 1,
     letterKeys: letterKeys !== false,
     skipQuiet: skipQuiet !== false,
-    everyEvent: everyEvent === true,
+    stepSize: STEP_SIZES.find((size) => size === stored['stepSize']) ?? defaultStepSize,
     inspectDetails: inspectDetails === true,
     newcomer: newcomer !== false,
   };

@@ -3,6 +3,7 @@ export const enSpanHeadlines = {
   // Clauses, which follow the names of one or more servers
   'clause-votes-in-term': '{servers|votes|vote} for {candidate} in term {term}',
   'clause-refuses-in-term': '{servers|refuses|refuse} to vote for {candidate} in term {term}',
+  'clause-refuses-second-vote': '{servers|refuses|refuse} to vote a second time in term {term}',
   'clause-would-vote': 'would vote for {candidate}',
   'clause-would-not-vote': 'would not vote for {candidate}',
   'clause-follows': '{servers|follows|follow} {leader} in term {term}',
@@ -18,6 +19,18 @@ export const enSpanHeadlines = {
     '{nodes} {count|has a|have} more up-to-date {count|log|logs} than {candidate}.',
   'all-have-leader': '{nodes} {count|assumes|assume} that there is still a leader.',
   'all-logs-differ': '{nodes} did not have entry {prevLogIndex} from term {prevLogTerm}.',
+
+  // Rules that several servers have followed
+  'voters-rule':
+    'A server votes once per term, and only for a log at least as up to date as its own.',
+  'followers-store-rule':
+    'A follower stores new entries only if it has the leader’s entry just before them.',
+  'followers-learn-rule': 'A follower learns what is committed from the leader’s messages.',
+
+  // Failed elections
+  'cannot-win': '{candidate} cannot win term {term}.',
+  'cannot-win-for-now': '{candidate} cannot win term {term} for now.',
+  'may-still-win': '{candidate} can reach {regained} again, so it may still win term {term}.',
 
   // Messages without news
   'no-news': 'These messages bring no news.',

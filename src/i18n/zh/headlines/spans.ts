@@ -3,6 +3,7 @@ export const zhSpanHeadlines = {
   // Clauses, which follow the names of one or more servers
   'clause-votes-in-term': '在任期 {term} 投票给 {candidate}',
   'clause-refuses-in-term': '在任期 {term} 拒绝投票给 {candidate}',
+  'clause-refuses-second-vote': '拒绝在任期 {term} 再投第二票',
   'clause-would-vote': '表示愿意投票给 {candidate}',
   'clause-would-not-vote': '表示不愿投票给 {candidate}',
   'clause-follows': '在任期 {term} 跟随 {leader}',
@@ -16,6 +17,16 @@ export const zhSpanHeadlines = {
   'all-have-newer-logs': '{nodes} 的日志比 {candidate} 的更新。',
   'all-have-leader': '{nodes} 认为领导者还在。',
   'all-logs-differ': '{nodes} 当时没有任期 {prevLogTerm} 的条目 {prevLogIndex}。',
+
+  // Rules that several servers have followed
+  'voters-rule': '服务器在一个任期内只投一票，而且只投给日志至少和自己一样新的候选人。',
+  'followers-store-rule': '只有前一个条目与领导者的一致，跟随者才会存下新条目。',
+  'followers-learn-rule': '跟随者从领导者的消息中得知哪些条目已提交。',
+
+  // Failed elections
+  'cannot-win': '{candidate} 在任期 {term} 无法当选',
+  'cannot-win-for-now': '{candidate} 在任期 {term} 暂时无法当选',
+  'may-still-win': '{candidate} 又能联系上 {regained} 了，因此仍有可能在任期 {term} 当选。',
 
   // Messages without news
   'no-news': '这些消息没有带来新内容',

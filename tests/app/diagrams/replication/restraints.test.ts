@@ -126,11 +126,12 @@ function pageWithLateRejections(count: number): Raftarium {
 }
 
 describe('A rejection of an earlier attempt', () => {
-  it.each([1, 2])('is ignored in one step if %i of them arrive', (count) => {
+  it.each([1, 2])('is ignored in a step of its own for each of %i delayed replies', (count) => {
     const screens = stepUntil(pageWithLateRejections(count), 200).filter(({ headline }) =>
       headline.includes('ignores'),
     );
-    expect(screens).toMatchObject([
+    expect(screens).toHaveLength(count);
+    expect(screens.slice(0, 1)).toMatchObject([
       {
         headline: expect.stringContaining(
           'S1 ignores S2’s rejection, which is out of date. It answers an earlier attempt, which checked entry 4.',

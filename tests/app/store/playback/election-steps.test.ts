@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
 import { commandsToTimeOutAll } from '../../../../src/app/features/controls/actions/time-out-all.js';
+import {
+  findWorldsAroundStep,
+  listStepTriggerMessages,
+} from '../../../../src/app/diagrams/stage/messages/step-messages.js';
+import { subjectMessagesOf } from '../../../../src/app/diagrams/subject/message-subject.js';
+import { subjectOf } from '../../../../src/app/diagrams/subject/subject.js';
+import { openRunDocument, toRunDocument } from '../../../../src/app/store/runs/run-document.js';
+import { visibleTallies } from '../../../../src/teaching/annotations/server-annotations.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { isInFlight } from '../../../../src/core/simulation/exchange.js';
 import { findLeader, type Origin } from '../../../../src/core/simulation/world.js';
@@ -25,45 +33,129 @@ function pageAtRest(origin: Partial<Origin>): Raftarium {
   return page;
 }
 
-/** Makes all followers time out after the leader's crash, and steps to the next timeout. */
-function stepThroughSplit(origin: Partial<Origin>) {
+const headlineOf = (page: Raftarium) => currentHeadline(page.store.getState(), en);
+
+/** Takes some steps, and returns their titles. */
+const titlesOfSteps = (page: Raftarium, presses: number) =>
+  Array.from({ length: presses }, () => (page.stepOver(1), headlineOf(page).title));
+
+const talliesOf = (page: Raftarium) =>
+  visibleTallies(worldOf(page), null, page.playhead().moment).map(
+    ({ node, granted, refused, result }) => `${node} ${granted.length}:${refused.length} ${result}`,
+  );
+
+/** Makes all followers time out after the leader's crash. */
+function pageInSplit(origin: Partial<Origin>): Raftarium {
   const page = pageAtRest(origin);
   page.dispatch(crash(findLeader(worldOf(page))!.id));
   for (const command of commandsToTimeOutAll(worldOf(page))) page.dispatch(command);
-  const steps = [];
-  do {
-    page.stepOver(1);
-    const { why = '' } = currentHeadline(page.store.getState(), en);
-    steps.push({ event: worldOf(page).events, kinds: kindsAt(page), why });
-  } while (!kindsAt(page).includes('election-started'));
-  return { page, steps };
+  return page;
 }
 
+describe('A round', () => {
+  it('has all votes, and the next one has the win', () => {
+    const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
+    page.dispatch(timeOut('S1'));
+    expect(titlesOfSteps(page, 2)).toEqual([
+      'S2, S3, S4 and S5 vote for S1.',
+      expect.stringMatching(/^S1 (leads|becomes the leader)/),
+    ]);
+  });
+
+  it('marks all its messages, and starts with the server that decides differently', () => {
+    const page = pageAtRest({ nodes: 5 });
+    for (const id of ['S2', 'S3', 'S4']) page.dispatch(crash(id));
+    page.dispatch(write(1));
+    page.seekBy(50);
+    page.dispatchAll([crash('S1'), ...['S2', 'S3', 'S4'].map(restart), timeOut('S2')]);
+    expect(titlesOfSteps(page, 1)).toEqual(['S5 refuses to vote for S2. S3 and S4 vote for S2.']);
+    const state = page.store.getState();
+    const marked = listStepTriggerMessages(findWorldsAroundStep(state, page.playhead()));
+    expect(marked.map(({ to }) => to).toSorted()).toEqual(['S3', 'S4', 'S5']);
+    expect(subjectMessagesOf(state)[0]!.to).toBe('S5');
+  });
+
+  it('has all rejections of the messages that waited at a frozen server', () => {
+    const page = pageAtRest({});
+    page.dispatch({ do: 'freeze', node: 'S2' });
+    page.seekBy(2000);
+    page.dispatchAll([{ do: 'thaw', node: 'S2' }, timeOut('S2')]);
+    expect(titlesOfSteps(page, 3).join()).toMatch(/steps down/);
+  });
+
+  it('leaves a delayed heartbeat a step of its own', () => {
+    const page = pageAtRest({});
+    while (!kindsAt(page).includes('heartbeat-sent')) page.stepEvent();
+    const { id } = worldOf(page).exchanges.find(({ to }) => to === 'S2')!;
+    page.dispatchAll([{ do: 'delay', exchange: id, by: 60 }, write(1)]);
+    const arrivals = Array.from({ length: 6 }, () => {
+      page.stepOver(1);
+      const { event } = worldOf(page);
+      return event.kind === 'message' && [event.exchange.id, page.playhead().spanLength].join();
+    });
+    expect(arrivals).toContain(`${id},1`);
+  });
+
+  it('keeps its headline in a link', () => {
+    const page = pageInSplit({ nodes: 5 });
+    for (const _ of [1, 2, 3, 4]) {
+      page.stepOver(1);
+      const opened = createRaftarium({ seed: 9 }, returningVisitorPreferences);
+      openRunDocument(opened, toRunDocument(page));
+      expect(headlineOf(opened)).toEqual(headlineOf(page));
+    }
+  });
+});
+
 describe('A split vote', () => {
-  it('shows each kind of decision once, and says how many it has skipped', () => {
-    const { steps } = stepThroughSplit({ nodes: 5 });
-    const shown = ['vote-refused', 'vote-counted', 'votes-requested-again', 'election-started'];
-    expect(steps.map(({ kinds }) => kinds.at(-1))).toEqual(shown);
-    expect(steps.at(-1)!.why).toMatch(/Skipped \d+ repetitive events from the election in term 2/);
+  it('has a step of its own, with the final tallies and all countdowns', () => {
+    const page = pageInSplit({ nodes: 5 });
+    const [first, , third] = titlesOfSteps(page, 3);
+    expect(first).toMatch(/refuse to vote a second time in term 2/);
+    expect(third).toMatch(/^Split vote in term 2/);
+    expect(talliesOf(page)).toEqual(['S2', 'S3', 'S4', 'S5'].map((id) => `${id} 1:3 split`));
+    expect(subjectOf(page.store.getState()).hasCountdowns).toBe(true);
+    expect(titlesOfSteps(page, 1)[0]).toMatch(/starts an election in term 3/);
+    expect(talliesOf(page).filter((tally) => tally.endsWith('1:3 split'))).toHaveLength(3);
   });
 
   it('has the same steps backwards', () => {
-    const { page, steps } = stepThroughSplit({ nodes: 5 });
+    const page = pageInSplit({ nodes: 5 });
+    const titles = titlesOfSteps(page, 8);
     page.seekEvent(worldOf(page).events);
-    for (const { event } of steps.toReversed()) {
-      expect(worldOf(page).events).toBe(event);
+    for (const title of titles.slice(0, -1).toReversed()) {
       page.stepOver(-1);
+      expect(headlineOf(page).title).toBe(title);
     }
   });
+});
 
-  it.each([3, 4, 5, 7, 9])(
-    'reaches its next timeout within ten presses with %i servers',
-    { tags: 'slow' },
-    (nodes) => {
-      for (let seed = 1; seed <= 5; seed++)
-        expect(stepThroughSplit({ nodes, seed }).steps.length).toBeLessThanOrEqual(10);
+describe('A candidate without a majority', () => {
+  it.each(['round', 'message'] as const)(
+    'shows the deciding vote after a restart, in steps of one %s',
+    (stepSize) => {
+      const preferences = { ...returningVisitorPreferences, stepSize };
+      const page = createRaftarium({ seed: 1, nodes: 5 }, preferences);
+      page.dispatchAll([...['S3', 'S4', 'S5'].map(crash), timeOut('S1')]);
+      expect(titlesOfSteps(page, 2)[1]).toMatch(/^S1 (cannot win term 1 for now|has 2|counts)/);
+      expect(talliesOf(page)).toEqual(['S1 2:0 lost']);
+      page.dispatch(restart('S3'));
+      expect(headlineOf(page).why).toMatch('S1 can reach S3 again, so it may still win term 1.');
+      expect(talliesOf(page)).toEqual(['S1 2:0 open']);
+      expect(titlesOfSteps(page, 4).join()).toMatch(/S3 [^.]*votes for S1.*S1 (leads|becomes)/);
     },
   );
+
+  it('shows the refusals that defeat it, and then the defeat', () => {
+    const page = pageAtRest({ nodes: 5 });
+    page.dispatchAll([crash('S4'), write(1)]);
+    stepToRest(page);
+    page.dispatchAll([crash('S1'), restart('S4'), timeOut('S4')]);
+    expect(titlesOfSteps(page, 2)).toEqual([
+      'S2, S3 and S5 refuse to vote for S4.',
+      'S4 cannot win term 2.',
+    ]);
+  });
 });
 
 describe('Stepping to rest', () => {

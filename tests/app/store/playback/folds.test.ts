@@ -71,7 +71,7 @@ describe('After five minutes of heartbeats,', () => {
     expect(page.playhead().time).toBeLessThan(3 * FIVE_MINUTES + 200);
   });
 
-  it.each([{ skipQuiet: false }, { everyEvent: true }])(
+  it.each([{ skipQuiet: false }, { stepSize: 'event' }] as const)(
     'a step skips nothing with %o',
     (choice) => {
       const page = giveTalk(README_TALK);
@@ -93,9 +93,14 @@ describe('After five minutes of heartbeats,', () => {
 it('The first two elections of a cut-off server get their steps, and one step passes the others', () => {
   const page = giveTalk({ ...README_TALK, actions: [isolate('S1')] });
   const steps = stepThrough(page, () => (stateOf(page).skipped ? 'fold' : kindsAt(page)[0]));
-  expect(
-    steps.slice(steps.indexOf('partitioned')).filter((kind) => kind !== 'votes-requested-again'),
-  ).toEqual(['partitioned', 'election-started', 'election-started', 'fold']);
+  // The first election's requests are lost before the fold starts, which is the step for its failure.
+  expect(steps.slice(steps.indexOf('partitioned'))).toEqual([
+    'partitioned',
+    'election-started',
+    'message-lost',
+    'election-started',
+    'fold',
+  ]);
 });
 
 it('Steps back visit the same places as steps forward', { tags: 'slow' }, () => {

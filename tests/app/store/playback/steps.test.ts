@@ -15,7 +15,8 @@ import { sampleSize } from '../../../support/sample-size.js';
 import { factPattern } from '../../../support/words.js';
 
 const STEPS = 12;
-const preferences = { ...returningVisitorPreferences, everyEvent: false };
+const preferences = returningVisitorPreferences;
+const singleMessages = { ...preferences, stepSize: 'message' } as const;
 
 const positionOf = (page: Raftarium) => ({
   event: page.playhead().moment.world.events,
@@ -25,7 +26,7 @@ const positionOf = (page: Raftarium) => ({
 /** The positions before, between and after some steps forward. A run without running servers can end earlier. */
 function stepForward(page: Raftarium) {
   const positions = [positionOf(page)];
-  while (positions.length <= STEPS && page.peekNextStep().moment !== page.playhead().moment) {
+  while (positions.length <= STEPS && page.previewNextStep().moment !== page.playhead().moment) {
     page.stepOver(1);
     positions.push(positionOf(page));
   }
@@ -75,9 +76,9 @@ describe('Without folds, a step back', { tags: 'slow' }, () => {
 });
 
 it.each([1, 2, 3, 138_035])(
-  'Steps through an election show each counted vote, with seed %i',
+  'Single messages of an election show each counted vote, with seed %i',
   (seed) => {
-    const page = createRaftarium({ seed, nodes: 9 }, preferences);
+    const page = createRaftarium({ seed, nodes: 9 }, singleMessages);
     page.dispatch({ do: 'time-out', node: 'S1' });
     const titles: string[] = [];
     while (page.playhead().moment.safety.leaders.length === 0) {
@@ -92,8 +93,8 @@ it.each([1, 2, 3, 138_035])(
   },
 );
 
-it('A step stops at a vote that arrives after the win', () => {
-  const page = createRaftarium({ seed: 1 }, preferences);
+it('Single messages include a vote that arrives after the win', () => {
+  const page = createRaftarium({ seed: 1 }, singleMessages);
   const facts = Array.from({ length: 7 }, () => {
     page.stepOver(1);
     return page.playhead().moment.world.event.facts;
@@ -101,9 +102,10 @@ it('A step stops at a vote that arrives after the win', () => {
   expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
 });
 
-it('Stepping never skips a change to a variable', { tags: 'slow' }, () => {
+it('Single messages never skip a change to a variable', { tags: 'slow' }, () => {
   const property = fc.property(arbitraryStart, (start) => {
     const page = open(start);
+    page.updatePreferences(singleMessages);
     page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 1' });
     const worldAt = (event: number) => page.run().at(page.branch().id, event).world;
     let from = positionOf(page).event;

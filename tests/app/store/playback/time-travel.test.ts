@@ -68,6 +68,7 @@ describe('Going back and forward', () => {
     );
     const end = state(raftarium).moment.world.events;
 
+    raftarium.updatePreferences({ stepSize: 'message' });
     raftarium.seekStart();
     const forward: number[] = [];
     while ((forward.at(-1) ?? 0) < expected.at(-1)!) {
@@ -88,7 +89,7 @@ describe('Going back and forward', () => {
     const raftarium = createStore();
     raftarium.seekBy(900);
     raftarium.seekStart();
-    raftarium.updatePreferences({ everyEvent: true });
+    raftarium.updatePreferences({ stepSize: 'event' });
     const visited = [1, 1, 1, -1, -1].map((direction) => {
       raftarium.stepOver(direction as 1 | -1);
       return state(raftarium).moment.world.events;

@@ -66,7 +66,7 @@ export function voteTallyLayouts(
     return [...counts.map(plainLine), lastLine];
   };
   const later = cross(
-    ['open', 'elected', 'split'] as const,
+    ['open', 'elected', 'split', 'lost'] as const,
     new Set([false, hasPreVote || tally.isPreVote]),
     (result, isPreVote) => ({ ...tally, result, isPreVote }),
   );

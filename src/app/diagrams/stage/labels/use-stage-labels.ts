@@ -62,8 +62,10 @@ export function useStageLabels(
   const { world, highlight, subject, selected, pointed, decorationOf } = scene;
   const { tabs, em, captionSize } = geometry;
   const clients = nodeView === null ? allClients : [];
-  const tallies = visibleTallies(world, highlight).filter(
-    ({ node }) => nodeView === null || node === nodeView.knowledge.node,
+  const tallies = useDeepEqualSlice(({ moment }) =>
+    visibleTallies(world, highlight, nodeView === null ? moment : null).filter(
+      ({ node }) => nodeView === null || node === nodeView.knowledge.node,
+    ),
   );
   const ids = world.servers.map(({ id }) => id);
   const withEvent = ids.filter((id) => findServerEvent(highlight, id) !== null);

@@ -11,15 +11,16 @@ const ORIGIN_RADIUS = 0.26;
 
 /**
  * Highlights the message that caused a step, in the group of its trail. The trail gets a dot at the sender, and arrows
- * towards the receiver. Returns a function that removes all of it.
+ * towards the receiver, unless `hasTrail` is false. Returns a function that removes all of it.
  */
 export function drawCauseHighlight(
   trailGroup: SVGGElement,
   { message: { lane, size }, along, angle, shift, position }: PlacedStageMessage,
   em: number,
+  hasTrail: boolean,
 ): () => void {
   const group = select(trailGroup).insert('g', '.trail').attr('class', 'cause-highlight');
-  group.append('polyline').attr('points', lanePolylinePoints(lane, along, shift));
+  if (hasTrail) group.append('polyline').attr('points', lanePolylinePoints(lane, along, shift));
   const margin = SPOT_MARGIN * em;
   group
     .append('rect')
@@ -28,6 +29,7 @@ export function drawCauseHighlight(
     .attr('width', 2 * (size.halfWidth + margin))
     .attr('height', 2 * (size.halfHeight + margin))
     .attr('rx', size.cornerRadius + margin);
+  if (!hasTrail) return () => group.remove();
   group
     .append('circle')
     .attr('cx', lane.from.x)

@@ -16,7 +16,7 @@ import {
 } from './queued-messages.js';
 import {
   createMessageRoleLookup,
-  findStepTriggerMessage,
+  listStepTriggerMessages,
   type WorldsAroundStep,
 } from './step-messages.js';
 import {
@@ -33,7 +33,7 @@ export interface MessageFilter extends QueueState, MarkedMessages {
   readonly showsTermsAlone?: boolean;
 }
 
-/** Lists the messages that the stage draws: those in flight, and the one that caused the current step. */
+/** Lists the messages that the stage draws: those in flight, and those that caused the current step. */
 export function listDrawnMessages(
   geometry: StageGeometry,
   world: World,
@@ -41,16 +41,16 @@ export function listDrawnMessages(
   disks: InitialDisks = [],
 ): readonly StageMessage[] {
   const { step, ofSubject, selected, minFlightMs, travelling } = filter;
-  const cause = step && findStepTriggerMessage(step);
+  const causes = listStepTriggerMessages(step);
   const current = withoutLeftOverMessages(
     withLostMessages(world.exchanges, ofSubject),
     world.time,
     filter,
   );
-  const exchanges =
-    cause === null
-      ? current
-      : [cause.exchange, ...current.filter((other) => !isSameMessage(other, cause.exchange))];
+  const exchanges = [
+    ...causes,
+    ...current.filter((other) => !causes.some((cause) => isSameMessage(other, cause))),
+  ];
   const shown = exchanges.map((exchange) => shownExchangeOf(exchange, disks));
   const messages = stageMessagesOf(geometry, shown, filter.showsTermsAlone).filter(
     ({ sentAt, arrivesAt }) => arrivesAt - sentAt >= minFlightMs,

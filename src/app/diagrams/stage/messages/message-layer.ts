@@ -9,7 +9,7 @@ import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
-import { drawnScaleOf, type StageMessage } from './messages-in-flight.js';
+import { drawnScaleOf, isSameMessage, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
@@ -32,7 +32,7 @@ import {
 import { isQueued } from './queued-messages.js';
 import { drawCauseHighlight } from './cause-highlight.js';
 import { placeStillLabels, type MessageText } from './still-label-placement.js';
-import { formatCauseLabel, formatMessageLabel } from './step-messages.js';
+import { findStepTriggerMessage, formatCauseLabel, formatMessageLabel } from './step-messages.js';
 
 interface DrawnMessage {
   readonly flight: StageMessage;
@@ -135,13 +135,15 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     });
   }
 
-  /** In a stopped picture, highlights and labels the message that caused the step, and labels one more of the subject. */
+  /** In a stopped picture, highlights the messages that caused the step. It labels the main one, and one more of the subject. */
   function syncStillPicture(world: World, view: MessageLayerState): void {
     for (const erase of stillErasers) erase();
     const { step, texts, vocabulary } = view;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
-    const cause = placed.find(({ message }) => message.part === 'cause');
+    const causes = placed.filter(({ message }) => message.part === 'cause');
+    const main = step && findStepTriggerMessage(step)?.exchange;
+    const cause = causes.find(({ message }) => main && isSameMessage(message.exchange, main));
     const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
     // The number of a cause reaches up to 1 em beyond its server's ring.
     const outerRadius = Math.max(
@@ -156,8 +158,12 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       placed,
       { geometry: { ...geometry, outerRadius }, texts },
     );
+    // The trails of several candidates' messages would cover the whole cluster.
+    const hasTrails = causes.length < world.servers.length;
     stillErasers = [
-      ...(cause ? [drawCauseHighlight(groupsOf(cause.message).trail, cause, geometry.em)] : []),
+      ...causes.map((one) =>
+        drawCauseHighlight(groupsOf(one.message).trail, one, geometry.em, hasTrails),
+      ),
       ...labels.map((one) => {
         const { element, trail } = groupsOf(one.message);
         return drawStillLabel(element, trail, one);

@@ -16,6 +16,7 @@ import {
   isTargetReferencedByText,
   type WorldsAroundEvent,
 } from '../../../../teaching/annotations/annotation-types.js';
+import { shownEventsOf, type SpanSummary } from '../../../../teaching/spans/summarize-span.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
@@ -23,8 +24,23 @@ import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
 import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
-/** The worlds before and after the event that the user has stepped to. */
-export type WorldsAroundStep = Pick<WorldsAroundEvent, 'before' | 'after'>;
+type WorldsAround = Pick<WorldsAroundEvent, 'before' | 'after'>;
+
+/** The worlds before and after the main event that the user has stepped to. */
+export interface WorldsAroundStep extends WorldsAround {
+  /** The same for the other events of its round. */
+  readonly others?: readonly WorldsAround[];
+}
+
+/** The animation loop asks on every frame, and compares the result by identity. */
+const stepByRound = new WeakMap<SpanSummary, WorldsAroundStep>();
+
+function worldsAroundRound(span: SpanSummary): WorldsAroundStep {
+  const [main, ...others] = shownEventsOf(span);
+  const step = stepByRound.get(span) ?? { before: main!.before, after: main!.after, others };
+  stepByRound.set(span, step);
+  return step;
+}
 
 /**
  * Returns the highlighted event at which playback is paused, or null. It is always null while the user delivers
@@ -34,13 +50,15 @@ export function findWorldsAroundStep(
   state: AppState,
   { moment, time, slotProgress }: Playhead,
 ): WorldsAroundStep | null {
+  const { span, isAtStop } = state;
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
+  const round = !isAtStop && span?.mainEvents.at(-1) === event ? span : null;
+  const { after } = round?.events.at(-1) ?? event;
   const isAtEvent =
-    event.after.events === moment.world.events &&
-    event.after.time === time &&
-    slotProgress === undefined;
-  return isAtEvent && !isTargetReferencedByText(event.fact) ? event : null;
+    after.events === moment.world.events && after.time === time && slotProgress === undefined;
+  if (!isAtEvent || isTargetReferencedByText(event.fact)) return null;
+  return round === null ? event : worldsAroundRound(round);
 }
 
 /** The message between two servers that caused a step. */
@@ -63,6 +81,12 @@ export function findStepTriggerMessage({
   return { exchange: { ...exchange, phase: 'request', lost }, failure };
 }
 
+/** Lists the messages that caused a step, the main one first. */
+export const listStepTriggerMessages = (step: WorldsAroundStep | null): readonly Exchange[] =>
+  (step === null ? [] : [step, ...(step.others ?? [])]).flatMap(
+    (event) => findStepTriggerMessage(event)?.exchange ?? [],
+  );
+
 function failureOf(exchange: Exchange, time: number): StepTriggerMessage['failure'] {
   if (arrivalTimeOf(exchange) > time) return 'noReply';
   if (!isConnectionError(exchange)) return null;
@@ -78,9 +102,9 @@ export function createMessageRoleLookup(
   step: WorldsAroundStep | null,
   ofSubject: readonly Exchange[],
 ): (message: Exchange) => MessageRoleInStep | null {
-  const cause = step && findStepTriggerMessage(step);
+  const causes = listStepTriggerMessages(step);
   return (message) => {
-    if (cause !== null && isSameMessage(cause.exchange, message)) return 'cause';
+    if (causes.some((cause) => isSameMessage(cause, message))) return 'cause';
     return ofSubject.some((one) => isSameMessage(one, message)) ? 'effect' : null;
   };
 }

@@ -1,5 +1,7 @@
 import { ChevronUp } from 'lucide-react';
+import { useId, type ReactElement } from 'react';
 import { PLAYBACK_SPEEDS } from '../../../store/state/playback-speeds.js';
+import { STEP_SIZES } from '../../../store/state/preferences.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { ToggleSwitch } from '../../../ui/toggle-switch.js';
@@ -22,8 +24,9 @@ export function SpeedMenu() {
       {() => (
         <div className="speed-options">
           <SpeedSlider speed={speed} />
-          <PreferenceSwitch preference="skipQuiet" />
-          <PreferenceSwitch preference="everyEvent" />
+          <SkipQuietSwitch />
+          <hr />
+          <StepSizeChoice />
         </div>
       )}
     </MenuButton>
@@ -57,17 +60,42 @@ function SpeedSlider({ speed }: { readonly speed: number }) {
   );
 }
 
-function PreferenceSwitch({ preference }: { readonly preference: 'skipQuiet' | 'everyEvent' }) {
+function SkipQuietSwitch(): ReactElement {
   const words = useWords().playback;
   const { raftarium } = useApp();
-  const checked = useAppState((state) => state.preferences[preference]);
+  const checked = useAppState((state) => state.preferences.skipQuiet);
   return (
     <ToggleSwitch
       className="menu-item"
       checked={checked}
-      onChange={(isOn) => raftarium.updatePreferences({ [preference]: isOn })}
+      onChange={(skipQuiet) => raftarium.updatePreferences({ skipQuiet })}
     >
-      {words[preference]}
+      {words.skipQuiet}
     </ToggleSwitch>
+  );
+}
+
+function StepSizeChoice(): ReactElement {
+  const words = useWords().playback;
+  const { raftarium } = useApp();
+  const chosen = useAppState((state) => state.preferences.stepSize);
+  const id = useId();
+  return (
+    <div role="radiogroup" aria-labelledby={id}>
+      <small id={id} className="caption step-size-title">
+        {words.stepSize}
+      </small>
+      {STEP_SIZES.map((stepSize) => (
+        <label key={stepSize} className="menu-item">
+          {words.stepSizes[stepSize]}
+          <input
+            type="radio"
+            name={id}
+            checked={stepSize === chosen}
+            onChange={() => raftarium.updatePreferences({ stepSize })}
+          />
+        </label>
+      ))}
+    </div>
   );
 }

@@ -4,7 +4,7 @@ import { LOG_ANSWER_NAMES } from '../../../../teaching/log-questions/log-sheet.j
 import { isOnDetour } from '../../../store/modes/detour.js';
 import type { AppState, ActiveClass } from '../../../store/state/app-state.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
-import { isSignificantEvent } from '../../../store/playback/step-targets.js';
+import { isSignificantEvent } from '../../../store/playback/step-events.js';
 import type { Raftarium } from '../../../store/store.js';
 import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
 import { CLASS_HASH_PREFIX } from '../../../urls/page-urls.js';
