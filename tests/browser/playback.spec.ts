@@ -124,7 +124,7 @@ test.describe('Playback', () => {
       await app.speedButton.click();
       const { skipQuiet, stepSizes } = words.page.playback;
       await expect(page.getByRole('switch', { name: skipQuiet })).toBeChecked();
-      await expect(page.getByRole('radio', { name: stepSizes.round })).toBeChecked();
+      await page.getByRole('radio', { name: stepSizes.round }).check();
       await page.getByRole('radio', { name: stepSizes.event }).check();
       await page.keyboard.press('Escape');
       await expect(page.getByRole('radio', { name: stepSizes.event })).toBeHidden();

@@ -65,7 +65,8 @@ function rankOf(fact: Fact): number {
     case 'append-acknowledged':
       return fact.matchIndex > fact.before ? 3 : 0;
     case 'commit-learned':
-      return fact.to > fact.from ? factPriority(fact) : 0;
+      // It matters less than a vote or a new entry on another server.
+      return fact.to > fact.from ? factPriority(fact) - 0.5 : 0;
     default:
       return isTriggerFact(fact) || hasFactPurpose(fact, 'passes') ? 0 : factPriority(fact);
   }

@@ -37,7 +37,7 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
 
   { act: stepUntil, headline: 'S3 commits entry 1' },
   { act: (app) => app.sendCommand('SET y = 2'), headline: 'S3 stores y = 2 at index 2' },
-  { act: stepUntil, headline: 'store entry 2 from S3' },
+  { act: stepUntil, headline: 'S2 stores entry 2' },
   { act: stepOnce, headline: 'S3 commits entry 2', picture: 'commit.png' },
   { act: stepUntil, headline: 'S1 and S2 learn that entry 2 is committed' },
 
@@ -46,7 +46,7 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: (app) => app.sendCommand('SET z = 3'), headline: 'S2 stores z = 3 at index 3' },
   { act: stepUntil, headline: 'S2 commits entry 3', picture: 'crash.png' },
   { act: (app) => app.action('restart').click(), headline: 'You restarted S3' },
-  { act: stepUntil, headline: 'S3 sees term 2, stores entry 3' },
+  { act: stepUntil, headline: 'S3 stores entry 3' },
   {
     act: (app) => app.showView('replication'),
     headline: 'stores entry 3',
