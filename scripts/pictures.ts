@@ -7,7 +7,6 @@ import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
 import { LESSON_NAMES } from '../src/teaching/scenarios/lesson-loaders.js';
 import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
-import { SHORT_PATH_NAME } from '../src/teaching/scenarios/short-path.js';
 import { findChromium, launchOptions } from './browser.mjs';
 import { parseSiteUrl } from './build/site-url.js';
 
@@ -51,7 +50,7 @@ async function takePictures(siteUrl: string): Promise<void> {
     // Lessons and recordings share the home page's picture, which gives away no answer.
     const folders = [
       '',
-      ...[...LESSON_NAMES, SHORT_PATH_NAME].map((name) => `lesson/${name}/`),
+      ...LESSON_NAMES.map((name) => `lesson/${name}/`),
       ...Object.keys(enScenarios.recorded.descriptions).map((name) => `scenario/${name}/`),
     ];
     for (const folder of folders) addPictureTags(folder, `${siteUrl}picture.png`);

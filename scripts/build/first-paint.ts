@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { runnerImport, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGE_NAMES } from '../../src/i18n/languages.js';
-import { SHORT_PATH, SHORT_PATH_NAME } from '../../src/teaching/scenarios/short-path.js';
 import { buildClassicScript } from './classic-script.js';
 import { inlineScriptsPlugin } from './inline-scripts.js';
 
@@ -81,10 +80,7 @@ const preloadPlugin: Plugin = {
 
 function needsServedBy(moduleId: string): readonly string[] {
   const lesson = LESSON_FILE.exec(moduleId)?.[1];
-  if (lesson !== undefined) {
-    const isOnShortPath = SHORT_PATH.some((row) => row.lesson === lesson);
-    return [`lesson/${lesson}`, ...(isOnShortPath ? [`lesson/${SHORT_PATH_NAME}`] : [])];
-  }
+  if (lesson !== undefined) return [`lesson/${lesson}`];
   return Object.entries(MODULES_BY_NEED).flatMap(([need, path]) =>
     moduleId.endsWith(path) ? need : [],
   );

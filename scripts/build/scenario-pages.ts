@@ -8,11 +8,9 @@ import {
   RECORDING_NAMES,
   renderRecordingPage,
   renderScenarioPage,
-  renderShortPathPage,
   type LessonLinkPreviewTexts,
 } from '../../src/node/cli/link-preview-pages.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
-import { SHORT_PATH_NAME } from '../../src/teaching/scenarios/short-path.js';
 
 const LESSONS_FOLDER = 'src/teaching/scenarios/lessons';
 
@@ -46,11 +44,6 @@ export const scenarioPagesPlugin: Plugin = {
         const source = renderLessonPage(html, lesson);
         this.emitFile({ type: 'asset', fileName: `lesson/${name}/index.html`, source });
       }
-      this.emitFile({
-        type: 'asset',
-        fileName: `lesson/${SHORT_PATH_NAME}/index.html`,
-        source: renderShortPathPage(html),
-      });
       const [title = '', about = ''] = [/<title>(.*)<\/title>/, DESCRIPTION_META_PATTERN].map(
         (pattern) => pattern.exec(html)?.[1],
       );

@@ -22,7 +22,7 @@ import { checkRunFileVersion } from '../core/history/run-file-json.js';
 import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
-import { LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME, LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
 import type { DoubleTitle, LoadWarnings } from '../teaching/scenarios/load-warnings.js';
 import { parseScenario } from '../teaching/scenarios/scenario-document.js';
 import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';
@@ -41,6 +41,8 @@ import { MAX_RUN_FILE_BYTES, hasClassFields, parseVersionedJson } from './run-fi
 const CLASS_FILE_VERSION = 12;
 /** From this version on, a run with `end` or `steps` takes its title from its item. */
 const ONE_TITLE_VERSION = 13;
+/** Earlier releases refuse a class with the introduction among its lessons. */
+const INTRODUCTION_VERSION = 14;
 const MAX_CLASS_ITEMS = 1000;
 
 /** Returns the fields of an item's run, if that can take its title from the item. A challenge needs its own. */
@@ -67,9 +69,14 @@ const listDoubleTitles = (items: readonly ClassItem[]): readonly DoubleTitle[] =
     return typeof ofRun === 'string' && ofRun !== item.title ? { ofItem: item.title, ofRun } : [];
   });
 
+function fileVersionOfItem(item: ClassItem): number {
+  if ('lesson' in item && item.lesson === INTRODUCTION_NAME) return INTRODUCTION_VERSION;
+  return 'run' in item ? ONE_TITLE_VERSION : CLASS_FILE_VERSION;
+}
+
 /** Formats a class as JSON. It is indented, unless the file would then be too large to open. */
 export function formatClassFile({ name, items }: ClassDocument): string {
-  const raftarium = items.some((item) => 'run' in item) ? ONE_TITLE_VERSION : CLASS_FILE_VERSION;
+  const raftarium = Math.max(CLASS_FILE_VERSION, ...items.map(fileVersionOfItem));
   const json = { raftarium, name, items: items.map(withoutSecondTitle) };
   const readable = `${JSON.stringify(json, null, 2)}\n`;
   return new Blob([readable]).size <= MAX_RUN_FILE_BYTES ? readable : JSON.stringify(json);

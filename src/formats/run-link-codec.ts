@@ -243,4 +243,5 @@ export const runLinkCodec = objectCodec({
   headline: asIs,
   picture: asIs,
   startPicture: asIs,
+  ending: asIs,
 });

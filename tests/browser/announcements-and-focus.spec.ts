@@ -1,7 +1,7 @@
 import { enAnnouncements } from '../../src/i18n/en/screen-reader-announcements.js';
 import { zhAnnouncements } from '../../src/i18n/zh/screen-reader-announcements.js';
 import { zh } from '../../src/i18n/zh/words.js';
-import { factPattern, situationPattern, words } from '../support/words.js';
+import { factPattern, lessonTitle, situationPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test('A screen reader hears each lesson step, its answers and the feedback, each of them once', async ({
@@ -156,9 +156,9 @@ test('A screen reader finds the structure of the page', async ({ app, page }) =>
     expect(content).toContain(words.page.log.committedUpTo(1));
   });
 
-  await test.step('The first heading in the list of lessons is the short path', async () => {
+  await test.step('The first heading in the list of lessons is the introduction', async () => {
     await app.openDoor('lessons');
-    await expect(app.sheet().getByRole('heading').first()).toHaveText(words.lesson.shortPath.title);
+    await expect(app.sheet().getByRole('heading').first()).toHaveText(lessonTitle('30-minutes'));
   });
 });
 
@@ -188,7 +188,7 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   await page.keyboard.press('Escape');
   await expect(liveRegion).toContainText(enAnnouncements.back);
   await page.locator('.to-lessons').press('Enter');
-  await app.sheet().locator('.short-path-card .primary').press('Enter');
+  await app.sheet().locator('.introduction-card .primary').press('Enter');
   await expect(page.locator('.lesson-controls .primary')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(liveRegion).toContainText(words.lesson.did(''));

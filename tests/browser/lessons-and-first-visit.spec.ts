@@ -206,7 +206,7 @@ test.describe('A newcomer', () => {
     await expect(suggested).toHaveText([words.page.greeting.startLesson]);
   });
 
-  test('is offered the short path until it is opened, and continues it after a reload', async ({
+  test('is offered the introduction, and can continue it after a reload and from the home page', async ({
     app,
     page,
   }) => {
@@ -220,15 +220,15 @@ test.describe('A newcomer', () => {
     await app.step();
     await expect(app.headline).not.toHaveText(greetingPattern('purpose'));
     await offer.click();
-    await page.getByRole('button', { name: lessonActionLabel('majority', 1) }).click();
-    await expect(page.locator('.lesson-card .seen')).toBeAttached();
-    await page.getByRole('button', { name: words.lesson.next }).click();
-    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 37));
+    await page.getByRole('button', { name: lessonActionLabel('30-minutes', 1) }).click();
+    await page.locator('.lesson-controls .forward.primary').click();
+    const readText = () => page.locator('.lesson-card .step').innerText();
+    const text = await readText();
     await page.reload();
-    await expect(page.locator('.step-number')).toHaveText(words.lesson.step(2, 37));
+    await expect.poll(readText).toBe(text);
     await app.exitButton.click();
-    await expect(app.headlineRegion).toBeVisible();
-    await expect(offer).toHaveCount(0);
+    await page.getByRole('button', { name: words.page.greeting.continueLesson }).click();
+    await expect.poll(readText).toBe(text);
   });
 
   test('finds every shape in the help: each kind of message, role, cell and ballot, and the timeline', async ({

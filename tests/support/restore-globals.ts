@@ -1,5 +1,8 @@
-import { afterAll, vi } from 'vitest';
+import { afterAll, beforeAll, vi } from 'vitest';
 import { discardUnsavedProgress } from '../../src/app/features/course/progress/progress-storage.js';
+
+// After `vi.resetModules`, the previous file has cleared another instance of the module.
+beforeAll(discardUnsavedProgress);
 
 // The files of a worker share its globals, and their order varies.
 afterAll(() => {

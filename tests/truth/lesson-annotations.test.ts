@@ -13,6 +13,7 @@ import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { mainViewOf } from '../../src/app/store/modes/authored-picture.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { ENDING_STEP } from '../../src/teaching/scenarios/run-description.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 import { renderReplication, textOfClass } from '../support/rendered-replication.js';
 
@@ -53,7 +54,7 @@ const numbersOf = (steps: readonly { number: number }[]) => steps.map(({ number 
 describe.each(LESSON_NAMES)('In the lesson "%s"', { tags: 'slow' }, (name) => {
   it('each step has a highlight target, and a result if it plays', async () => {
     const steps = await playSteps(name);
-    const withPicture = steps.filter(({ step }) => !step.figure);
+    const withPicture = steps.filter(({ step }) => !step.figure && step !== ENDING_STEP);
     expect(numbersOf(withPicture.filter(({ step }) => !step.about))).toEqual([]);
     expect(numbersOf(steps.filter(({ step, plays }) => plays && !step.seen))).toEqual([]);
   });

@@ -10,7 +10,7 @@ import {
   goToNextStep,
   openLessonStep,
 } from '../../src/app/features/course/lesson/lesson-runner.js';
-import { loadCourseLessons } from '../../src/app/features/course/progress/syllabus.js';
+import { loadBuiltInLessons } from '../../src/app/features/course/progress/syllabus.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { en } from '../../src/i18n/en/words.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
@@ -117,7 +117,7 @@ it(
   'A built-in lesson keeps its own text in the headline in every step',
   { tags: 'slow' },
   async () => {
-    for (const description of await loadCourseLessons()) {
+    for (const description of await loadBuiltInLessons()) {
       const { page } = takeLesson(description);
       const steps = description.lesson?.parts.flatMap((part) => part.steps) ?? [];
       for (const step of steps.keys()) {

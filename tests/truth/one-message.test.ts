@@ -414,7 +414,8 @@ it.each(LESSON_NAMES)(
           [from, to].every((id) => pair.servers.includes(id)),
       );
       const look = () => {
-        const isKept = quoted === undefined || fits(quoted, readStrip(page)!);
+        const strip = quoted && readStrip(page);
+        const isKept = quoted === undefined || (strip != null && fits(quoted, strip));
         const found = [
           ...check(about !== undefined || picture?.messages !== undefined, true),
           ...(isKept ? [] : ['the strip leaves the quoted request']),

@@ -1,5 +1,5 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { SHORT_PATH_NAME } from '../../teaching/scenarios/short-path.js';
+import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-loaders.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
 import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
@@ -77,7 +77,6 @@ async function openRunFromUrlOrTab(
   // Keep any errors about the URL visible after the previous run is restored.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
-  const wasOnShortPath = shouldRestore && lessonNameInUrl() === SHORT_PATH_NAME;
   const { hash } = window.location;
   const isClass = hash.startsWith(CLASS_HASH_PREFIX);
   const resumeClass = async () => (await loadClass()).resumeClassFromHash(raftarium, hash);
@@ -93,7 +92,6 @@ async function openRunFromUrlOrTab(
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
     (await loadRecordings()).showRecordingDescription(raftarium, recording);
-  if (isOpen && wasOnShortPath) (await loadLesson()).rejoinShortPath(raftarium);
   // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
   if (isOpen && isClass && !isOnDetour) await resumeClass();
@@ -171,6 +169,9 @@ function canRestore({ url, run }: SavedBrowserTab): boolean {
   if (url !== window.location.href || hasRunLinkInAddress()) return false;
   // Restore a recording only if its files were saved in time. Otherwise, it is loaded from its URL.
   if (typeof run !== 'string') return run.packed !== null;
+  // An earlier release showed lessons of the course at the introduction's address.
+  if (lessonNameInUrl() === INTRODUCTION_NAME && isOtherLesson(run, INTRODUCTION_NAME))
+    return false;
   // A lesson from another server may have been corrected, so it is fetched again.
   return !(isLesson(run) && remoteLessonUrl() !== null);
 }
@@ -179,3 +180,6 @@ const findRecordingName = (name: string | null) => BUILT_IN_TRACE_NAMES.find((on
 
 /** Whether a saved run is a lesson. */
 const isLesson = (file: string) => /^ {2}"steps": /m.test(file);
+
+const isOtherLesson = (file: string, name: string): boolean =>
+  (/^ {2}"lesson": "(.*)"/m.exec(file)?.[1] ?? name) !== name;

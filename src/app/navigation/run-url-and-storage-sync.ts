@@ -11,7 +11,6 @@ import {
   lessonNameInUrl,
   pageBaseUrl,
   scenarioUrl,
-  shortPathUrl,
 } from '../urls/page-urls.js';
 import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
 import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
@@ -59,7 +58,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   if (lessonNameInUrl() === null && !hasRunLinkInAddress()) showScenarioInUrl(raftarium);
   raftarium.store.subscribe((state, before) => {
     const { runDescription, liveSource } = state;
-    const descriptionChanged = (['name', 'title', 'isOnShortPath'] as const).some(
+    const descriptionChanged = (['name', 'title'] as const).some(
       (field) => runDescription?.[field] !== before.runDescription?.[field],
     );
     const hasDetached = liveSource === null && before.liveSource !== null;
@@ -119,9 +118,8 @@ function hashOf(state: AppState): string | null {
   return exerciseCode === null ? overlayHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
 }
 
-/** Returns the address of the open scenario, recording or short path; null for any other run. */
+/** Returns the address of the open scenario or recording; null for any other run. */
 function builtInUrlOf({ runDescription }: AppState): string | null {
-  if (runDescription?.isOnShortPath === true) return shortPathUrl();
   const name = runDescription?.name ?? runDescription?.recording;
   return name === undefined ? null : scenarioUrl(name);
 }

@@ -9,6 +9,7 @@ export interface Visit {
   readonly choosesParts: boolean;
   readonly isEmbedded: boolean;
   readonly isNewcomer: boolean;
+  readonly hasRunInUrl: boolean;
   /** True if the address names a run, or the browser tab has saved one. */
   readonly hasRunToOpen: boolean;
   readonly wasPresenting: boolean;
@@ -20,6 +21,7 @@ export type StartupPlayback = 'play' | 'pause' | 'keep';
 
 export interface StartupPlan extends ScenarioStopOptions {
   readonly greets: boolean;
+  readonly offersFirstLesson: boolean;
   readonly presenting: boolean;
   readonly embedding: AppState['embedding'];
   readonly savesSettings: boolean;
@@ -38,8 +40,10 @@ export function planStartup(visit: Visit): StartupPlan {
     options.hiddenParts.length > 0;
   const inFrame = isEmbedded ? 'frame' : 'none';
   const playsByDefault = !isEmbedded && !presenting;
+  const isHomePage = !isEmbedded && !visit.hasRunInUrl && !hasRunOptions;
   return {
-    greets: visit.isNewcomer && !isEmbedded && !visit.hasRunToOpen && !hasRunOptions,
+    greets: isHomePage && visit.isNewcomer && !visit.hasRunToOpen,
+    offersFirstLesson: isHomePage,
     presenting,
     embedding: visit.choosesParts ? 'parts' : inFrame,
     savesSettings: !isEmbedded,

@@ -12,7 +12,7 @@ import { findInvalidUrlOptions, type UrlOptions } from '../store/state/url-optio
 import { createRaftarium, type Raftarium } from '../store/store.js';
 import { SAVE_FAILED_EVENT } from '../store/util/browser-storage.js';
 import { isEmbedded } from '../ui/is-embedded.js';
-import { hasRunToOpen } from '../urls/page-urls.js';
+import { hasRunInUrl, hasRunToOpen } from '../urls/page-urls.js';
 import type { StartupPlan, Visit } from './startup-rules.js';
 
 export function readVisit(options: UrlOptions, { newcomer }: Preferences): Visit {
@@ -22,6 +22,7 @@ export function readVisit(options: UrlOptions, { newcomer }: Preferences): Visit
     choosesParts: new URLSearchParams(window.location.search).has('parts'),
     isEmbedded: isInFrame,
     isNewcomer: newcomer,
+    hasRunInUrl: hasRunInUrl(),
     hasRunToOpen: hasRunToOpen(),
     // An embedded page does not touch the browser's storage.
     wasPresenting: !isInFrame && wasPresentingBeforeReload(),
@@ -46,6 +47,7 @@ export function createStoreFor(plan: StartupPlan, preferences: Preferences): Raf
   const raftarium = createRaftarium(origin, preferences, plan);
   if (plan.savesSettings) saveSettingsOnChange(raftarium);
   raftarium.setEmbedding(plan.embedding);
+  raftarium.store.setState({ offersFirstLesson: plan.offersFirstLesson });
   if (plan.presenting) raftarium.setPresenting(true);
   if (plan.greets) startFirstVisitGreeting(raftarium);
   return raftarium;

@@ -1,5 +1,5 @@
 import type { Words } from '../../i18n/en/words.js';
-import { LESSON_NAMES } from '../../teaching/scenarios/lesson-loaders.js';
+import { lessonNumberOf } from '../../teaching/scenarios/lesson-loaders.js';
 import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode } from '../store/modes/page-modes.js';
@@ -23,7 +23,6 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
       return runDescription?.lesson === undefined ? modes.demonstration : modes.lesson;
     case 'content':
       if (runDescription === null) return modes.detour;
-      if (runDescription.isOnShortPath === true) return modes.shortPath;
       if (runDescription.lesson !== undefined) return lessonKind(runDescription.lesson.name, modes);
       if (hasChallengeGoal(runDescription)) return modes.challenge;
       return runDescription.recording === undefined ? modes.scenario : modes.recording;
@@ -33,6 +32,6 @@ export function pageModeLabel(state: AppState, { modes, sheets, top }: Words): s
 }
 
 function lessonKind(name: string | null | undefined, modes: Words['modes']): string {
-  const index = LESSON_NAMES.findIndex((one) => one === name);
-  return index < 0 ? modes.lesson : modes.numberedLesson(index + 1);
+  const number = lessonNumberOf(name);
+  return number === undefined ? modes.lesson : modes.numberedLesson(number);
 }

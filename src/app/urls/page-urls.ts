@@ -1,6 +1,6 @@
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { SHORT_PATH_NAME } from '../../teaching/scenarios/short-path.js';
+import type { LessonName } from '../../teaching/scenarios/lesson-loaders.js';
 import { LAST_RUN_STORAGE_KEY } from '../store/runs/saved-browser-tab.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
@@ -46,7 +46,8 @@ function isSite(): boolean {
 export const scenarioUrl = (name: ScenarioName | BuiltInTraceName): string =>
   urlOfName(name, 'scenario/', SCENARIO_HASH_PREFIX);
 
-export const shortPathUrl = (): string => urlOfName(SHORT_PATH_NAME, 'lesson/', LESSON_HASH_PREFIX);
+export const lessonUrl = (name: LessonName): string =>
+  urlOfName(name, 'lesson/', LESSON_HASH_PREFIX);
 
 /** Returns the URL of built-in content, which is a folder on a site, or a hash if the page is a single file. */
 function urlOfName(name: string, folderName: string, hashPrefix: string): string {
@@ -87,13 +88,17 @@ function nameInUrl(
   return /^[^/?#]+/.exec(href.slice(folder.length))?.[0] ?? null;
 }
 
+/** True if the URL names a run or real nodes. */
+export const hasRunInUrl = (): boolean =>
+  /^#(run|attach|trace|class|comparison|logs|exercise|question)=/.test(window.location.hash) ||
+  [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
+
 /** True if the URL names a run or real nodes, or if the tab's storage has a run. */
 export function hasRunToOpen(): boolean {
   try {
-    const isInUrl =
-      /^#(run|attach|trace|class|comparison|logs|exercise|question)=/.test(window.location.hash) ||
-      [scenarioNameInUrl(), lessonNameInUrl(), remoteLessonUrl()].some((name) => name !== null);
-    return isInUrl || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null);
+    return (
+      hasRunInUrl() || (!isEmbedded() && sessionStorage.getItem(LAST_RUN_STORAGE_KEY) !== null)
+    );
   } catch {
     // The browser forbids storage.
     return false;

@@ -22,7 +22,7 @@ import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
 /** A run that uses no newer feature is saved with the first version, so that the first release can open it. */
 export const FIRST_RUN_FILE_VERSION = 1;
-export const RUN_FILE_VERSION = 13;
+export const RUN_FILE_VERSION = 14;
 
 interface RunVersion {
   readonly version: number;
@@ -34,7 +34,7 @@ interface RunVersion {
   readonly writeOlder?: (run: RunData) => RunData;
 }
 
-/** Versions 4 and 10 changed only scenarios, and version 7 only scenarios and the variables of editable lines. */
+/** Versions 4, 10 and 14 changed only scenarios, and version 7 only scenarios and the variables of editable lines. */
 const RUN_VERSIONS: readonly RunVersion[] = [
   { version: 2, isNeededBy: needsVersion2 },
   { version: 3, isNeededBy: needsVersion3 },

@@ -65,21 +65,23 @@ export const enLessonUi = {
   goOn: 'Continue',
   /** The lesson that explains a question of a test. */
   helps: (number: number, title: string) => `Lesson ${number}: ${title}`,
-  shortPath: {
-    title: 'Learn Raft in 30 minutes',
-    about:
-      'See how servers elect a leader, copy a write, survive a crash and repair their logs. You need no knowledge of Raft.',
-    finished: 'You have finished all its steps.',
+  ending: {
+    points: 'What you have learned',
+    freePlay: 'Play with a cluster',
+    course: 'See the full course',
+  },
+  introduction: {
+    finished: 'You have finished this lesson.',
     again: 'Go to step 1',
-    toSummary: 'See the summary',
-    restOfLesson: (minutes: number) => `Optional: the rest of this lesson (${minutes}\u00A0min)`,
-    skipRest: 'Skip the rest of this lesson',
+    toResult: 'See your result',
+    /** For a learner who began the earlier introduction. A link to `place` and a full stop follow. */
+    stoppedEarlier: 'This introduction is new, and your earlier progress is kept in ',
+    place: (lesson: number, step: number) => `lesson ${lesson}, at step ${step}`,
+    finishedEarlier:
+      'This introduction is new, and you finished all steps of the earlier one in lessons 2 to 7.',
   },
   groups: {
-    course: {
-      title: 'The full course',
-      note: 'The 30 minutes are the beginnings of lessons 2 to 7.',
-    },
+    course: { title: 'The full course', note: 'Go deeper, one topic at a time.' },
     optional: { title: 'Beyond Figure 2', note: 'Optional.' },
     tests: { title: 'Tests', note: 'See what you have learned.' },
   },

@@ -86,7 +86,6 @@ export const en = {
     challenge: 'Challenge',
     lesson: 'Lesson',
     numberedLesson: (number: number) => `Lesson ${number}`,
-    shortPath: 'Raft in 30 minutes',
     recording: 'Recording',
     simulated: (ms: string) => `Simulated from ${ms} ms`,
   },
@@ -190,6 +189,7 @@ export const en = {
     story: enGreeting,
     pressPlay: 'Press Play.',
     startLesson: 'Learn Raft in 30 minutes',
+    continueLesson: 'Continue learning Raft',
   },
 
   /** The introduction to a counterexample that has not started to play. */
@@ -491,7 +491,6 @@ export const en = {
     help: 'Help',
     scenarios: 'Scenarios',
     lessons: 'Lessons',
-    summary: 'What you have learned',
     make: 'Write or edit a lesson',
     assign: 'Set an exercise on logs',
     exercise: 'Exercise',

@@ -83,7 +83,6 @@ export const zh: Words = {
     challenge: '挑战',
     lesson: '课程',
     numberedLesson: (number) => `第 ${number} 课`,
-    shortPath: '30 分钟学 Raft',
     recording: '运行记录',
     simulated: (ms) => `${ms} 毫秒起为模拟`,
   },
@@ -183,6 +182,7 @@ export const zh: Words = {
     story: zhGreeting,
     pressPlay: '请点击播放。',
     startLesson: '30 分钟学会 Raft',
+    continueLesson: '继续学习 Raft',
   },
 
   counterexample: {
@@ -461,7 +461,6 @@ export const zh: Words = {
     help: '帮助',
     scenarios: '场景',
     lessons: '课程',
-    summary: '学习总结',
     make: '编写或修改课程',
     assign: '布置日志练习',
     exercise: '练习',

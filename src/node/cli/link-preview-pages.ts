@@ -1,4 +1,3 @@
-import { lessonWords } from '../../i18n/catalogs/lesson-ui.js';
 import { scenarioTitle, scenarioWords } from '../../i18n/catalogs/scenarios.js';
 import { enScenarios, type ScenarioWords } from '../../i18n/en/scenarios.js';
 import type { Language } from '../../i18n/languages.js';
@@ -46,13 +45,6 @@ export type LessonLinkPreviewTexts = Readonly<Record<'title' | 'watch', Titles>>
 /** The HTML for `lesson/NAME/`. */
 export function renderLessonPage(html: string, { title, watch }: LessonLinkPreviewTexts): string {
   return renderNestedPage(html, title, watch.en);
-}
-
-/** The HTML for the short path, whose folder is beside those of the lessons. */
-export function renderShortPathPage(html: string): string {
-  const { en, zh } = lessonWords;
-  const titles = { en: en.shortPath.title, zh: zh.shortPath.title };
-  return renderNestedPage(html, titles, en.shortPath.about);
 }
 
 /**

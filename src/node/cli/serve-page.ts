@@ -6,14 +6,12 @@ import { Hono } from 'hono';
 import { warnIfBrowsersBlock } from '../http/blocked-ports.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
-import { SHORT_PATH_NAME } from '../../teaching/scenarios/short-path.js';
 import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
 import {
   renderLessonPage,
   RECORDING_NAMES,
   renderRecordingPage,
   renderScenarioPage,
-  renderShortPathPage,
 } from './link-preview-pages.js';
 
 const MAX_PORT_ATTEMPTS = 20;
@@ -56,9 +54,6 @@ function createPageRoutes(folder: string): Hono {
       c.html(renderLessonPage(page, (await fetchLesson()).default)),
     );
   }
-  app.on('GET', pathsOfFolder(`/lesson/${SHORT_PATH_NAME}/`), (c) =>
-    c.html(renderShortPathPage(page)),
-  );
   app.use(serveStatic({ root: folder }));
   app.notFound((c) => c.html(readPageFile('404.html'), 404));
   return app;

@@ -90,6 +90,15 @@ const DESCRIPTION_VERSIONS: readonly {
     isNeededBy: ({ lesson }) =>
       lesson !== undefined && !lesson.keepsCountdowns && lesson.parts.some(partOmitsCountdowns),
   },
+  {
+    // Chapters, labels of the forward button, a choice of scored questions, and an ending
+    version: 14,
+    isNeededBy: ({ lesson }) =>
+      lesson?.ending !== undefined ||
+      (lesson?.parts ?? [])
+        .flatMap(({ steps }) => steps)
+        .some(({ chapter, nextLabel, scored }) => (chapter ?? nextLabel ?? scored) !== undefined),
+  },
 ];
 
 const picturesOf = ({ lesson, stops = [], end, picture }: Description): readonly PictureNeeds[] =>

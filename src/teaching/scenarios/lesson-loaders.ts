@@ -13,7 +13,7 @@ const COURSE_LOADERS = {
 } as const;
 
 /** The course, followed by optional lessons about what real systems add to Figure 2. */
-export const LESSON_LOADERS = {
+export const NUMBERED_LESSON_LOADERS = {
   ...COURSE_LOADERS,
   'came-back': () => import('./lessons/came-back.json'),
   'still-true': () => import('./lessons/still-true.json'),
@@ -23,6 +23,14 @@ export const LESSON_LOADERS = {
   'only-once': () => import('./lessons/only-once.json'),
   'fourth-server': () => import('./lessons/fourth-server.json'),
   'joint-consensus': () => import('./lessons/joint-consensus.json'),
+} as const;
+
+/** The name of the lesson for newcomers. It stands before the course, and has no number. */
+export const INTRODUCTION_NAME = '30-minutes';
+
+export const LESSON_LOADERS = {
+  [INTRODUCTION_NAME]: () => import('./lessons/30-minutes.json'),
+  ...NUMBERED_LESSON_LOADERS,
 } as const;
 
 /** The test for before and after the course, in two forms. */
@@ -39,6 +47,12 @@ export const QUESTION_SET_LOADERS = {
 export type LessonName = keyof typeof LESSON_LOADERS;
 
 export const LESSON_NAMES = Object.keys(LESSON_LOADERS) as LessonName[];
+
+/** Returns the number of a built-in lesson, from 1. Any other name, and the introduction, have none. */
+export function lessonNumberOf(name: string | null | undefined): number | undefined {
+  const index = Object.keys(NUMBERED_LESSON_LOADERS).findIndex((one) => one === name);
+  return index < 0 ? undefined : index + 1;
+}
 
 /** The lessons that are not optional. The test covers only these. */
 export const CORE_LESSON_NAMES = Object.keys(COURSE_LOADERS) as LessonName[];

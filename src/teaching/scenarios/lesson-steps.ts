@@ -61,6 +61,12 @@ export const endPointOfStep = ({ until }: LessonStep): RunPoint | undefined =>
 export interface LessonStep {
   /** Identifies the question in results. Default: its position among the questions. */
   readonly id?: number;
+  /** The name of the chapter that this step begins. */
+  readonly chapter?: LocalizedText;
+  /** True if the question counts towards the score. If no step of a lesson says so, all its questions count. */
+  readonly scored?: boolean;
+  /** The label of the button that leads to the next step. */
+  readonly nextLabel?: LocalizedText;
   /** The last visible part of the page. Later parts are still hidden. */
   readonly shows?: PagePart;
   readonly say?: LocalizedText;
@@ -139,6 +145,9 @@ export function lessonStepsValidator(nodes: number): Validator<readonly LessonSt
       : claim(value, path, ctx);
   const step = optionalFieldsValidator<Required<LessonStep>>({
     id,
+    chapter: localizedTextValidator(SCENARIO_LIMITS.title),
+    scored: booleanValidator,
+    nextLabel: localizedTextValidator(SCENARIO_LIMITS.title),
     shows: enumValidator(PAGE_PARTS_IN_COURSE_ORDER, 'page-part'),
     say: longText,
     about: highlightTargetValidator(nodes),

@@ -3,6 +3,7 @@ import type { RunPoint } from '../../core/history/run-point.js';
 import type { ScenarioOutline } from './story-items.js';
 import type { BuiltInTraceName } from './built-in-trace-loaders.js';
 import type { Expectation } from './expectation.js';
+import type { LessonEnding } from './lesson-ending.js';
 import type { LessonStep } from './lesson-steps.js';
 import type { LocalizedText } from './localized-text.js';
 import type { ScenarioName } from './scenario-names.js';
@@ -29,8 +30,6 @@ export interface RunDescription extends ScenarioStopFields {
   readonly marks?: LetteredStopTimes;
   /** The lesson that uses this run. */
   readonly lesson?: Lesson;
-  /** True while the learner takes the lesson as a part of the short path. It is not saved. */
-  readonly isOnShortPath?: boolean;
   /** The task, if this is a challenge that someone has written. Its goals are the expectations. */
   readonly challenge?: CustomChallenge;
   /** The author's version label, which submitted results contain. */
@@ -71,6 +70,7 @@ export interface Lesson {
   readonly part: number;
   /** True for a test, which gives no feedback. */
   readonly test: boolean;
+  readonly ending?: LessonEnding;
   /** True if timers keep their numbers in steps whose marks omit countdowns, as in files before version 12. */
   readonly keepsCountdowns?: boolean;
 }
@@ -85,6 +85,11 @@ export interface LessonPart extends RunWithSavedView {
   readonly marks: LetteredStopTimes | undefined;
 }
 
-/** Lists the steps of all runs of a lesson, in order. */
-export const stepsOfLesson = ({ parts }: Lesson): readonly LessonStep[] =>
-  parts.flatMap((part) => part.steps);
+/** A lesson's ending is one more step, so that it is reached, left and saved like any other. */
+export const ENDING_STEP: LessonStep = {};
+
+/** Lists the steps of all runs of a lesson, in order, and then its ending. */
+export const stepsOfLesson = ({ parts, ending }: Lesson): readonly LessonStep[] => [
+  ...parts.flatMap((part) => part.steps),
+  ...(ending === undefined ? [] : [ENDING_STEP]),
+];

@@ -30,6 +30,7 @@ import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
 import { SCENARIO_NAMES } from './scenario-names.js';
+import { lessonEndingValidator } from './lesson-ending.js';
 import { lessonStepsValidator, localizedTextValidator, type LessonStep } from './lesson-steps.js';
 import type {
   CustomChallenge,
@@ -75,6 +76,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       title,
       watch,
       test,
+      ending,
       next,
       part,
       says,
@@ -103,6 +105,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
         parts: all,
         part,
         test,
+        ...(ending && { ending }),
         ...(keepsCountdowns && { keepsCountdowns }),
       });
     }
@@ -232,6 +235,7 @@ const descriptionValidator = (fileVersion: number) =>
     version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
     challenge: orNull(challengeValidator),
     test: validatorWithDefault(false, booleanValidator),
+    ending: orNull(lessonEndingValidator),
     next: validatorWithDefault(
       [],
       listValidator(MAX_EXTRA_LESSON_PARTS, laterPartValidator(fileVersion)),
@@ -248,7 +252,6 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     marks,
     challenge,
     outline,
-    isOnShortPath: _,
     ...rest
   } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });
@@ -268,7 +271,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
       ...(challenge && challengeToJson(challenge)),
     };
   }
-  const { name, part, test } = lesson;
+  const { name, part, test, ending } = lesson;
   const [first, ...next] = partsToSave(lesson, descriptionVersion).map((one) =>
     partToJson(one, descriptionVersion),
   );
@@ -278,6 +281,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     ...presentFields,
     ...(test && { test }),
     ...(next.length > 0 && { next }),
+    ...(ending && { ending }),
     ...(part > 0 && { part }),
   };
 }

@@ -95,9 +95,11 @@ function textsOf({
   points = [],
   do: action,
   seen,
+  chapter,
+  nextLabel,
 }: LessonStep): LocalizedText[] {
   const replies = answers.flatMap((answer) => [answer.say, answer.reply]);
-  const all = [say, ask, action, seen, ...replies, ...points];
+  const all = [say, ask, action, seen, chapter, nextLabel, ...replies, ...points];
   return all.filter((one) => one !== undefined && one !== '') as LocalizedText[];
 }
 

@@ -8,6 +8,7 @@ const planFor = (search: string, visit: Partial<Visit>) =>
     choosesParts: search.includes('parts='),
     isEmbedded: false,
     isNewcomer: true,
+    hasRunInUrl: false,
     hasRunToOpen: false,
     wasPresenting: false,
     prefersReducedMotion: false,
@@ -20,6 +21,7 @@ const playback = (openedRun: string, defaultRun = openedRun) => ({
 
 const FIRST_VISIT: StartupPlan = {
   greets: true,
+  offersFirstLesson: true,
   presenting: false,
   embedding: 'none',
   savesSettings: true,
@@ -28,9 +30,10 @@ const FIRST_VISIT: StartupPlan = {
   playback: { openedRun: 'keep', defaultRun: 'play' },
 };
 const NO_GREETING = { greets: false };
-const PRESENTING = { greets: false, presenting: true, ...playback('keep') };
+const AWAY_FROM_HOME = { greets: false, offersFirstLesson: false };
+const PRESENTING = { ...AWAY_FROM_HOME, presenting: true, ...playback('keep') };
 const IN_FRAME = {
-  greets: false,
+  ...AWAY_FROM_HOME,
   embedding: 'frame',
   savesSettings: false,
   pausesAtEnd: false,
@@ -41,21 +44,22 @@ it.each<[visit: string, search: string, facts: Partial<Visit>, differences: obje
   ['a first visit', '', {}, {}],
   ['a first visit with a language and a theme', '?lang=zh&theme=dark', {}, {}],
   ['a returning visitor', '', { isNewcomer: false }, NO_GREETING],
-  ['a link to a run', '', { hasRunToOpen: true }, NO_GREETING],
-  ['an address with a speed', '?speed=1/20', {}, NO_GREETING],
-  ['an address that plays', '?play=yes', {}, { greets: false, ...playback('play') }],
-  ['an address that pauses', '?play=no', {}, { greets: false, ...playback('pause') }],
+  ['a reload of the home page', '', { hasRunToOpen: true }, NO_GREETING],
+  ['a link to a run', '', { hasRunInUrl: true, hasRunToOpen: true }, AWAY_FROM_HOME],
+  ['an address with a speed', '?speed=1/20', {}, AWAY_FROM_HOME],
+  ['an address that plays', '?play=yes', {}, { ...AWAY_FROM_HOME, ...playback('play') }],
+  ['an address that pauses', '?play=no', {}, { ...AWAY_FROM_HOME, ...playback('pause') }],
   ['reduced motion', '', { prefersReducedMotion: true }, playback('keep')],
   [
     'reduced motion and an address that plays',
     '?play=yes',
     { prefersReducedMotion: true },
-    { greets: false, ...playback('keep') },
+    { ...AWAY_FROM_HOME, ...playback('keep') },
   ],
   ['an address that presents', '?present=yes', {}, PRESENTING],
   ['a reload while presenting', '', { wasPresenting: true }, PRESENTING],
   ['a reload at an address that does not present', '?present=no', { wasPresenting: true }, {}],
-  ['an address without a headline', '?parts=stage', {}, { greets: false, embedding: 'parts' }],
+  ['an address without a headline', '?parts=stage', {}, { ...AWAY_FROM_HOME, embedding: 'parts' }],
   ['a frame', '', { isEmbedded: true }, IN_FRAME],
   ['a frame in a tab that was presenting', '', { isEmbedded: true, wasPresenting: true }, IN_FRAME],
   ['a frame that plays', '?play=yes', { isEmbedded: true }, { ...IN_FRAME, ...playback('play') }],

@@ -4,6 +4,7 @@ import {
   COURSE_EXAM_LOADERS,
   LESSON_LOADERS,
   LESSON_NAMES,
+  lessonNumberOf,
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import {
   listLessonQuestions,
@@ -20,10 +21,12 @@ async function loadQuestions(load: () => Promise<{ default: unknown }>): Promise
 }
 
 const lessons = await Promise.all(
-  LESSON_NAMES.filter((name) => !CORE_LESSON_NAMES.includes(name)).map(async (name) => ({
-    name,
-    questions: await loadQuestions(LESSON_LOADERS[name]),
-  })),
+  LESSON_NAMES.filter((name) => (lessonNumberOf(name) ?? 0) > CORE_LESSON_NAMES.length).map(
+    async (name) => ({
+      name,
+      questions: await loadQuestions(LESSON_LOADERS[name]),
+    }),
+  ),
 );
 const testA = await loadQuestions(COURSE_EXAM_LOADERS['test-a']);
 const testB = await loadQuestions(COURSE_EXAM_LOADERS['test-b']);

@@ -153,7 +153,18 @@ describe('The course', () => {
   it.each(LESSON_NAMES)('%s has every text in English and Chinese', (name) => {
     const texts: string[] = [];
     JSON.stringify(fileOf(name), (key, value: unknown) => {
-      const isText = ['title', 'watch', 'say', 'ask', 'do', 'seen', 'reply'].includes(key);
+      const isText = [
+        'title',
+        'watch',
+        'say',
+        'ask',
+        'do',
+        'seen',
+        'reply',
+        'chapter',
+        'nextLabel',
+        'note',
+      ].includes(key);
       if (isText && typeof value === 'object' && value !== null)
         texts.push(Object.keys(value).join());
       return value;

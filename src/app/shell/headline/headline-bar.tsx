@@ -55,7 +55,7 @@ export function HeadlineBar() {
     (state) => !state.playing && state.tool === null && isSharedEnd(state, state.moment),
   );
   const offersLesson =
-    useAppState((state) => state.offersFirstLesson && currentPageMode(state) === null) &&
+    useAppState((state) => state.embedding === 'none' && currentPageMode(state) === null) &&
     kind === 'run' &&
     sender === null &&
     !offersToWatch;

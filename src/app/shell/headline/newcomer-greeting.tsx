@@ -1,5 +1,8 @@
 import { ArrowRight } from 'lucide-react';
-import { SHORT_PATH_NAME } from '../../../teaching/scenarios/short-path.js';
+import { useState } from 'react';
+import { INTRODUCTION_NAME } from '../../../teaching/scenarios/lesson-loaders.js';
+import { readIntroductionStatus } from '../../features/course/progress/introduction-status.js';
+import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { loadLesson } from '../../features/course/lesson/lazy.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
@@ -15,13 +18,17 @@ export function NewcomerGreeting() {
   return <HeadlineText title={title} why={why} />;
 }
 
-export function FirstLessonOffer() {
-  const { startLesson } = useWords().greeting;
+/** Offers the introduction on the home page until it is finished. Once it is begun, all free play offers to continue it. */
+export function FirstLessonOffer(): Markup {
+  const { startLesson, continueLesson } = useWords().greeting;
   const { raftarium } = useApp();
   const isSuggested = useAppState(suggestsFirstLesson);
+  const isHomePage = useAppState((state) => state.offersFirstLesson || state.showsGreeting);
+  const [status] = useState(readIntroductionStatus);
+  if (status === 'finished' || (status === 'new' && !isHomePage)) return null;
   async function start(): Promise<void> {
     raftarium.updatePreferences({ newcomer: false });
-    await (await loadLesson()).openLessonByName(raftarium, SHORT_PATH_NAME);
+    await (await loadLesson()).openLessonByName(raftarium, INTRODUCTION_NAME);
   }
   return (
     <div className="headline-actions">
@@ -30,7 +37,8 @@ export function FirstLessonOffer() {
         className={isSuggested ? 'primary' : undefined}
         onClick={() => void start()}
       >
-        {startLesson} <ArrowRight size="1.1em" aria-hidden="true" />
+        {status === 'begun' ? continueLesson : startLesson}{' '}
+        <ArrowRight size="1.1em" aria-hidden="true" />
       </button>
     </div>
   );

@@ -3,7 +3,7 @@ import { LoadProblemsBanner, LoadWarningsBanner } from '../../navigation/lazy.js
 import { BreakItSheet } from '../../features/explore/break-it/lazy.js';
 import { ClusterSetupForm } from '../../features/controls/setup/lazy.js';
 import { HelpSheet } from '../../features/panels/help/lazy.js';
-import { LessonListSheet, ShortPathSummarySheet } from '../../features/course/lesson/lazy.js';
+import { LessonListSheet } from '../../features/course/lesson/lazy.js';
 import { StudentResultsChecker } from '../../features/teacher-tools/marking/lazy.js';
 import { LessonEditorSheet } from '../../features/teacher-tools/lesson-editor/lazy.js';
 import { ConnectSheet } from '../../features/real-systems/live-cluster/lazy.js';
@@ -24,7 +24,6 @@ import './sheets.css';
 
 const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   lessons: LessonListSheet,
-  summary: ShortPathSummarySheet,
   make: LessonEditorSheet,
   class: ClassEditorSheet,
   results: StudentResultsChecker,

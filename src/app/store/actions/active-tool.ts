@@ -14,7 +14,6 @@ export function setActiveTool(
   const tool = playing ? requested : keepByHand(current, requested);
   // Clear the selection that a Predict question made. Otherwise, the selected element's action menu would open.
   if (predictionStateOf(current)?.pending?.answer === null) set({ selection: null });
-  if (tool?.name === 'lesson') set({ offersFirstLesson: false });
   const baseTool = lessonToolOf(current);
   if (baseTool === undefined || tool?.name === 'lesson') set({ tool });
   else if (tool !== null) {

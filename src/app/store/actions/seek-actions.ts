@@ -27,7 +27,7 @@ export function createSeekActions(controller: PlayheadController) {
     /** Seeks to a simulated time in ms, and shows the first-visit introduction. */
     showGreetingAt(time: number): void {
       this.seekBy(time - controller.playhead.time);
-      set({ showsGreeting: true, offersFirstLesson: true });
+      set({ showsGreeting: true });
     },
 
     /** Goes to a time in ms, within the existing part of the branch. */

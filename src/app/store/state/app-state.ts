@@ -208,7 +208,6 @@ export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
 /** A sheet fills the page below the top bar, and pauses the run. */
 export type SheetName =
   | 'lessons'
-  | 'summary'
   | 'make'
   | 'class'
   | 'results'
@@ -440,7 +439,7 @@ export interface AppState extends RunState {
   readonly playing: boolean;
   /** True while the first-visit introduction is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;
-  /** True from the introduction until the visitor opens a lesson. */
+  /** True if the visit began on the home page, which offers the introductory lesson. */
   readonly offersFirstLesson: boolean;
   /**
    * The last scenario stop that the playhead has reached. It cannot be derived from `moment`, since a stop can lie

@@ -1,7 +1,6 @@
 export { LessonPage } from './lesson-page.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { findCustomLessonProblems } from './open-lesson.js';
-export { rejoinShortPath } from './open-short-path.js';
 export { resumeLesson, openLessonByName } from './resume-lesson.js';
 export { WarnIfLessonHasProblems } from './lesson-problems-gate.js';
-export { loadCourseLessons } from '../progress/syllabus.js';
+export { loadBuiltInLessons } from '../progress/syllabus.js';

@@ -11,7 +11,3 @@ export const WarnIfLessonHasProblems = lesson.component((module) => module.WarnI
 export const LessonListSheet = lazyComponent(
   async () => (await import('./lesson-list.js')).LessonListSheet,
 );
-
-export const ShortPathSummarySheet = lazyComponent(
-  async () => (await import('./short-path-summary.js')).ShortPathSummarySheet,
-);

@@ -6,7 +6,8 @@ import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import { LessonControls } from './lesson-controls.js';
 import { LessonStepContent } from './lesson-step.js';
-import { ShortPathLink } from './short-path-link.js';
+import { EarlierIntroductionNotice } from './earlier-introduction-notice.js';
+import { LessonEndingContent } from './lesson-ending.js';
 import { LessonStepMenu } from './step-menu.js';
 import { useActiveStep } from './use-active-step.js';
 import { followNewText } from './follow-new-text.js';
@@ -55,12 +56,13 @@ export function LessonCard({ headline, children }: Props): Markup {
             </>
           ) : (
             <>
+              <EarlierIntroductionNotice current={current} />
               <LessonStepContent
                 current={current}
                 runDescription={runDescription}
                 narration={narration}
               />
-              <ShortPathLink current={current} runDescription={runDescription} />
+              <LessonEndingContent current={current} />
             </>
           )}
         </div>

@@ -13,8 +13,11 @@ const SECONDS = { word: 1 / 3, choice: 15, writtenAnswer: 120, playback: 6 } as 
  * Estimates the minutes that a newcomer needs for a lesson, without its optional goal. It counts the words of the first
  * language, so the estimate is the same in all languages.
  */
-export const estimateLessonMinutes = (lesson: Lesson): number =>
-  estimateStepsMinutes(stepsOfLesson(lesson));
+export function estimateLessonMinutes(lesson: Lesson): number {
+  const { points = [], note } = lesson.ending ?? {};
+  const ending = [...points, note ?? ''].map((say) => ({ say }));
+  return estimateStepsMinutes([...stepsOfLesson(lesson), ...ending]);
+}
 
 export const estimateStepsMinutes = (steps: readonly LessonStep[]): number =>
   Math.ceil(sum(steps, secondsOfStep) / 60);

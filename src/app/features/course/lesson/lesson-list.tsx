@@ -12,15 +12,14 @@ import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { loadLessonProgress, lessonIdOf } from '../progress/progress-storage.js';
 import {
-  loadCourseLessons,
+  loadBuiltInLessons,
   findEndOfCourseTest,
   isOptionalLesson,
   isLessonFinished,
   firstUnfinishedLesson,
   loadCourseTests,
 } from '../progress/syllabus.js';
-import { findShortPathPosition, loadShortPathLessons } from '../progress/short-path-progress.js';
-import { ShortPathCard } from './short-path-card.js';
+import { IntroductionCard } from './introduction-card.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import '../../../ui/gallery.css';
 import './lesson.css';
@@ -35,18 +34,15 @@ const TEACHER_SHEETS = ['class', 'make', 'assign', 'results'] as const;
 const isLessonBegun = (runDescription: RunDescription): boolean =>
   isLessonFinished(runDescription) || loadLessonProgress(runDescription).step > 0;
 
-/** The short path, the lessons and the tests with the learner's progress, and the sheets for teachers. */
+/** The introduction, the lessons and the tests with the learner's progress, and the sheets for teachers. */
 export function LessonListSheet() {
   const words = useLessonWords();
   const id = useId();
   const [chosenGroup, setChosenGroup] = useState<LessonGroup>('course');
-  const shortPathLessons = loadShortPathLessons();
-  const lessons = use(loadCourseLessons());
+  const [introduction, ...lessons] = use(loadBuiltInLessons());
   const tests = use(loadCourseTests());
-  const shortPath = use(shortPathLessons);
-  // A newcomer is offered only the short path.
-  const isInCourse =
-    findShortPathPosition(shortPath) === undefined || lessons.slice(0, 1).some(isLessonBegun);
+  // A newcomer is offered only the introduction.
+  const isInCourse = isLessonFinished(introduction) || lessons.slice(0, 1).some(isLessonBegun);
   const next = isInCourse
     ? (firstUnfinishedLesson(lessons) ?? findEndOfCourseTest(lessons, tests))
     : undefined;
@@ -78,7 +74,7 @@ export function LessonListSheet() {
         <TeacherLinks />
       </div>
       <div className="gallery-sections scrolling">
-        <ShortPathCard lessons={shortPath} />
+        <IntroductionCard runDescription={introduction} />
         {GROUPS.map((group) => (
           <section key={group} id={`${id}${group}`}>
             <header>

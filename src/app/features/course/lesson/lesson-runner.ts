@@ -46,12 +46,6 @@ import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
 import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
-import {
-  countEssentialSteps,
-  loadShortPathLessons,
-  saveEssentialStepsDone,
-  shortPathIndexOf,
-} from '../progress/short-path-progress.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
 import { headlineOfActiveStep } from './step-headline.js';
@@ -101,9 +95,7 @@ export function openLessonStep(
   const located = lesson && locateLessonStep(lesson, step);
   if (lesson === undefined || located == null) return;
   const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
-  const isSameLesson =
-    previousDescription?.lesson?.parts === lesson.parts &&
-    previousDescription.isOnShortPath === runDescription.isOnShortPath;
+  const isSameLesson = previousDescription?.lesson?.parts === lesson.parts;
   const progress = isSameLesson ? lessonProgressOf(tool) : undefined;
   let path = lessonGoalOf(tool) === undefined ? progress?.path : undefined;
   if (path === undefined || previousDescription?.lesson?.part !== located.part) {
@@ -273,10 +265,7 @@ const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep)
 export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
   !lesson.test || phase !== 'complete';
 
-/**
- * Opens the step after or before the step `from`. At either end of a lesson, or of its essential steps on the short
- * path, that step is in another lesson.
- */
+/** Opens the step after or before the step `from`. At either end of a lesson, that step is in another lesson. */
 export async function openAdjacentStep(
   raftarium: Raftarium,
   runDescription: RunDescription,
@@ -285,28 +274,9 @@ export async function openAdjacentStep(
 ): Promise<void> {
   const { lesson } = runDescription;
   const step = from + direction;
-  const endsEssentialSteps = direction === 1 && step === countEssentialSteps(runDescription);
-  if (lesson !== undefined && locateLessonStep(lesson, step) !== null && !endsEssentialSteps)
+  if (lesson !== undefined && locateLessonStep(lesson, step) !== null)
     openLessonStep(raftarium, runDescription, step);
-  else if (shortPathIndexOf(runDescription) === -1)
-    await openAdjacentLesson(raftarium, runDescription, direction);
-  else if (direction === 1) await continueShortPath(raftarium, runDescription);
-  else {
-    const previous = (await loadShortPathLessons())[shortPathIndexOf(runDescription) - 1];
-    if (previous !== undefined)
-      openLessonStep(raftarium, previous, countEssentialSteps(previous) - 1);
-  }
-}
-
-/** Leaves a lesson for the next one of the short path, or for the path's summary. */
-export async function continueShortPath(
-  raftarium: Raftarium,
-  runDescription: RunDescription,
-): Promise<void> {
-  saveEssentialStepsDone(runDescription);
-  const next = (await loadShortPathLessons())[shortPathIndexOf(runDescription) + 1];
-  if (next === undefined) raftarium.toggleSheet('summary');
-  else openLessonStep(raftarium, next, 0);
+  else await openAdjacentLesson(raftarium, runDescription, direction);
 }
 
 /** Opens the start of the next lesson or class item, or the end of the previous one. */

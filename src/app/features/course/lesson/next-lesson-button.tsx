@@ -5,7 +5,7 @@ import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import { continueShortPath, openLessonStep } from './lesson-runner.js';
+import { openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
 import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
@@ -14,6 +14,7 @@ import { useLessonWords } from '../../../ui/use-lesson-words.js';
 /**
  * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
  * hidden in a custom lesson outside a class, so that students do not leave before they hand in their result.
+ * An ending always leads on to the course.
  */
 export function NextLessonButton({
   runDescription,
@@ -28,16 +29,16 @@ export function NextLessonButton({
   const course = use(loadCourseLessons());
   const next = adjacentLesson(course, runDescription, 1);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
-  if (isCustomLesson && activeClass === null) return null;
-  const isOnShortPath = runDescription.isOnShortPath === true;
+  const hasEnding = runDescription.lesson?.ending !== undefined;
+  if (isCustomLesson && !hasEnding && activeClass === null) return null;
   function openNext(): void {
     if (isOnClassDetour(raftarium.store.getState())) raftarium.returnToClassItem();
     else if (activeClass !== null) activeClass.stepToItem(1);
-    else if (isOnShortPath) void continueShortPath(raftarium, runDescription);
     else if (next === undefined) raftarium.toggleSheet('lessons');
     else continueOrRestartLesson(raftarium, next);
   }
-  const courseLabel = next === undefined ? words.toList : words.toNext;
+  const listLabel = hasEnding ? words.ending.course : words.toList;
+  const courseLabel = next === undefined ? listLabel : words.toNext;
   const secondPart =
     activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.document.items);
   return (
@@ -55,7 +56,7 @@ export function NextLessonButton({
         className={isPrimary ? 'next-lesson primary' : 'next-lesson'}
         onClick={ignoreDoubleClick(openNext)}
       >
-        {activeClass === null && !isOnShortPath ? courseLabel : words.goOn}{' '}
+        {activeClass === null ? courseLabel : words.goOn}{' '}
         <ArrowRight size="1em" aria-hidden="true" />
       </button>
     </>

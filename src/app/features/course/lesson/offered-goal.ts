@@ -7,16 +7,12 @@ import { isInClass } from '../../../store/modes/class-item.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
 
-/**
- * Returns the goal of a lesson, by default the open one. A teacher's lesson has none. A planned class and the short path
- * skip it.
- */
+/** Returns the goal of a lesson, by default the open one. A teacher's lesson has none, and a planned class skips it. */
 export function goalOfferedBy(
   state: AppState,
   runDescription: RunDescription | null = state.runDescription,
 ): LessonGoalName | undefined {
-  if (runDescription === null || runDescription.isOnShortPath === true || isInClass(state))
-    return undefined;
+  if (runDescription === null || isInClass(state)) return undefined;
   const lesson = lessonIdOf(runDescription);
   return Object.entries(GOAL_BY_LESSON).find(([name]) => name === lesson)?.[1];
 }

@@ -5,13 +5,11 @@ import {
   COURSE_EXAM_LOADERS,
 } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { SHORT_PATH_NAME } from '../../../../teaching/scenarios/short-path.js';
 import type { Raftarium } from '../../../store/store.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { loadGoalAttempt } from './goal-storage.js';
 import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
-import { openShortPath } from './open-short-path.js';
 import { loadLessonFile } from '../progress/syllabus.js';
 
 /** Returns to where the learner left a lesson: the attempt at its goal if one was open in this tab, or else the step. */
@@ -23,17 +21,13 @@ export function resumeLesson(raftarium: Raftarium, runDescription: RunDescriptio
 }
 
 /**
- * Resumes a built-in lesson or the short path. In presenter mode, a finished one starts over instead. For an unknown
+ * Resumes a built-in lesson. In presenter mode, a finished one starts over instead. For an unknown
  * name, it shows an error and returns false.
  */
 export async function openLessonByName(raftarium: Raftarium, name: string): Promise<boolean> {
-  if (name === SHORT_PATH_NAME) {
-    await openShortPath(raftarium);
-    return true;
-  }
   const loaders = { ...LESSON_LOADERS, ...COURSE_EXAM_LOADERS, ...QUESTION_SET_LOADERS };
   const entry = Object.entries(loaders).find(([one]) => one === name);
-  const nearest = findSimilarName(name, [...Object.keys(loaders), SHORT_PATH_NAME]);
+  const nearest = findSimilarName(name, Object.keys(loaders));
   const open = raftarium.store.getState().presenting ? continueOrRestartLesson : resumeLesson;
   if (entry === undefined)
     raftarium.showProblems([{ kind: 'unknown', path: formatUntrustedName(name), nearest }]);

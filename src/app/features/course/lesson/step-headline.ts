@@ -6,7 +6,7 @@ import { localizeText } from '../../../../i18n/localized-text.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import type { AppState, LessonProgress } from '../../../store/state/app-state.js';
 import type { LessonStepPhase, LocatedLessonStep } from '../progress/step-lookup.js';
-import type { Lesson } from '../../../../teaching/scenarios/run-description.js';
+import { ENDING_STEP, type Lesson } from '../../../../teaching/scenarios/run-description.js';
 
 export interface StepHeadline {
   readonly title: string;
@@ -51,6 +51,7 @@ export function headlineOfActiveStep(
   const words = lessonWords[language];
   if (phase === 'other-branch')
     return headlineOfText(isOnDetour(state) ? words.away : words.otherBranch);
+  if (step === ENDING_STEP) return headlineOfText(words.finished);
   // An answered question means that the test is over, because answering any earlier question opens the next step.
   if (lesson.test && progress.said[progress.step] !== undefined)
     return headlineOfText(words.testOver);

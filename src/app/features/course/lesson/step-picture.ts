@@ -1,4 +1,5 @@
 import { hiddenPagePartsAt } from '../../../../teaching/scenarios/hidden-page-parts.js';
+import { ENDING_STEP } from '../../../../teaching/scenarios/run-description.js';
 import type { ActiveLessonStep } from './lesson-runner.js';
 
 /** What stands beside a step's text. */
@@ -12,7 +13,7 @@ export function pictureOfStep(current: ActiveLessonStep | null): StepPicture {
   if (current === null) return 'diagrams';
   const { lesson, step, progress, phase, hasPlayedOn } = current;
   if (phase !== 'other-branch') {
-    if (lesson.test) return 'none';
+    if (lesson.test || step === ENDING_STEP) return 'none';
     // The run could give the answer away, so it replaces the figure only when there is something to watch.
     const isWatched = hasPlayedOn && (phase === 'running' || phase === 'complete');
     if (step.figure !== undefined && !isWatched) return 'figure';

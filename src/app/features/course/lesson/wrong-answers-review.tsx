@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-loaders.js';
 import reasons from '../../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../../ui/app-context.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
@@ -72,14 +72,14 @@ function Reason({ question }: { readonly question: number }) {
   const localize = useLocalizer();
   const course = use(loadCourseLessons());
   const reason = reasons.find((one) => one.questions.includes(question));
-  const number = LESSON_NAMES.findIndex((name) => name === reason?.lesson);
-  const lesson = course[number];
+  const number = lessonNumberOf(reason?.lesson) ?? 0;
+  const lesson = course[number - 1];
   if (reason === undefined || lesson === undefined) return null;
   return (
     <>
       <p>{localize(reason.why)}</p>
       <button type="button" onClick={() => continueOrRestartLesson(raftarium, lesson)}>
-        {words.helps(number + 1, localize(lesson.title ?? ''))}
+        {words.helps(number, localize(lesson.title ?? ''))}
       </button>
     </>
   );

@@ -20,9 +20,12 @@ import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
 import { isSameWording } from './same-wording.js';
 import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
 import { countLessonSteps } from './step-lookup.js';
-import { restartsOf, type SavedAnswers, type StoredProgress } from './stored-progress.js';
-
-const STORAGE_KEY = 'raftarium.lessons';
+import {
+  PROGRESS_STORAGE_KEY,
+  restartsOf,
+  type SavedAnswers,
+  type StoredProgress,
+} from './stored-progress.js';
 
 /** The old format of saved progress. `first` maps a step's number to the index of the chosen answer. */
 interface LegacyProgress extends Pick<StoredProgress, 'step' | 'began'> {
@@ -42,9 +45,9 @@ export function discardUnsavedProgress(): void {
   unsaved = {};
 }
 
-function loadAllProgress(): ProgressByLesson {
-  const stored = Object.entries(readStoredFields('local', STORAGE_KEY)).flatMap(([key, one]) =>
-    isValidProgress(one) ? [[key, one] as const] : [],
+export function loadAllProgress(): ProgressByLesson {
+  const stored = Object.entries(readStoredFields('local', PROGRESS_STORAGE_KEY)).flatMap(
+    ([key, one]) => (isValidProgress(one) ? [[key, one] as const] : []),
   );
   return { ...Object.fromEntries(stored), ...unsaved };
 }
@@ -87,6 +90,7 @@ export function progressKeyOf(runDescription: RunDescription): string {
 const emptyProgress = (): StoredProgress => ({
   step: 0,
   began: Date.now(),
+  isSeparate: true,
   done: false,
   answers: {},
 });
@@ -342,5 +346,7 @@ function saveProgress(runDescription: RunDescription, progress: StoredProgress):
     ...(lesson && { steps: stepIdentitiesOf(lesson) }),
   };
   const changes = { ...unsaved, [progressKeyOf(runDescription)]: record };
-  unsaved = writeStored('local', STORAGE_KEY, { ...loadAllProgress(), ...changes }) ? {} : changes;
+  unsaved = writeStored('local', PROGRESS_STORAGE_KEY, { ...loadAllProgress(), ...changes })
+    ? {}
+    : changes;
 }

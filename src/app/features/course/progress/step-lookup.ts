@@ -1,4 +1,9 @@
-import type { Lesson, LessonPart } from '../../../../teaching/scenarios/run-description.js';
+import {
+  ENDING_STEP,
+  stepsOfLesson,
+  type Lesson,
+  type LessonPart,
+} from '../../../../teaching/scenarios/run-description.js';
 import type { LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
 import {
   computeStepRanges,
@@ -22,13 +27,14 @@ export function cachedStepRanges(part: LessonPart): readonly LessonStepRange[] {
   return ranges;
 }
 
-export const countLessonSteps = ({ parts }: Lesson): number =>
-  parts.reduce((sum, { steps }) => sum + steps.length, 0);
+export const countLessonSteps = (lesson: Lesson): number => stepsOfLesson(lesson).length;
 
 /** Finds a step by its index, counted across all parts of the lesson. Returns null if there is no such step. */
-export function locateLessonStep({ parts }: Lesson, index: number): LocatedLessonStep | null {
+export function locateLessonStep(lesson: Lesson, index: number): LocatedLessonStep | null {
+  if (lesson.ending !== undefined && index === countLessonSteps(lesson) - 1)
+    return locateEnding(locateLessonStep(lesson, index - 1));
   let stepsBefore = 0;
-  for (const [i, part] of parts.entries()) {
+  for (const [i, part] of lesson.parts.entries()) {
     const step = part.steps[index - stepsBefore];
     if (step !== undefined) {
       const range = cachedStepRanges(part)[index - stepsBefore] as LessonStepRange;
@@ -38,6 +44,14 @@ export function locateLessonStep({ parts }: Lesson, index: number): LocatedLesso
   }
   return null;
 }
+
+/** The ending asks nothing and plays nothing, and stays where the step before it ends. */
+const locateEnding = (last: LocatedLessonStep | null): LocatedLessonStep | null =>
+  last && {
+    part: last.part,
+    step: ENDING_STEP,
+    range: { ...last.range, begins: last.range.ends, acts: null, commands: [], lacks: null },
+  };
 
 const answerEventCache = new WeakMap<LessonStepRange, number>();
 

@@ -1,11 +1,15 @@
 import type { StepIdentity } from './step-identity.js';
 
+export const PROGRESS_STORAGE_KEY = 'raftarium.lessons';
+
 /** A learner's progress in one lesson, as it is saved in the browser. */
 export interface StoredProgress {
   /** The step at which the learner stopped, from 0. */
   readonly step: number;
   /** The time at which the learner started the lesson, in ms since 1970. */
   readonly began: number;
+  /** Missing if the attempt began in an earlier release, whose introduction saved its progress in other lessons. */
+  readonly isSeparate?: true;
   /** True if the learner has reached the last step. */
   readonly done: boolean;
   /**

@@ -3,7 +3,9 @@ import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-
 import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
 import {
   CORE_LESSON_NAMES,
+  INTRODUCTION_NAME,
   LESSON_LOADERS,
+  NUMBERED_LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../../../teaching/scenarios/lesson-loaders.js';
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
@@ -22,9 +24,21 @@ export async function loadLessonFile(
 
 let coursePromise: Promise<readonly RunDescription[]> | null = null;
 
-/** All lessons in order, fetched once, because suspended components need the same promise each time. */
+/** The numbered lessons in order, fetched once, because suspended components need the same promise each time. */
 export function loadCourseLessons(): Promise<readonly RunDescription[]> {
-  return (coursePromise ??= Promise.all(Object.values(LESSON_LOADERS).map(loadLessonFile)));
+  return (coursePromise ??= Promise.all(
+    Object.values(NUMBERED_LESSON_LOADERS).map(loadLessonFile),
+  ));
+}
+
+let builtInPromise: Promise<readonly [RunDescription, ...RunDescription[]]> | null = null;
+
+/** The introduction and then the numbered lessons, as in `LESSON_NAMES`, fetched once. */
+export function loadBuiltInLessons(): NonNullable<typeof builtInPromise> {
+  return (builtInPromise ??= Promise.all([
+    loadLessonFile(LESSON_LOADERS[INTRODUCTION_NAME]),
+    loadCourseLessons(),
+  ]).then(([introduction, course]) => [introduction, ...course] as const));
 }
 
 let testsPromise: Promise<readonly RunDescription[]> | null = null;

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { scoredQuestionsAmong } from '../../../../teaching/scenarios/lesson-questions.js';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { encodeRunLink } from '../../../../formats/run-link.js';
@@ -38,7 +39,7 @@ export const effortOf = ({
 
 /**
  * Builds the result that a student submits for a lesson or test. It has the ids of the student's answer and the correct
- * answer for each question. A custom lesson's result also has the texts, because the teacher's page may not have that
+ * answer for each scored question. A custom lesson's result also has the texts, because the teacher's page may not have that
  * lesson.
  */
 export function buildLessonResult(
@@ -50,7 +51,8 @@ export function buildLessonResult(
   const correctAnswers: (number | null)[] = [];
   const texts: (QuestionAndAnswer | null)[] = [];
   const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
-  for (const { id, answerId = null, ask, answers } of questionsWithSavedAnswers(runDescription)) {
+  const questions = scoredQuestionsAmong(questionsWithSavedAnswers(runDescription));
+  for (const { id, answerId = null, ask, answers } of questions) {
     firstAnswers[id] = answerId;
     // If several answers are marked as correct, each of them counts.
     const correct = answers.filter((one) => one.right).map((one) => one.id);
@@ -60,7 +62,7 @@ export function buildLessonResult(
   const about = lessonIdOf(runDescription);
   return {
     about,
-    // The arrays are indexed by question id, so fill the holes left by deleted questions with null.
+    // The arrays are indexed by question id, so fill the holes left by deleted and unscored questions with null.
     firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     ...effortOf(progress),

@@ -43,7 +43,7 @@ export function loadGallerySearch(): Promise<GallerySearch> {
 
 async function createGallerySearch(): Promise<GallerySearch> {
   const [lessons] = await Promise.all([
-    loadLesson().then(async ({ loadCourseLessons }) => loadCourseLessons()),
+    loadLesson().then(async ({ loadBuiltInLessons }) => loadBuiltInLessons()),
     loadAllLanguages(),
   ]);
   const search = createTextSearch(searchEntriesOf(lessons), ({ kind, textsIn }) =>

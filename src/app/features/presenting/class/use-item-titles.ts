@@ -5,7 +5,7 @@ import { scenarioTitle } from '../../../../i18n/catalogs/scenarios.js';
 import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
-import { loadCourseLessons } from '../../course/progress/syllabus.js';
+import { loadBuiltInLessons } from '../../course/progress/syllabus.js';
 import { useLocalizer } from '../../../ui/use-lesson-words.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 
@@ -14,13 +14,13 @@ export function useClassTitleLookup(): (item: ClassItem) => string {
   const words = useScenarioWords();
   const capabilities = useLocalizedCatalog(capabilityWords);
   const localize = useLocalizer();
-  const course = use(loadCourseLessons());
+  const lessons = use(loadBuiltInLessons());
   return (item) => {
     if ('run' in item || 'logs' in item) return item.title;
     if (item.title !== undefined) return item.title;
     if ('comparison' in item) return capitalizeName(capabilities.names[item.comparison]);
     return 'lesson' in item
-      ? localize(course[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')
+      ? localize(lessons[LESSON_NAMES.indexOf(item.lesson)]?.title ?? '')
       : scenarioTitle(item.scenario, words);
   };
 }

@@ -23,7 +23,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { countLessonSteps } from '../../course/progress/step-lookup.js';
-import { loadCourseLessons } from '../../course/progress/syllabus.js';
+import { loadBuiltInLessons } from '../../course/progress/syllabus.js';
 import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import { AddLinkForm } from './add-link-form.js';
@@ -39,12 +39,13 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
   const titleOf = useClassTitleLookup();
   const { selected } = useStore(editor.store);
   const continued = continuedEntryOf(editor);
-  const course = use(loadCourseLessons());
+  const lessons = use(loadBuiltInLessons());
   const stopCountOf = useStopCounts(editor);
   function captionOf(entry: ClassEntry): string {
     const { item } = entry;
     const kind = words.kinds[kindOfItem(item)];
-    const lesson = 'lesson' in item ? course[LESSON_NAMES.indexOf(item.lesson)]?.lesson : undefined;
+    const lesson =
+      'lesson' in item ? lessons[LESSON_NAMES.indexOf(item.lesson)]?.lesson : undefined;
     if (lesson !== undefined) return `${kind} · ${words.stepCount(countLessonSteps(lesson))}`;
     const count = stopCountOf(entry) ?? 0;
     return count === 0 ? kind : `${kind} · ${words.stopCount(count)}`;

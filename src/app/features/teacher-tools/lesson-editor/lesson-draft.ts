@@ -37,9 +37,7 @@ function stopTakingLesson({ store }: Raftarium): void {
 }
 
 /** Applies an edited description to the run, and saves both as the lesson draft. */
-export function saveEditedDescription(raftarium: Raftarium, edited: RunDescription): void {
-  // An edited lesson is no longer a part of the short path.
-  const { isOnShortPath: _, ...runDescription } = edited;
+export function saveEditedDescription(raftarium: Raftarium, runDescription: RunDescription): void {
   if (runDescription.lesson === undefined) stopTakingLesson(raftarium);
   raftarium.setRunDescription(runDescription);
   const { lesson, title, watch, marks = {} } = runDescription;

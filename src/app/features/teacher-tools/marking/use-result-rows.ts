@@ -17,7 +17,7 @@ import {
 import { withCorrectAnswerTexts } from './class-summary.js';
 import { describeExerciseAnswers } from './describe-exercise-answers.js';
 import type { ParsedResults } from './parse-results.js';
-import { loadCourseLessons, loadCourseTests } from '../../course/progress/syllabus.js';
+import { loadBuiltInLessons, loadCourseTests } from '../../course/progress/syllabus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 
 /**
@@ -44,7 +44,7 @@ export function useResultRows({ submissions, original }: ParsedResults): readonl
   // Also look up texts in the custom lesson that is open, because results in the oldest format contain no texts.
   const openDescription = useAppState(({ runDescription }) => runDescription);
   const runDescriptions = [
-    ...use(loadCourseLessons()),
+    ...use(loadBuiltInLessons()),
     ...use(loadCourseTests()),
     ...(openDescription === null ? [] : [openDescription]),
   ];

@@ -395,7 +395,7 @@ describe('A learner who goes back', () => {
   it('keeps the furthest step reached and the free-text answers', async () => {
     const { saveCurrentStep, saveFreeTextAnswer, furthestStepReached, loadLessonProgress } =
       await loadPageWith('{}');
-    const runDescription = readLesson(`lessons/${LESSON_NAMES[1]}`);
+    const runDescription = readLesson('lessons/majority');
     saveCurrentStep(runDescription, 6);
     saveFreeTextAnswer(runDescription, 6, 'Two majorities overlap.');
     saveCurrentStep(runDescription, 1);

@@ -1,5 +1,16 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { createElement } from 'react';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
+import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
+import { findEarlierIntroductionPlace } from '../../src/app/features/course/progress/earlier-introduction.js';
+import { saveCurrentStep } from '../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonFile } from '../../src/app/features/course/progress/syllabus.js';
+import { createRaftarium } from '../../src/app/store/store.js';
+import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
+import { loadAllLanguages } from '../../src/i18n/languages.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { renderInPage } from '../support/render-in-page.js';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
@@ -83,7 +94,7 @@ const PROGRESS_BY_SAMPLE: Readonly<Record<string, ExpectedProgress>> = {
   },
 };
 
-// That release saved the short path's progress in the lessons themselves. They must keep it even if the path changes.
+// That release saved its introduction's progress in the lessons themselves, which must keep it.
 describe.each(Object.entries(PROGRESS_BY_SAMPLE))('the student in %s', (sample, progress) => {
   it.each(PATH_LESSONS)('keeps the place and the answers in the lesson "%s"', async (name) => {
     stubBrowserStorage(readSample(sample));
@@ -96,7 +107,38 @@ describe.each(Object.entries(PROGRESS_BY_SAMPLE))('the student in %s', (sample, 
   });
 });
 
-it('gives the results of lessons that were begun on the short path their marks', () => {
+async function firstScreenText(): Promise<string> {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  await openLessonByName(page, '30-minutes');
+  const props = { headline: null, children: null };
+  const html = renderInPage(page, createElement(LessonCard, props));
+  return html.replaceAll(/<[^>]*>/g, '');
+}
+
+describe('The new introduction', () => {
+  const { stoppedEarlier, place, finishedEarlier } = enLessonUi.introduction;
+  beforeAll(loadAllLanguages);
+
+  it.each([
+    ['path-middle.json', `${stoppedEarlier}${place(4, 4)}`],
+    ['path-optional.json', `${stoppedEarlier}${place(3, 1)}`],
+    ['path-finished.json', finishedEarlier],
+  ])('tells the student in %s where their progress is', async (sample, sentence) => {
+    stubBrowserStorage(readSample(sample));
+    expect(await firstScreenText()).toContain(sentence);
+  });
+
+  it('mentions no earlier introduction to a student who takes the same lessons today', async () => {
+    stubBrowserStorage('{ "localStorage": {} }');
+    for (const name of PATH_LESSONS) {
+      saveCurrentStep(await loadLessonFile(LESSON_LOADERS[name]), 7);
+      expect(findEarlierIntroductionPlace()).toBeNull();
+    }
+    expect(await firstScreenText()).not.toContain('This introduction is new');
+  });
+});
+
+it('gives the results of lessons that were begun on the earlier introduction their marks', () => {
   const results = findResultLines(readSample('results.txt')).map(({ result }) => result!);
   expect(
     results.map((result) => [

@@ -1,0 +1,60 @@
+import type { EndingLink } from '../../../../teaching/scenarios/lesson-ending.js';
+import { ENDING_STEP } from '../../../../teaching/scenarios/run-description.js';
+import { isInClass } from '../../../store/modes/class-item.js';
+import type { Raftarium } from '../../../store/store.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+import { loadScenarios } from '../scenarios/lazy.js';
+import { openLessonByName } from './resume-lesson.js';
+import type { StepProps } from './use-active-step.js';
+import './lesson-ending.css';
+
+async function openLink(raftarium: Raftarium, link: EndingLink): Promise<void> {
+  if ('lesson' in link) await openLessonByName(raftarium, link.lesson);
+  else (await loadScenarios()).openScenarioByName(raftarium, link.scenario);
+}
+
+/** On a lesson's last screen, below the result: what the lesson has taught, and where to go next. */
+export function LessonEndingContent({
+  current: { lesson, step },
+}: Pick<StepProps, 'current'>): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords().ending;
+  const localize = useLocalizer();
+  const inClass = useAppState(isInClass);
+  if (lesson.ending === undefined || step !== ENDING_STEP) return null;
+  const { points, note, links } = lesson.ending;
+  return (
+    <div className="lesson-ending stack">
+      {points.length > 0 && (
+        <>
+          <h2 className="panel-title">{words.points}</h2>
+          <ul className="stack">
+            {points.map(localize).map((point, i) => (
+              <li key={[i, point].join(' ')}>{withNonBreakingPhrases(point)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {note !== undefined && <p className="muted">{withNonBreakingPhrases(localize(note))}</p>}
+      <div className="row">
+        {links.map((link) => (
+          <button
+            key={JSON.stringify(link)}
+            type="button"
+            onClick={() => void openLink(raftarium, link)}
+          >
+            {localize(link.say)}
+          </button>
+        ))}
+        {!inClass && (
+          <button type="button" onClick={() => raftarium.returnToFreePlay()}>
+            {words.freePlay}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,15 @@
+/* The home page imports this file, so it must not import the code or the files of lessons. */
+import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { readStoredFields } from '../../../store/util/browser-storage.js';
+import { PROGRESS_STORAGE_KEY, type StoredProgress } from './stored-progress.js';
+
+export type IntroductionStatus = 'new' | 'begun' | 'finished';
+
+/** Tells from the browser's storage how far the learner has come in any version of the introduction. */
+export function readIntroductionStatus(): IntroductionStatus {
+  const attempts = Object.entries(readStoredFields('local', PROGRESS_STORAGE_KEY))
+    .filter(([key]) => key.split('@')[0] === INTRODUCTION_NAME)
+    .map(([, progress]) => (progress ?? {}) as Partial<StoredProgress>);
+  if (attempts.some(({ done }) => done === true)) return 'finished';
+  return attempts.some(({ step = 0, reached = 0 }) => step + reached > 0) ? 'begun' : 'new';
+}
