@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';
+import { hideDrawings } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -30,7 +31,7 @@ for (const [width, height, query] of [
       Promise.all(selectors.map((selector) => boundingBoxOf(page.locator(selector))));
     await expect(page.locator('.answers')).toBeInViewport({ ratio: 0.99 });
     // On a phone, the text scrolls to the feedback.
-    const fixed = ['.stage', '.forward', ...(width > 1300 ? ['.question'] : [])];
+    const fixed = ['.stage', '.step-playback >> nth=0', ...(width > 1300 ? ['.question'] : [])];
     const before = await boxesOf(fixed);
     await page.locator('.answers button').first().click();
     // Let the step play to its end. On a slow machine, Skip could turn into Next step just before a click.
@@ -49,7 +50,73 @@ for (const [width, height, query] of [
     ]);
     expect(new Set(parts.map(({ x }) => x)).size).toBe(1);
     expect(parts).toEqual(parts.toSorted((a, b) => a.y - b.y));
+    const forward = await boundingBoxOf(page.locator('.forward'));
+    const seen = await boundingBoxOf(page.locator('.seen'));
+    // The way forward is under the text on a laptop or a projector, and otherwise under the thumb.
+    if (width > 1000) expect(forward.y - seen.y - seen.height).toBeLessThan(24);
+    else expect(height - forward.y - forward.height).toBeLessThan(24);
   });
+
+/** Goes through the open lesson with the first answer of each question, and lists the steps whose text must scroll. */
+const listScrollingSteps = (page: Page) =>
+  page.evaluate(async () => {
+    await document.fonts.ready;
+    const scrolling = new Set<number>();
+    for (;;) {
+      const { scrollHeight, clientHeight } = document.querySelector('.lesson-text')!;
+      const step = /\d+/.exec(document.querySelector('.step-number')!.textContent);
+      if (scrollHeight > clientHeight) scrolling.add(Number(step));
+      if (document.querySelector('.lesson-summary') !== null) return [...scrolling];
+      const key = document.querySelector('.answers') === null ? 'PageDown' : '1';
+      document.dispatchEvent(new KeyboardEvent('keydown', { key }));
+      // React renders in a microtask.
+      await Promise.resolve();
+    }
+  });
+
+// Each lesson has some of the longest steps that fit its window. The numbers are the steps that are too long for it.
+for (const [width, height, lesson, language, tooLong] of [
+  [1366, 625, 'two-leaders', 'en', []],
+  [1366, 625, 'leases', 'zh', []],
+  [700, 500, 'five-logs', 'en', []],
+  [390, 664, 'write', 'zh', [2, 3, 4, 8]],
+  [844, 340, 'leader', 'zh', [1, 2, 3, 5, 6, 8, 9, 10, 12]],
+] as const)
+  test.describe(`At ${width} × ${height}`, () => {
+    test.use({ viewport: { width, height }, hasTouch: height < 400 || width < 400 });
+
+    test(`the steps of ${lesson} need no scrolling (${language})`, async ({ app, page }) => {
+      await app.open(`/lesson/${lesson}/?lang=${language}`);
+      await page.locator('.step').waitFor();
+      await hideDrawings(page);
+      const scrolling = await listScrollingSteps(page);
+      expect(scrolling.filter((step) => !new Set<number>(tooLong).has(step))).toEqual([]);
+    });
+  });
+
+test('A lesson with chapters names them, and a chapter’s last button leads to the next', async ({
+  app,
+  page,
+}) => {
+  await app.open('/lesson/30-minutes/');
+  const [place, minutes] = [page.locator('.step-number'), page.locator('.minutes-left')];
+  const chapters = page.locator('.chapter-list > li > button');
+  const minutesLeft = async () => Number.parseInt(await minutes.innerText(), 10);
+  const minutesAtStart = await minutesLeft();
+  await place.click();
+  await expect(page.locator('.chapter-bar > span')).toHaveCount(8);
+  await expect(chapters).toHaveCount(8);
+  const names = await chapters.allInnerTexts();
+  await chapters.nth(3).click();
+  await expect(place).toContainText(names[3]!);
+  expect(await minutesLeft()).toBeLessThan(minutesAtStart);
+  await button(page, words.lesson.back).click();
+  await expect(place).toContainText(names[2]!);
+  await advanceUntil(page, '.forward.primary');
+  await expect(page.locator('.forward')).toHaveText(/\?\s*$/);
+  await page.keyboard.press('Enter');
+  await expect(place).toContainText(names[3]!);
+});
 
 test('A press on a server answers, and the step can then be paused and replayed', async ({
   app,
@@ -58,12 +125,16 @@ test('A press on a server answers, and the step can then be paused and replayed'
   await app.open('/lesson/leader/?speed=1/200');
   await expect(page.locator('.answers')).toBeVisible();
   await expect(page.locator('.lesson-controls button:not([aria-disabled="true"])')).toHaveCount(0);
+  await expect(app.pauseButton).toHaveCount(0);
+  const replayBox = await boundingBoxOf(button(page, words.lesson.replay));
   await server(page, 'S2').click({ force: true });
   await expect(page.locator('.answer-feedback')).toContainText(words.lesson.verdicts.right);
   await app.pauseButton.click();
   await app.playButton.click();
+  expect(await boundingBoxOf(button(page, words.lesson.replay))).toEqual(replayBox);
   await button(page, words.lesson.skip).click();
   await expect(page.locator('.node.candidate')).toHaveCount(1);
+  await expect(app.pauseButton).toHaveCount(0);
   await button(page, words.lesson.replay).click();
   await expect(page.locator('.node.candidate')).toHaveCount(0);
   await expect(page.locator('.answer-feedback')).toContainText(words.lesson.verdicts.right);

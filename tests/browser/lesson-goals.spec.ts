@@ -15,7 +15,7 @@ test('A lesson’s goal is missed and then reached by keyboard, with everything 
   while ((await button(words.lesson.compare).count()) === 0) await page.keyboard.press('PageDown');
   await button(words.lesson.compare).press('Enter');
   await expect(button(words.lesson.yourTurn)).toBeFocused();
-  await expect(page.locator('.lesson-controls button').last()).toHaveText(words.lesson.yourTurn);
+  await expect(page.locator('.forward-buttons button').last()).toHaveText(words.lesson.yourTurn);
   await expect(page.locator('.lesson-card')).not.toContainText(words.lesson.finished);
   await page.keyboard.press('Enter');
   await expect(liveRegion).toContainText(goal!);

@@ -10,9 +10,9 @@ import type { Tour } from './tour.js';
 const DEVICES = ['projector', 'laptop', 'phone'] as const;
 
 /** Ends a tour that makes no progress. No scenario or lesson has this many views. */
-const MAX_VIEWS = 60;
+const MAX_VIEWS = 150;
 
-const PLAYING = `:is(.play, .pause:not([aria-disabled='true'])) .lucide-pause`;
+const PLAYING = ':is(.play, .pause) .lucide-pause';
 
 /** Matches while a lesson plays to the end of a step, but not while it plays up to the learner's action. */
 const PLAYING_TO_STEP_END = `body:has(${PLAYING}) .lesson-controls .forward`;

@@ -20,7 +20,7 @@ const PARTS = [
   ['.log-verdict.beside p', '.log-rows'],
   ['.log-verdict.below p', '.log-view, .replication'],
   ['.strip > p, .strip-result > p', '.replication'],
-  ['.lesson-controls > button', '.lesson-card'],
+  ['.lesson-controls button', '.lesson-card'],
   // The text of a step scrolls in its column.
   ['.answer-list button, .chosen-answer, .answer-feedback p, .seen', '.lesson-text > .stack'],
   ['.panel', '.page > main'],
@@ -153,7 +153,7 @@ export async function findCutOffParts(
         await open(`lesson=${name}`, () => has('.step') && !has('.start-over'));
         for (;;) {
           // A step that plays is checked where it ends, which is the same on every machine.
-          const isPlaying = has('.pause:not([aria-disabled="true"]) .lucide-pause');
+          const isPlaying = has('.pause .lucide-pause');
           if (!isPlaying || has('.answers, .lesson-controls .primary')) {
             raftarium.pause();
             await check(`${name}, ${find('.step-number')?.textContent}`);

@@ -7,7 +7,6 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useTogglePlayback } from '../../controls/playback/use-toggle-playback.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { resumeLesson } from './resume-lesson.js';
-import { shortPathIndexOf } from '../progress/short-path-progress.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { goalOfferedBy } from './offered-goal.js';
@@ -23,9 +22,10 @@ import {
   type ActiveLessonStep,
 } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
+import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 
-/** The bottom of the reading column: Back, Replay, Pause, and the one button that leads forward. */
+/** The buttons after a step's text: the one that leads forward, and then Back, Replay and Pause. */
 export function LessonControls({
   current,
   runDescription,
@@ -38,37 +38,41 @@ export function LessonControls({
   const isDetour = useAppState(isOnDetour);
   if (current === null || current.phase === 'other-branch')
     return (
-      <div className="lesson-controls">
-        <button
-          type="button"
-          onClick={() =>
-            isDetour ? raftarium.endDetour() : resumeLesson(raftarium, runDescription)
-          }
-        >
-          {words.resume}
-        </button>
+      <div className="lesson-controls step-controls">
+        <div className="forward-buttons">
+          <button
+            type="button"
+            onClick={() =>
+              isDetour ? raftarium.endDetour() : resumeLesson(raftarium, runDescription)
+            }
+          >
+            {words.resume}
+          </button>
+        </div>
       </div>
     );
   const { progress, lesson } = current;
-  const isFirstStep = progress.step === 0 && shortPathIndexOf(runDescription) <= 0;
   return (
-    <div className="lesson-controls">
-      <button
-        key="back"
-        type="button"
-        className="step-playback"
-        disabled={isFirstStep || !canGoToPreviousStep(current)}
-        onClick={() => void openAdjacentStep(raftarium, runDescription, progress.step, -1)}
-      >
-        <ArrowLeft size="1.3em" aria-hidden="true" /> {words.back}
-      </button>
-      {!lesson.test && <MotionButtons current={current} />}
-      <ForwardButton current={current} runDescription={runDescription} />
+    <div className="lesson-controls step-controls">
+      <div key="forward" className="forward-buttons">
+        <ForwardButton current={current} runDescription={runDescription} />
+      </div>
+      <div className={lesson.test ? 'quiet-buttons' : 'quiet-buttons with-motion'}>
+        <button
+          type="button"
+          className="step-playback"
+          disabled={progress.step === 0 || !canGoToPreviousStep(current)}
+          onClick={() => void openAdjacentStep(raftarium, runDescription, progress.step, -1)}
+        >
+          <ArrowLeft size="1.3em" aria-hidden="true" /> {words.back}
+        </button>
+        {!lesson.test && <MotionButtons current={current} />}
+      </div>
     </div>
   );
 }
 
-/** Replay and Pause. They are disabled while the step has nothing to play, so they never reveal an answer. */
+/** Replay and Pause. Neither can be used while the step has nothing to play, so they never reveal an answer. */
 function MotionButtons({ current: { phase, hasPlayedOn } }: Pick<StepProps, 'current'>): Markup {
   const { replay } = useLessonWords();
   const { play, pause } = useWords().playback;
@@ -77,6 +81,8 @@ function MotionButtons({ current: { phase, hasPlayedOn } }: Pick<StepProps, 'cur
   const toggle = useTogglePlayback();
   const canResume = phase === 'running' && !playing;
   const Icon = canResume ? Play : Pause;
+  // Pause can disappear while it has the focus.
+  useLessonFocus();
   return (
     <>
       <button
@@ -87,18 +93,16 @@ function MotionButtons({ current: { phase, hasPlayedOn } }: Pick<StepProps, 'cur
       >
         <RotateCcw size="1.3em" aria-hidden="true" /> {replay}
       </button>
-      <button
-        type="button"
-        className="step-playback pause"
-        disabled={!playing && !canResume}
-        onClick={toggle}
-      >
-        <Icon size="1.3em" aria-hidden="true" /> {canResume ? play : pause}
-      </button>
+      {(playing || canResume) && (
+        <button type="button" className="step-playback pause" onClick={toggle}>
+          <Icon size="1.3em" aria-hidden="true" /> {canResume ? play : pause}
+        </button>
+      )}
     </>
   );
 }
 
+/** The step's action, or the way to the next step. While a question is open, its answers take this place. */
 function ForwardButton({
   current: { step, progress, lesson, phase, isOutcomeShown },
   runDescription,
@@ -130,14 +134,15 @@ function ForwardButton({
   if (isComplete && progress.step === countLessonSteps(lesson) - 1)
     return <LessonEndButtons runDescription={runDescription} />;
   const keepsAnswer = earlierTestAnswer({ lesson, progress, phase }, runDescription) !== undefined;
+  if (!isComplete && phase !== 'running' && !keepsAnswer) return null;
+  const nextLabel = localize(step.nextLabel ?? '') || words.next;
   return (
     <button
       type="button"
       className={isComplete && step.bet !== true ? 'forward primary' : 'forward'}
-      aria-disabled={!isComplete && phase !== 'running' && !keepsAnswer}
       onClick={ignoreDoubleClick(() => goToNextStep(raftarium, runDescription))}
     >
-      {phase === 'running' && !isOutcomeShown ? words.skip : words.next}{' '}
+      {phase === 'running' && !isOutcomeShown ? words.skip : nextLabel}{' '}
       <ArrowRight size="1em" aria-hidden="true" />
     </button>
   );

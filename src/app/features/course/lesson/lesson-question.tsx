@@ -22,6 +22,9 @@ import { lessonProgressOf } from '../../../store/state/app-state.js';
 import { checkboxDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 
+/** Answers with at most this many characters, such as the names of servers, stand side by side. */
+const SHORT_ANSWER_LENGTH = 4;
+
 /**
  * Shows a step's question. After the learner answers, feedback replaces the other options. The correct answer appears once playback has
  * shown the outcome.
@@ -107,6 +110,7 @@ function AnswerButtons({
       ? undefined
       : questionsWithSavedAnswers(runDescription).find(({ step }) => step === testStep)?.answerId,
   );
+  const areShort = answers.every(({ say }) => localize(say).length <= SHORT_ANSWER_LENGTH);
   const idAt = (index: number | null) => (index === null ? null : (answers[index]?.id ?? index));
   const buttonProps = (index: number | null) => ({
     'aria-pressed': testStep === null ? undefined : idAt(index) === savedAnswer,
@@ -119,6 +123,7 @@ function AnswerButtons({
       <ul
         className={isOpen ? 'answer-list answers' : 'answer-list'}
         aria-labelledby={labelledBy}
+        data-short={areShort || undefined}
         tabIndex={isOpen ? -1 : undefined}
         data-open-question={isOpen || undefined}
       >

@@ -1,103 +1,125 @@
+import { range } from 'd3';
 import { ChevronDown } from 'lucide-react';
-import { Suspense, use } from 'react';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { useApp } from '../../../ui/app-context.js';
+import { chapterWords } from '../../../../i18n/catalogs/lesson-chapters.js';
+import { stepsOfLesson } from '../../../../teaching/scenarios/run-description.js';
+import { useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { MenuButton } from '../../../ui/menu.js';
+import { ChapterBar } from './chapter-bar.js';
+import { listChapters, type Chapter } from './chapters.js';
+import { estimateStepsMinutes } from './lesson-duration.js';
 import { canGoToPreviousStep, openLessonStep } from './lesson-runner.js';
-import { furthestStepReached, lessonIdOf } from '../progress/progress-storage.js';
-import {
-  countEssentialSteps,
-  loadShortPathLessons,
-  SHORT_PATH_STEP_COUNT,
-  shortPathStepNumber,
-  type LessonPosition,
-} from '../progress/short-path-progress.js';
+import { furthestStepReached } from '../progress/progress-storage.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import type { StepProps } from './use-active-step.js';
-import { useLessonWords } from '../../../ui/use-lesson-words.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import './step-menu.css';
 
 /**
- * The number of the step, within the short path or else within the lesson. Its menu returns to any step that the learner
- * has reached.
+ * The learner's place in the lesson: the number of the step, or the chapter and the time left. Its menu returns to a
+ * step that the learner has reached, or opens a chapter.
  */
-export function LessonStepMenu({ current, runDescription }: StepProps): Markup {
+export function LessonStepMenu(props: StepProps): Markup {
   const words = useLessonWords();
-  const { step } = current.progress;
-  const numberOnPath = shortPathStepNumber({ runDescription, step });
-  const number = numberOnPath ?? step + 1;
-  const count = numberOnPath === null ? countLessonSteps(current.lesson) : SHORT_PATH_STEP_COUNT;
+  const { heading, minutesLeft } = useLocalizedCatalog(chapterWords);
+  const localize = useLocalizer();
+  const { lesson, progress, phase } = props.current;
+  const steps = stepsOfLesson(lesson);
+  const chapters = listChapters(steps);
+  const chapter = chapters.find(({ end }) => progress.step < end);
+  const stepNumber = words.step(progress.step + 1, steps.length);
+  const stepsDone = progress.step + (phase === 'complete' ? 1 : 0);
   return (
-    <MenuButton
-      className="step-number plain"
-      label={words.steps}
-      button={
-        <>
-          {words.step(number, count)}
-          <ChevronDown size="1em" aria-hidden="true" />
-        </>
-      }
-    >
-      {(close) =>
-        numberOnPath === null ? (
-          <StepList
-            steps={firstStepsOf(runDescription, count)}
-            number={number}
-            isLocked={!canGoToPreviousStep(current)}
-            onChoose={close}
-          />
-        ) : (
-          <Suspense>
-            <ShortPathStepList number={number} onChoose={close} />
-          </Suspense>
-        )
-      }
-    </MenuButton>
+    <>
+      {chapter && <ChapterBar chapters={chapters} stepsDone={stepsDone} />}
+      <MenuButton
+        className="step-number plain"
+        label={words.steps}
+        button={
+          <>
+            <span className={chapter && 'in-words'}>{stepNumber}</span>{' '}
+            {chapter && (
+              <span className="truncated">{heading(chapter.number, localize(chapter.name))}</span>
+            )}
+            <ChevronDown size="1em" aria-hidden="true" />
+          </>
+        }
+      >
+        {(close) =>
+          chapter ? (
+            <ChapterList {...props} chapters={chapters} open={chapter} onChoose={close} />
+          ) : (
+            <StepList {...props} steps={range(steps.length)} onChoose={close} />
+          )
+        }
+      </MenuButton>
+      {chapter && stepsDone < steps.length && (
+        <span className="minutes-left">
+          {minutesLeft(estimateStepsMinutes(steps.slice(progress.step)))}
+        </span>
+      )}
+    </>
   );
 }
 
-const firstStepsOf = (runDescription: RunDescription, count: number): readonly LessonPosition[] =>
-  Array.from({ length: count }, (_, step) => ({ runDescription, step }));
-
-interface StepListProps {
-  readonly steps: readonly LessonPosition[];
-  /** The number of the current step in the list, from 1. */
-  readonly number: number;
-  /** True if no step can be chosen. */
-  readonly isLocked?: boolean;
+interface ListProps extends StepProps {
   readonly onChoose: () => void;
 }
 
-/** The first step of each lesson can always be chosen, so that a learner can skip a topic. */
-function ShortPathStepList(props: Pick<StepListProps, 'number' | 'onChoose'>): Markup {
-  const lessons = use(loadShortPathLessons());
+const canReturnTo = (step: number, { current, runDescription }: StepProps): boolean =>
+  canGoToPreviousStep(current) && step <= furthestStepReached(runDescription);
+
+/** Lists the chapters, and the steps of the open one. Except in a test, a learner can skip ahead to any chapter. */
+function ChapterList({
+  chapters,
+  open,
+  ...props
+}: ListProps & { readonly chapters: readonly Chapter[]; readonly open: Chapter }): Markup {
+  const words = useLocalizedCatalog(chapterWords);
+  const localize = useLocalizer();
+  const { raftarium } = useApp();
   return (
-    <StepList
-      {...props}
-      steps={lessons.flatMap((one) => firstStepsOf(one, countEssentialSteps(one)))}
-    />
+    <ol className="chapter-list" aria-label={words.chapters}>
+      {chapters.map(({ number, name, start, end }) => (
+        <li key={number}>
+          <button
+            type="button"
+            className="menu-item text-button"
+            aria-current={number === open.number || undefined}
+            disabled={props.current.lesson.test && !canReturnTo(start, props)}
+            onClick={() => {
+              props.onChoose();
+              openLessonStep(raftarium, props.runDescription, start);
+            }}
+          >
+            {words.heading(number, localize(name))}
+          </button>
+          {number === open.number && <StepList {...props} steps={range(start, end)} />}
+        </li>
+      ))}
+    </ol>
   );
 }
 
-function StepList({ steps, number, isLocked = false, onChoose }: StepListProps): Markup {
+function StepList({ steps, ...props }: ListProps & { readonly steps: readonly number[] }): Markup {
   const words = useLessonWords();
   const { raftarium } = useApp();
+  const { lesson, progress } = props.current;
   return (
     <ol className="step-list" aria-label={words.steps}>
-      {steps.map(({ runDescription, step }, i) => (
-        <li key={`${lessonIdOf(runDescription)} ${step}`}>
+      {steps.map((step) => (
+        <li key={step}>
           <button
             type="button"
-            aria-label={words.step(i + 1, steps.length)}
-            aria-current={i + 1 === number ? 'step' : undefined}
-            disabled={isLocked || step > furthestStepReached(runDescription)}
+            aria-label={words.step(step + 1, countLessonSteps(lesson))}
+            aria-current={step === progress.step ? 'step' : undefined}
+            disabled={!canReturnTo(step, props)}
             onClick={() => {
-              onChoose();
-              openLessonStep(raftarium, runDescription, step);
+              props.onChoose();
+              openLessonStep(raftarium, props.runDescription, step);
             }}
           >
-            {i + 1}
+            {step + 1}
           </button>
         </li>
       ))}

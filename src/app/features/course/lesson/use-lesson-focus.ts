@@ -9,7 +9,7 @@ const FOCUS_TARGETS = [
   '.lesson-controls .primary',
   '.lesson-card [data-open-question]',
   '.goal-moves',
-  `.lesson-controls .forward[aria-disabled='false']`,
+  '.lesson-controls .forward',
   '.lesson-card',
 ];
 
