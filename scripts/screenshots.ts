@@ -32,6 +32,7 @@ const server = await preview({ preview: { port: 47_732 }, logLevel: 'warn' });
 try {
   for (const save of [
     saveGuidePictures,
+    saveLesson,
     saveReplication,
     saveSpaceTime,
     saveClassEditor,
@@ -58,6 +59,19 @@ async function saveGuidePictures(app: RaftariumPage): Promise<void> {
     if (step.picture !== undefined) await saveScreenshot(app, step.picture);
     if (step.picture === PICTURE_TO_LABEL) await saveLabelledScreenshot(app);
   }
+}
+
+/** Saves the introduction's question about a longer, but older log. */
+async function saveLesson(app: RaftariumPage): Promise<void> {
+  const { page } = app;
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await app.open('/lesson/30-minutes/');
+  const question = page.getByText('What would be lost');
+  while (!(await question.isVisible())) {
+    await page.keyboard.press('PageDown');
+    await app.waitForFrame();
+  }
+  await saveScreenshot(app, 'lesson.png');
 }
 
 /** Saves the moment at which the first follower stores a write. */

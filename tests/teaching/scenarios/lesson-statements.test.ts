@@ -228,7 +228,7 @@ it.each([
   ['one-two', 4, ['x=3', 'x=2']],
   ['one-two', 5, ['x=2?', 'x=1']],
   ['one-two', 7, ['x=3', 'x=2']],
-  ['majority', 6, ['x=2?', 'x=2?', 'x=3', 'x=3', 'x=3']],
+  ['majority', 6, ['x=2?', 'x=2', 'x=3', 'x=3', 'x=3']],
 ])('Only unconfirmed writes have a question mark in %s, step %i', (name, step, labels) => {
   const moment = stepEndsOf(name)[step]!;
   expect(moment.world.servers.map(({ node }) => latestWriteLabel(node, moment))).toEqual(labels);

@@ -42,10 +42,13 @@ export function lessonAidsOf(state: AppState): LessonAids {
   const ofStep = textsOf(currentLessonStep(state));
   const ofRun = [...ofStep, ...stepsOfOpenRun(state).flatMap(textsOf)];
   const introducesLogs = partsHiddenByLesson(state).includes('acts');
+  // A run that reveals the logs only later has already shown the values, in the servers' discs.
+  const revealsLogs = stepsOfOpenRun(state).some(({ shows }, i) => i > 0 && shows === 'log');
+  const startsWithValues = introducesLogs && !revealsLogs;
   return {
     introducesLogs,
-    showsValues: introducesLogs || mentions(TOPICS.values, ofStep),
-    hasValueColumn: introducesLogs || mentions(TOPICS.values, ofRun),
+    showsValues: startsWithValues || mentions(TOPICS.values, ofStep),
+    hasValueColumn: startsWithValues || mentions(TOPICS.values, ofRun),
     marksDisk: mentions(TOPICS.disk, ofStep),
     hasDiskRow: mentions(TOPICS.disk, ofRun),
   };

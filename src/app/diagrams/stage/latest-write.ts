@@ -10,10 +10,13 @@ const MAX_WIDTH = 4.8;
 const fitsInDisc = (text: string): boolean => textWidth(text, 1, 'mono') <= MAX_WIDTH;
 
 /**
- * The last write in a server's log, for lessons that have not introduced logs yet. It ends with a question mark until
- * some server has committed it.
+ * The last write in a server's log, for lessons that have not introduced logs yet. At a leader, it ends with a
+ * question mark until it is committed. A follower has no such mark, because it does not wait for anything.
  */
-export function latestWriteLabel({ log, commitIndex }: RaftNode, { safety }: Moment): string {
+export function latestWriteLabel(
+  { log, commitIndex, leadership }: RaftNode,
+  { safety }: Moment,
+): string {
   const offset = [...log].findLastIndex(
     ({ command }) => command !== '' && !command.startsWith('GET'),
   );
@@ -23,5 +26,5 @@ export function latestWriteLabel({ log, commitIndex }: RaftNode, { safety }: Mom
   const { applied } = safety;
   const isConfirmed =
     index <= commitIndex || (index <= applied.length && applied.at(index).entry.term === term);
-  return `${shortenCommand(shortCommand(command), fitsInDisc)}${isConfirmed ? '' : '?'}`;
+  return `${shortenCommand(shortCommand(command), fitsInDisc)}${isConfirmed || leadership === null ? '' : '?'}`;
 }
