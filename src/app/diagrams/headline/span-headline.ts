@@ -36,7 +36,7 @@ import {
 } from '../../../teaching/spans/span-changes.js';
 import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
-import { lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
+import { eventContextPhrases, lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
 
 /** Describes a span of events. If it has settled a failed election, that outcome comes before its other news. */
@@ -96,6 +96,7 @@ function describeChanges(
       ...new Set([
         ...inTitle.reasons,
         ...format(commitCountPhrases(fact, main.moment)),
+        ...format(eventContextPhrases(main.moment, main.after.event.facts)),
         ...format(events.flatMap(({ moment }) => lateWinPhrasesAt(moment))),
         ...format(events.flatMap(({ moment }) => timerRacePhrasesAt(moment))),
         ...format(

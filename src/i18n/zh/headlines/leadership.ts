@@ -27,7 +27,7 @@ export const zhLeadershipHeadlines = {
   'would-not-vote-leads': '{node} 不愿投票给 {candidate}：{node} 自己就是领导者',
   'would-not-vote-hears': '{node} 不愿投票给 {candidate}：{node} {heard}',
   'would-not-vote-log': '{node} 不愿投票给 {candidate}：{node} 认为自己的日志较新',
-  'leader-is-active': '服务器只要认为领导者可能还在工作，就不同意发起选举。',
+  'leader-is-active': '{node} 只要认为领导者可能还在工作，就不同意发起选举。',
   'counts-support': '{voter} 愿意投票给 {node}：已得 {votes} 票支持，需要 {needed} 票',
   'hears-no-support': '{voter} 不愿投票给 {node}：仍是 {votes} 票支持，需要 {needed} 票',
   'asks-for-support-again': '{node} 再次询问 {from}：自己能否在任期 {term} 当选',

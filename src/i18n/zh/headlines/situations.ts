@@ -25,7 +25,7 @@ export const zhSituationHeadlines = {
   'next-timer': '选举计时器最先到期的服务器会发起新的选举。',
 
   campaign: '{candidates} 在任期 {term} 请求投票',
-  needs: '共 {nodes} 票，当选需要 {needed} 票，包括自己的一票。',
+  needs: '共 {nodes} 票，{candidates} 当选需要 {needed} 票，包括自己的一票。',
   leaderless: '当前没有领导者',
   'leads-by-report': '据 {followers} 所知，{leader} 是任期 {term} 的领导者',
   'known-by-messages': '页面读不到 {leader} 的状态，只能看到它的消息。',
