@@ -75,7 +75,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       replies(s, 'S3') === 'S2 true' &&
       s.after('S3').term === 2 &&
       s.after('S2').votes === 1,
-    /voted for S1 in term 1|asks for votes in term 2|was for term 1|first to ask|has moved to term 2/,
+    /voted for S1 in term 1|asks in term 2|was for term 1|first to ask|has moved to term 2/,
   ],
   [
     (s) =>
@@ -110,7 +110,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       logs(s) === '1 2 3,1 2 3,1 2 3 10' &&
       String(s.after('S3').terms) === '1,1,1,4' &&
       s.after('S3').commit === 3,
-    /kept your three writes|S3 has added x = 10|only stored so far/,
+    /kept your three writes|S3 has added x = 10|does not know yet/,
   ],
   [
     (s) =>
@@ -120,14 +120,14 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.worlds
         .at(-1)!
         .exchanges.some(({ phase, path }) => phase === 'reply' && path !== '/request'),
-    /could still be lost|knows of two copies|It turns solid/,
+    /could still be lost|knows of two copies|turns solid/,
   ],
   [
     (s) =>
       String(['S1', 'S2', 'S3'].map((id) => s.before(id).value)) === '3,3,10' &&
       s.before('S1').log.endsWith('10') &&
       s.all().every(({ value }) => value === '10'),
-    /value is now 10|value is still 3|next heartbeat told them/,
+    /only S3’s value is 10|next heartbeat told them/,
   ],
   [
     (s) =>
@@ -135,7 +135,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.after('S3').is === 'leader 4' &&
       s.after('S3').log.endsWith('10 20 30') &&
       answersIn(s.worlds).length === 0,
-    /its links to|Two users|no reply comes|Nothing tells S3|It still thinks|stay dashed/,
+    /its links fail|[Tt]wo users|no reply comes|Nothing tells S3|It still thinks|stay dashed/,
   ],
   [
     (s) =>
@@ -154,8 +154,10 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
     (s) =>
       replies(s, 'S2') === 'S3 false' &&
       roles(s) === 'down 5,follower 5,follower 5' &&
-      !isCutOff(s, 'S3'),
-    /links are repaired|heartbeats from term 4|has stepped down|Nobody leads/,
+      !isCutOff(s, 'S3') &&
+      s.after('S1').log === s.before('S1').log &&
+      s.after('S1').commit === 0,
+    /links are repaired|I lead term 4|Follow me|has stepped down|made it forget/,
   ],
   [
     (s) =>
@@ -169,7 +171,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.after('S2').terms.at(-1) === 5 &&
       s.after('S3').terms.at(-1) === 4 &&
       s.after('S3').votes === 1,
-    /Your log ends in t5|S2 has refused|only its own vote/,
+    /Your log ends in t5|refused its vote|only its own vote/,
   ],
   [
     (s) =>

@@ -27,8 +27,10 @@ const startsWith = (view: View, other: View, length: number): boolean =>
 export const isOlder = (log: readonly number[], other: readonly number[]): boolean =>
   log.at(-1) === other.at(-1) ? log.length < other.length : (log.at(-1) ?? 0) < (other.at(-1) ?? 0);
 
+const count = (group: number): number => group.toString(2).replaceAll('0', '').length;
+
+/** Lists the majorities of a cluster, each with one bit for every server in it. */
 export function majoritiesOf(size: number): readonly number[] {
-  const count = (group: number) => group.toString(2).replaceAll('0', '').length;
   return Array.from({ length: 2 ** size }, (_, group) => group).filter((g) => count(g) > size / 2);
 }
 
@@ -72,7 +74,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           ),
       ),
     /it can never be lost|new leader has all committed|No write that was “done”/,
-    /keeps out any candidate|keeps copies in agreement|That was not luck/,
+    /refuses any candidate that lacks|keeps copies in agreement|not survive by luck/,
   ],
   [
     () => [3, 5].every((n) => majoritiesOf(n).every((a) => majoritiesOf(n).every((b) => a & b))),
@@ -93,7 +95,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         requestsOn(story, '/append_entries').filter(({ isAccepted }) => isAccepted),
         ({ to, after }) => viewOf(after, to).deadline >= after.time + 150,
       ),
-    /arc around each follower|messages called heartbeats|heartbeat refills/,
+    /arc around each follower|called a heartbeat|heartbeat refills/,
   ],
   [
     (story) =>
@@ -140,7 +142,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         if (term < was.term) return !isAccepted && is.term === was.term;
         return term === was.term || is.is === `follower ${term}`;
       }),
-    /carries its sender’s term|hears of a higher term|only until a message tells/,
+    /carries its sender’s term|hears of a higher term|any higher term|only until a message tells/,
     /never goes back to an earlier term|rejects every request from an earlier/,
   ],
   [
@@ -150,7 +152,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         const isFree = voter.term < Number(request['term']) || (voter.vote ?? from) === from;
         return isAccepted === (isFree && !isOlder(viewOf(before, from).terms, voter.terms));
       }),
-    /[Vv]oters? refuses? |compares the terms|terms are equal|Length counts only|need not wait/,
+    /[Vv]oters? refuses? |Length counts only|need not wait/,
     /last terms come first|your vote depends on the logs|good log is not enough/,
   ],
   [
@@ -187,8 +189,8 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           return !isAccepted && is.log === was.log;
         return isAccepted && startsWith(was, leader, index) && startsWith(is, leader, end);
       }),
-    /sends each follower whatever|makes every log match|includes a check|must (both )?match/,
-    /One match is enough|after such a check|keeps (what matches|the entries that match)/,
+    /sends each follower whatever|overwrites entries that differ|includes a check|must (both )?match/,
+    /One match is enough|creates only one entry 4|only after entry 3|keeps (what matches|the entries that match)/,
     /Entries that match the leader’s stay|first conflicting entry|stops at the first match/,
   ],
 ];

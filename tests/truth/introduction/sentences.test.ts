@@ -12,8 +12,8 @@ import { playIntroduction, type Scene } from './story.js';
 /** Instructions, notes on the drawing, and statements about things that no run of the lesson shows. */
 const WITHOUT_CLAIM = [
   /^(So )?[Ll]et’s |^Try to |^Send one|^You want to|sound as dangerous|^Here are new logs|may time out first/,
-  /Yellow marks|gets a new colour|Each number is|make up your score/,
-  /Kubernetes|would need an election|could get two leaders|One case needs more care/,
+  /Yellow marks|colour changes|shaded band|These logs show only|make up your score/,
+  /Kubernetes|would need an election|could get two leaders/,
 ];
 
 let played: ReturnType<typeof playIntroduction>;
@@ -48,7 +48,10 @@ it('Each sentence of a step states a rule, or a fact that is true of that step',
 
 it('Each sentence of the summary states a rule', () => {
   const { points, note } = played.lesson.ending!;
-  expect(sentencesIn([...points, note]).filter((one) => !isCovered(one))).toEqual([]);
+  expect(sentencesIn([...points, note]).filter((one) => !isCovered(one))).toEqual([
+    // The story leaves this case out. The lesson that the ending links to has a run for it.
+    expect.stringMatching(/^One case needs more care/),
+  ]);
 });
 
 it('The right answers are those that the checked facts support', () => {
