@@ -57,6 +57,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           ({ node, answer }) => !('index' in answer) || viewOf(after, node).commit >= answer.index,
         ),
       ),
+    /committed only their own new entries/,
     /says “done” once more than half|called a majority|own copy counts|Two of three are a majority/,
     /not wait for every server|majority means more|still count towards|needs a majority/,
     /can’t tell which servers|must not go on alone|one follower are already a majority/,
@@ -190,7 +191,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         return isAccepted && startsWith(was, leader, index) && startsWith(is, leader, end);
       }),
     /sends each follower whatever|overwrites entries that differ|includes a check|must (both )?match/,
-    /One match is enough|creates only one entry 4|only after entry 3|keeps (what matches|the entries that match)/,
+    /One match proves|both hold the same write|only after entry 3|keeps (what matches|the entries that match)/,
     /Entries that match the leader’s stay|first conflicting entry|stops at the first match/,
   ],
 ];

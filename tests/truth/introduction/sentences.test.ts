@@ -50,7 +50,8 @@ it('Each sentence of the summary states a rule', () => {
   const { points, note } = played.lesson.ending!;
   expect(sentencesIn([...points, note]).filter((one) => !isCovered(one))).toEqual([
     // The story leaves this case out. The lesson that the ending links to has a run for it.
-    expect.stringMatching(/^One case needs more care/),
+    'One case needs more care.',
+    expect.stringMatching(/^For an entry that an earlier leader left/),
   ]);
 });
 
