@@ -73,7 +73,7 @@ export const enScenarios = {
     replay: 'Replay',
     next: (title: string) => `Next: ${title}`,
     comparison: 'Compare with and without',
-    /** The label of the button that switches from (d) of Figure 8 to the alternative ending (e). */
+    /** The label of the button that leads to a scenario's other ending, such as (e) of Figure 8. */
     'other-ending': 'See the safe ending',
     /** Shorter labels for phones. */
     brief: { back: 'Back', next: 'Next', comparison: 'Compare', 'other-ending': 'Safe ending' },
@@ -308,6 +308,12 @@ export const enScenarios = {
       about: 'These servers save nothing to disk.',
       watch:
         'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. What if it forgets its vote?',
+    },
+    'two-votes-saved': {
+      title: 'A vote on disk',
+      about: 'These servers save their votes, as correct Raft does.',
+      watch:
+        'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. Will it vote again?',
     },
 
     'ask-anyone': {

@@ -267,6 +267,11 @@ export const zhScenarios: ScenarioWords = {
       watch:
         '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它忘了自己投过票，要紧吗？',
     },
+    'two-votes-saved': {
+      title: '写入磁盘的投票',
+      about: '这些服务器像正确的 Raft 那样保存自己的投票。',
+      watch: '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它会再投一票吗？',
+    },
 
     'ask-anyone': {
       title: '请求任意服务器',

@@ -211,6 +211,8 @@ const VERSION_10_SCENARIO_NAMES: readonly ScenarioName[] = [
 
 const VERSION_13_SCENARIO_NAMES: readonly ScenarioName[] = ['entry-by-entry'];
 
+const VERSION_14_SCENARIO_NAMES: readonly ScenarioName[] = ['two-votes-saved'];
+
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
 function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
@@ -218,6 +220,7 @@ function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (VERSION_3_SCENARIO_NAMES.includes(name)) return 3;
   if (VERSION_4_SCENARIO_NAMES.includes(name)) return 4;
   if (VERSION_13_SCENARIO_NAMES.includes(name)) return 13;
+  if (VERSION_14_SCENARIO_NAMES.includes(name)) return 14;
   return VERSION_10_SCENARIO_NAMES.includes(name) ? 10 : 11;
 }
 

@@ -60,6 +60,7 @@ import staleCandidate from './library/stale-candidate.json';
 import storm from './library/storm.json';
 import termInflation from './library/term-inflation.json';
 import twoCandidates from './library/two-candidates.json';
+import twoVotesSaved from './library/two-votes-saved.json';
 import twoVotes from './library/two-votes.json';
 import unanswered from './library/unanswered.json';
 import wipedFollower from './library/wiped-follower.json';
@@ -105,6 +106,7 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'wiped-follower': wipedFollower,
   'wiped-voter': wipedVoter,
   'two-votes': twoVotes,
+  'two-votes-saved': twoVotesSaved,
   'ask-anyone': askAnyone,
   'follower-read': followerRead,
   retry,

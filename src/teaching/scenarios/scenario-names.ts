@@ -38,7 +38,7 @@ export const SCENARIOS_BY_TOPIC = {
     'late-and-short',
     'figure-7',
   ],
-  disks: ['no-majority', 'restart-of-all', 'two-votes', 'wiped-voter'],
+  disks: ['no-majority', 'restart-of-all', 'two-votes', 'two-votes-saved', 'wiped-voter'],
   network: [
     'partition',
     'minority-leader',

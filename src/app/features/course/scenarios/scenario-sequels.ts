@@ -3,6 +3,7 @@ import { comparedCapabilityOf } from '../../../../teaching/scenarios/capability-
 import {
   isBuiltInChallenge,
   SCENARIOS_BY_TOPIC,
+  type ScenarioName,
 } from '../../../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { activeStops } from '../../../store/playback/scenario-stops.js';
@@ -21,13 +22,24 @@ type WatchNextSuggestion =
   | { readonly kind: 'comparison'; readonly name: CapabilityName }
   | { readonly kind: 'other-ending' | 'next'; readonly name: NonChallengeScenarioName };
 
+interface SafeEnding {
+  readonly name: NonChallengeScenarioName;
+  /** The number of the last stop at which both scenarios are the same. */
+  readonly sharedStop: number;
+}
+
+/** The scenarios that end badly, each with another that plays the same run to a safe end. */
+const SAFE_ENDINGS: Readonly<Partial<Record<ScenarioName, SafeEnding>>> = {
+  'figure-8': { name: 'figure-8-saved', sharedStop: 4 },
+  'two-votes': { name: 'two-votes-saved', sharedStop: 1 },
+};
+
 /** Returns what to watch after a scenario, or null after the gallery's last scenario. */
 export function watchNextSuggestionFor(name: NonChallengeScenarioName): WatchNextSuggestion | null {
   const capability = comparedCapabilityOf(name);
   if (capability !== null) return { kind: 'comparison', name: capability };
-  // The paper's Figure 8 has two alternative endings, (d) and (e). Ending (e) is a separate scenario, so suggest it
-  // next.
-  if (name === 'figure-8') return { kind: 'other-ending', name: 'figure-8-saved' };
+  const ending = SAFE_ENDINGS[name];
+  if (ending !== undefined) return { kind: 'other-ending', name: ending.name };
   const first: readonly NonChallengeScenarioName[] = STARTER_SCENARIOS;
   const others = LISTED_TOPICS.flatMap(
     (topic): readonly NonChallengeScenarioName[] => SCENARIOS_BY_TOPIC[topic],
@@ -57,8 +69,10 @@ export function openSuggestedScenario(raftarium: Raftarium): void {
   openRelatedScenario(raftarium, sequel.name);
   raftarium.setEarlierScenarios([...state.earlierScenarios, state.runDescription.name]);
   if (sequel.kind === 'next') return;
-  // Skip to the fourth stop, Figure 8 (c), because the figure's two endings are identical until then.
-  const shared = activeStops(raftarium.store.getState()).find(({ number }) => number === 4);
+  const sharedStop = SAFE_ENDINGS[state.runDescription.name]?.sharedStop;
+  const shared = activeStops(raftarium.store.getState()).find(
+    ({ number }) => number === sharedStop,
+  );
   if (shared !== undefined) raftarium.goToStop(shared);
   raftarium.playToNextStop();
 }

@@ -8,6 +8,7 @@ import { activeStops, currentStop } from '../../../../../src/app/store/playback/
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import type { ScenarioName } from '../../../../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
 
 const [FIRST, SECOND, THIRD] = STARTER_SCENARIOS;
 
@@ -58,6 +59,16 @@ describe('PageUp at the start of a scenario', () => {
     expect(positionOf(raftarium)[0]).toBe('figure-8-saved');
     for (let i = 0; i < 5; i++) await press(raftarium, 'PageUp');
     expect(positionOf(raftarium)).toEqual(['figure-8', 'end']);
+  });
+
+  it('ends Two votes in one term with the same run on servers that have disks', async () => {
+    const raftarium = present('two-votes');
+    await pageDownAtEnd(raftarium);
+    expect(positionOf(raftarium)[0]).toBe('two-votes-saved');
+    const [forgetful, saved] = (['two-votes', 'two-votes-saved'] as const).map(
+      (name) => loadScenario(name).run.origin,
+    );
+    expect({ ...saved, preset: 'memory-only' }).toEqual(forgetful);
   });
 
   it('stays in a scenario that was opened in another way', async () => {
