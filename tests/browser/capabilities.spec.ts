@@ -24,7 +24,7 @@ test('Keys control an open comparison, and the user’s run stays unchanged', as
   const start = await app.time();
   await page.keyboard.press('PageDown');
   expect(await app.time()).toBeGreaterThan(start);
-  await expect(page.getByRole('status').first()).toContainText(which.inHalf.with(''));
+  await expect(page.getByRole('status').first()).toContainText(which.inHalf.without(''));
   await page.keyboard.press('b');
   await expect(page.locator('dialog.black')).toBeVisible();
   await page.keyboard.press('Escape');

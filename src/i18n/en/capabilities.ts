@@ -38,7 +38,7 @@ export const enCapabilities = {
   headline: (name: string) => `The same run, with and without ${name}.`,
   twice: 'One run, played twice',
   halves: { without: 'without', with: 'with' },
-  /** Prefixes a headline for screen readers, to say whether it belongs to the run with or without the capability. */
+  /** Prefixes a headline, to say whether it belongs to the run with or without the capability. */
   inHalf: {
     without: (headline: string) => `Without it: ${headline}`,
     with: (headline: string) => `With it: ${headline}`,

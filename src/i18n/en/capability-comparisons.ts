@@ -35,7 +35,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'pre-vote': {
-    setup: 'S1 is cut off for a while and comes back.',
+    setup: 'S1 will be cut off for a while, and then come back.',
     question: 'S3 is a healthy leader. Will it still lead once S1 is back?',
     without: {
       name: 'Without pre-vote',
@@ -49,7 +49,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'check-quorum': {
-    setup: 'S1, the leader, can still send messages, but no longer receives any.',
+    setup: 'S1, the leader, will keep sending messages, but stop receiving any.',
     question: 'S2 and S3 can still reach each other. Will they get a leader that works?',
     without: {
       name: 'Without CheckQuorum',
@@ -77,7 +77,8 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'read-index': {
-    setup: 'S1 is cut off, and a new leader sets x to 2. Then clients read x from both leaders.',
+    setup:
+      'S1 will be cut off, and a new leader will set x to 2. Then clients read x from both leaders.',
     question: 'What will each leader answer, and what does the read cost?',
     without: {
       name: 'Without ReadIndex',
@@ -105,7 +106,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   snapshots: {
-    setup: 'S3 is down while clients make 14 writes to x. Then it comes back.',
+    setup: 'S3 will crash, miss 14 writes to x, and come back.',
     question: 'How long do the logs get, and what does S3 need to catch up?',
     without: {
       name: 'Without snapshots',
@@ -149,7 +150,7 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
       'etcd does not promote a learner automatically: an operator runs etcdctl member promote.',
   },
   'joint-consensus': {
-    setup: 'S2 and S3 are cut off. S1 starts replacing them, then crashes.',
+    setup: 'S2 and S3 will be cut off. S1 starts replacing them, then crashes.',
     question: 'S4 and S5 are the newcomers. Can each side elect a leader?',
     without: {
       name: 'Without joint consensus',
@@ -165,7 +166,8 @@ export const enCapabilityComparisons: CapabilityComparisonWords = {
       'Here, as in the paper, a server uses a configuration as soon as it stores the entry. In etcd, a server waits until the entry is applied.',
   },
   'single-server': {
-    setup: 'S1 can’t reach S2 or S3, and is asked to add both S4 and S5. Then a client writes.',
+    setup:
+      'S1 will lose contact with S2 and S3, and be asked to add both S4 and S5. Then a client writes.',
     question: 'Can S1 commit the write, and will the next leader have it?',
     without: {
       name: 'Without single-server changes',

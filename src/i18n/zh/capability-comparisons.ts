@@ -30,7 +30,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'pre-vote': {
-    setup: 'S1 被隔离了一段时间，然后恢复通信。',
+    setup: 'S1 将被隔离一段时间，然后恢复通信。',
     question: '领导者 S3 一切正常。S1 回来之后，它还是领导者吗？',
     without: {
       name: '没有预投票',
@@ -44,7 +44,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'check-quorum': {
-    setup: '领导者 S1 还能发送消息，却收不到其他服务器的消息。',
+    setup: '领导者 S1 将仍能发送消息，却收不到其他服务器的消息。',
     question: 'S2 和 S3 还能互相通信。它们能换一个正常的领导者吗？',
     without: {
       name: '没有 CheckQuorum',
@@ -72,7 +72,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   'read-index': {
-    setup: 'S1 被隔离，新领导者把 x 改为 2。随后客户端分别向两个领导者查询 x。',
+    setup: 'S1 将被隔离，新领导者把 x 改为 2。随后客户端分别向两个领导者查询 x。',
     question: '两个领导者各会怎样应答？读一次的代价是什么？',
     without: {
       name: '没有 ReadIndex',
@@ -100,7 +100,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     },
   },
   snapshots: {
-    setup: 'S3 宕机期间，客户端对 x 写入了 14 次。随后 S3 重启。',
+    setup: 'S3 将会宕机，错过对 x 的 14 次写入，然后重启。',
     question: '日志会有多长？S3 要收到什么才能追上？',
     without: {
       name: '没有快照',
@@ -143,7 +143,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     products: 'etcd 不会自动把学习者提升为投票成员，要由运维人员执行 etcdctl member promote。',
   },
   'joint-consensus': {
-    setup: 'S1 联系不上 S2、S3。它开始用 S4、S5 替换这两个成员，随后宕机。',
+    setup: 'S1 将与 S2、S3 失去联系。它开始用 S4、S5 替换这两个成员，随后宕机。',
     question: '新旧成员能各自选出一个领导者吗？',
     without: {
       name: '没有联合共识',
@@ -158,7 +158,7 @@ export const zhCapabilityComparisons: CapabilityComparisonWords = {
     products: '这里和论文一样，集群配置一写入服务器的日志就生效。在 etcd 中，配置应用之后才生效。',
   },
   'single-server': {
-    setup: 'S1 联系不上 S2、S3，又被要求同时添加 S4 和 S5。随后客户端发来写请求。',
+    setup: 'S1 将与 S2、S3 失去联系，又被要求同时添加 S4 和 S5。随后客户端发来写请求。',
     question: 'S1 能提交这次写入吗？下一任领导者会有它吗？',
     without: {
       name: '没有单服务器变更',

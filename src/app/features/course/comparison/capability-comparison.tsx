@@ -1,14 +1,16 @@
 import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { capabilityComparisonWords } from '../../../../i18n/catalogs/capability-comparisons.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import type { CapabilityName } from '../../../../core/raft/capabilities.js';
 import { comparisonForCapability } from '../../../../teaching/scenarios/capability-comparisons.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
-import { useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { ComparisonChartLegend } from './comparison-chart.js';
 import { ComparisonPlaybackControls } from './comparison-controls.js';
+import { comparisonStopHeadline } from './comparison-headline.js';
 import { createPairedRuns, COMPARISON_SIDES } from './paired-runs.js';
 import { ComparedRunPanel } from './compared-run-panel.js';
 import './capability-comparison.css';
@@ -28,6 +30,9 @@ export function CapabilityComparison({
   const [runs] = useState(() =>
     createPairedRuns(comparisonForCapability(name), raftarium.store.getState().preferences),
   );
+  const language = useAppState((state) => state.preferences.language);
+  const pausedAt = useStore(runs.clock, ({ time, playing }) => (playing ? null : time));
+  const stop = pausedAt === null ? null : comparisonStopHeadline(runs, pausedAt, words, language);
   const results = useAnnouncedRef<HTMLElement>();
   useEffect(() => {
     if (isPicture) return runs.toEnd();
@@ -41,7 +46,11 @@ export function CapabilityComparison({
   return (
     <div className="comparison" role="main">
       <div className="headline-bar">
-        <HeadlineText title={words.headline(words.names[name])} why={setup} isAnnounced />
+        <HeadlineText
+          title={stop?.title ?? words.headline(words.names[name])}
+          why={stop?.why ?? setup}
+          isAnnounced
+        />
       </div>
       <section className="difference" aria-label={words.twice} ref={results} tabIndex={-1}>
         {COMPARISON_SIDES.map((side) => (

@@ -52,8 +52,6 @@ export interface ComparisonChartData {
   readonly calls: readonly ChartClientRequest[];
   readonly cuts: readonly CutPeriod[];
   readonly maxLogLength: number;
-  /** Times at which stepping stops, in ms. */
-  readonly stopTimes: readonly number[];
 }
 
 /** Plays a run, and collects what happens between two times in ms. */
@@ -97,9 +95,7 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
   const visibleCalls = [...callsOf(lastMoment, to), ...refused]
     .toSorted((a, b) => a.from - b.from)
     .filter((call) => call.to >= from);
-  const ends = [...visibleCalls, ...cuts].flatMap((period) => [period.from, period.to]);
-  const stopTimes = [...ends, ...traffic.events.map(({ at }) => at)];
-  return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength, stopTimes };
+  return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength };
 }
 
 /** Lists the calls. Open ones last until the time `now`. */

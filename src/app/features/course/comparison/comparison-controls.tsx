@@ -70,7 +70,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
   );
 }
 
-/** Announces the headlines of both runs wherever the user steps to. */
+/** Announces the headlines of both runs wherever the user seeks to. */
 function announceSteps(
   runs: PairedRuns,
   announcer: ScreenReaderAnnouncer,
@@ -80,7 +80,11 @@ function announceSteps(
   return runs.clock.subscribe(({ time, playing }, before) => {
     // Cancel any pending announcement, because the comparison opens paused and then plays immediately.
     if (playing) announcer.announceNow('', 'moment');
-    if (playing || before.playing) return;
+    // At a stop, the headline announces its own text.
+    const isAtStop = COMPARISON_SIDES.some((side) =>
+      runs.stops[side].some(({ at }) => at === time),
+    );
+    if (playing || before.playing || isAtStop) return;
     const headlines = COMPARISON_SIDES.map((side) => {
       const { moment } = runs.sides[side].raftarium.playhead();
       return words.inHalf[side](headlineForMoment(moment, pageWords).title);

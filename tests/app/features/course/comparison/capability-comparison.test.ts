@@ -15,6 +15,7 @@ import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { startRunWithNewSeed } from '../../../../../src/app/features/controls/setup/start-run-with-new-seed.js';
 import { layOutClientRequests } from '../../../../../src/app/features/course/comparison/client-request-layout.js';
 import { collectChartData } from '../../../../../src/app/features/course/comparison/comparison-chart-data.js';
+import { comparisonStopHeadline } from '../../../../../src/app/features/course/comparison/comparison-headline.js';
 import { layOutComparisonChart } from '../../../../../src/app/features/course/comparison/comparison-chart-layout.js';
 import {
   withCapabilityToggled,
@@ -83,6 +84,44 @@ it.each(CAPABILITY_NAMES)(
     pair.step(-1);
     expect(pair.clock.getState().time).toBeLessThan(pair.to);
     expect(times()).toEqual(COMPARISON_SIDES.map(() => pair.clock.getState().time));
+  },
+);
+
+it('Stepping through Snapshots visits the stops of both scenarios, including the installation', () => {
+  const pair = createPairedRuns(comparisonForCapability('snapshots'), returningVisitorPreferences);
+  const titles = [];
+  for (pair.step(1); pair.clock.getState().time < pair.to; pair.step(1)) {
+    const { title } = comparisonStopHeadline(
+      pair,
+      pair.clock.getState().time,
+      enCapabilities,
+      'en',
+    )!;
+    const { snapshot } = pair.sides.with.raftarium.playhead().moment.world.servers[2]!.node.log;
+    if (snapshot !== null) titles.push(title);
+  }
+  expect(titles).toEqual([expect.stringMatching(/^With it: S3 installs/), expect.any(String)]);
+});
+
+it.each(CAPABILITY_NAMES)('The comparison for %s has from three to ten stops', (name) => {
+  const times = new Set(
+    Object.values(comparisonForCapability(name).stops)
+      .flat()
+      .map(({ at }) => at),
+  );
+  expect(times.size).toBeGreaterThanOrEqual(3);
+  expect(times.size).toBeLessThanOrEqual(10);
+});
+
+it.each(CAPABILITY_NAMES)(
+  'The first headline for %s claims only faults that have begun',
+  (name) => {
+    const { setup } = enCapabilityComparisons[name];
+    const { sides } = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+    const { servers, cuts } = sides.with.raftarium.playhead().moment.world;
+    const claims = [/is down/.test(setup), /(is|are) cut off|can’t reach|no longer/.test(setup)];
+    const facts = [servers.some(({ status }) => status === 'down'), cuts.length > 0];
+    expect(claims.map((claim, i) => claim && !facts[i])).toEqual([false, false]);
   },
 );
 
