@@ -107,16 +107,16 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      logs(s) === '1 2 3,1 2 3,1 2 3 10' &&
+      logs(s) === '1 2 3,1 2 3,1 2 3 8' &&
       String(s.after('S3').terms) === '1,1,1,4' &&
       s.after('S3').commit === 3,
-    /kept your three writes|S3 has added x = 10|does not know yet/,
+    /kept your three writes|S3 has added x = 8|does not know yet/,
   ],
   [
     (s) =>
       s.before('S1').log + s.before('S2').log === '1 2 31 2 3' &&
       s.after('S3').commit === 4 &&
-      s.heardDone(10) &&
+      s.heardDone(8) &&
       s.worlds
         .at(-1)!
         .exchanges.some(({ phase, path }) => phase === 'reply' && path !== '/request'),
@@ -124,16 +124,16 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      String(['S1', 'S2', 'S3'].map((id) => s.before(id).value)) === '3,3,10' &&
-      s.before('S1').log.endsWith('10') &&
-      s.all().every(({ value }) => value === '10'),
-    /only S3’s value is 10|next heartbeat told them/,
+      String(['S1', 'S2', 'S3'].map((id) => s.before(id).value)) === '3,3,8' &&
+      s.before('S1').log.endsWith('8') &&
+      s.all().every(({ value }) => value === '8'),
+    /only S3’s value is 8|next heartbeat told them/,
   ],
   [
     (s) =>
       isCutOff(s, 'S3') &&
       s.after('S3').is === 'leader 4' &&
-      s.after('S3').log.endsWith('10 20 30') &&
+      s.after('S3').log.endsWith('8 20 30') &&
       answersIn(s.worlds).length === 0,
     /its links fail|[Tt]wo users|no reply comes|Nothing tells S3|It still thinks|stay dashed/,
   ],
@@ -147,7 +147,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.heardDone(99) &&
       s.after('S1').commit === 5 &&
       s.after('S3').commit === 4 &&
-      logs(s) === '1 2 3 10 99,1 2 3 10 99,1 2 3 10 20 30',
+      logs(s) === '1 2 3 8 99,1 2 3 8 99,1 2 3 8 20 30',
     /S3 is alone|can’t reach a majority|committed at index 5|different entry there/,
   ],
   [
@@ -161,7 +161,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      logs(s) === '1 2 3 10 99,1 2 3 10 99,1 2 3 10 20 30' &&
+      logs(s) === '1 2 3 8 99,1 2 3 8 99,1 2 3 8 20 30' &&
       roles(s) === 'down 5,follower 5,candidate 6',
     /has the longest log|lacks x = 99|would overwrite|must not win|asking for votes in term 6/,
   ],
@@ -178,7 +178,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.before('S3').is === 'candidate 6' &&
       replies(s, 'S3') === 'S2 true' &&
       s.after('S2').is === 'leader 7' &&
-      s.after('S2').log === '1 2 3 10 99',
+      s.after('S2').log === '1 2 3 8 99',
     /in term 7|t5 is later|That was in term 6|shorter log has won|S2 leads term 7/,
   ],
   [
@@ -211,7 +211,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      s.before('S3').log.endsWith('10 20 30') &&
+      s.before('S3').log.endsWith('8 20 30') &&
       s.after('S3').log === s.after('S2').log &&
       String(
         answersIn(s.run)
