@@ -10,6 +10,7 @@ import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import { storyPattern } from './support/story-pattern.js';
+import { showCauses } from './support/show-causes.js';
 
 const lab = (page: Page) => page.locator('.break-it');
 const proof = (page: Page) => page.getByRole('region', { name: words.violationProof.title });
@@ -155,7 +156,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     await expect(app.playButton).toBeVisible();
     expect(await app.time()).toBe(90);
     await expect(bugBadge(page)).toHaveText(bugTitle('vote-forgotten'));
-    await app.headlineRegion.getByRole('button', { name: words.page.headline.ask }).click();
+    await showCauses(app.page);
 
     const lines = proof(page)
       .getByRole('listitem')

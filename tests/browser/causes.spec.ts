@@ -6,6 +6,7 @@ import { logCellName } from './support/accessible-names.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
+import { showCauses } from './support/show-causes.js';
 
 /** A run without faults, just after its leader has committed the first entry. */
 async function openAtCommit(app: RaftariumPage): Promise<{ leader: string; followers: string[] }> {
@@ -123,7 +124,7 @@ test.describe('Causes', () => {
     const commitTime = await app.time();
 
     await test.step('They are the stored copies and the client’s request, and Back visits each', async () => {
-      await page.getByRole('button', { name: words.page.headline.ask }).click();
+      await showCauses(page);
       await expect(causeSteps(app)).toHaveText([
         factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
         factPattern('stores'),
@@ -194,7 +195,7 @@ test.describe('Causes', () => {
     await page.setViewportSize({ width: 1366, height: 625 });
     await app.openEmptyRun();
     const { leader, followers } = await app.stepUntilLeader();
-    await page.getByRole('button', { name: words.page.headline.ask }).click();
+    await showCauses(page);
     const reason = app.panel.getByText(words.causes.win.timedOutFirst(leader, followers));
     await expect(reason).toBeInViewport({ ratio: 1 });
     await expect(app.panel).toContainText(words.causes.place(4, 4));
@@ -248,7 +249,7 @@ test.describe('Causes', () => {
       await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
       await expect(app.headline).toHaveText(factPattern('commits-entry', { to: 1 }));
       expect(await app.time()).toBe(commitTime);
-      await page.getByRole('button', { name: words.page.headline.ask }).click();
+      await showCauses(page);
       await expect(causeSteps(app)).toHaveCount(3);
       await closeCauses(app);
     });

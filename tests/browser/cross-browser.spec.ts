@@ -59,7 +59,7 @@ for (const viewport of [LAPTOP, PHONE])
     const visitor = await visit(viewport);
     const { page } = visitor;
     await page.goto(`${baseURL}/scenario/figure-7/?play=no`);
-    await visitor.expectText('.strip-empty', /./);
+    await visitor.expectText('.replication .log-name', /S1/);
     await expect.poll(() => page.evaluate(() => 'raftarium' in window, undefined)).toBe(true);
     await page.evaluate(async () => {
       await (window as unknown as { raftarium: ConsoleApi }).raftarium.seek(259);

@@ -3,6 +3,7 @@
 import type { Frame, Page } from '@playwright/test';
 import { randomLcg, range } from 'd3';
 import { IS_SOAK } from '../support/sample-size.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { measureDiagrams } from './support/diagram-parts.js';
 import { expect, test } from './support/fixtures.js';
 import { findCoveredText } from './support/stage-overlap.js';
@@ -193,4 +194,48 @@ test('An embed of Figure 7 shows all seven logs, in Cluster if Replication has n
   expect(await findLayoutFaults(frame)).toEqual([]);
   await page.setViewportSize({ width: 700, height: 507 });
   await expect(frame.locator('.strip')).toBeVisible();
+});
+
+test('An empty slot leaves room for the number of missing entries', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  const frame = await open(page, 'a page', '/scenario/with-snapshots/');
+  await frame.evaluate('raftarium.seek(540)');
+  const slot = await boundingBoxOf(frame.locator('.empty-slot rect'));
+  const label = await boundingBoxOf(frame.locator('.log-behind'));
+  expect(label.x).toBeGreaterThanOrEqual(slot.x + slot.width);
+});
+
+/** Returns the smallest distance in px between a tick's circle and the letters of any entry. */
+const measureTickClearance = (frame: Frame): Promise<number> =>
+  frame.evaluate(() => {
+    const texts = [...document.querySelectorAll('.log-row .cell > *')].filter((one) =>
+      one.checkVisibility(),
+    );
+    const distances = [...document.querySelectorAll('.badge:not(.dot) circle')].flatMap((tick) => {
+      const { left, top, width } = tick.getBoundingClientRect();
+      return texts.map((text) => {
+        const letters = document.createRange();
+        letters.selectNodeContents(text);
+        const box = letters.getBoundingClientRect();
+        const halfHeight = 0.38 * Number.parseFloat(getComputedStyle(text).fontSize);
+        const dx = Math.abs(left + width / 2 - box.left - box.width / 2) - box.width / 2;
+        const dy = Math.abs(top + width / 2 - box.top - box.height / 2) - halfHeight;
+        return Math.hypot(Math.max(0, dx), Math.max(0, dy)) - width / 2;
+      });
+    });
+    return distances.length === 0 ? Number.NaN : Math.min(...distances);
+  });
+
+test('Ticks do not touch the text of full cells', async ({ page }) => {
+  const size = { width: 1440, height: 800 };
+  await page.setViewportSize(size);
+  const frame = await open(page, 'a page');
+  for (const entries of [2, 3, 7]) {
+    await frame.evaluate(`(async () => {${scriptOf({ ...size, servers: 5, entries, ms: 1 })}})()`);
+    await expect(async () => {
+      await page.keyboard.press('ArrowRight');
+      expect(await frame.locator('h1').textContent()).toContain('commits');
+    }).toPass({ intervals: [100] });
+    expect.soft(await measureTickClearance(frame), `${entries} entries`).toBeGreaterThan(0.5);
+  }
 });

@@ -4,6 +4,7 @@ import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 import { expect, test } from './support/fixtures.js';
+import { showCauses } from './support/show-causes.js';
 
 const { bet, draft } = words.members;
 
@@ -141,7 +142,7 @@ test('A challenge that violates several properties explains the one in the headl
   }
   const violated = violatedAt(properties['election-safety']);
   await expect(app.page.locator('.headline-bar')).toContainText(violated);
-  await press(app, words.page.headline.ask);
+  await showCauses(app.page);
   await expect(app.page.locator('.violated')).toContainText(violated);
   await expect(app.page.locator('.evidence .wrong')).toHaveText([/S1/]);
 });

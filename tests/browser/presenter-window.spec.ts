@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
+import { showCauses } from './support/show-causes.js';
 
 const button = (page: Page, name: string) =>
   page.getByRole('button', { name, exact: true }).first();
@@ -46,7 +47,7 @@ test('The lecturer’s window explains a violation, and fixes its bug', async ({
   for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
   await expect(button(page, words.violationProof.rerunFixed)).toBeVisible();
   const laptop = await openLecturersWindow(app);
-  await button(laptop, words.page.headline.ask).click();
+  await showCauses(laptop);
   await expect(laptop.getByRole('region', { name: words.violationProof.title })).toBeVisible();
   // Why? has moved to the wrong decision, which is one step before the violation.
   await laptop.keyboard.press('PageDown');

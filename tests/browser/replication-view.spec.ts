@@ -54,7 +54,7 @@ test('A message, a link and a server have their menus, also by keyboard', async 
   await rowOfS2(page).locator('.server-button').press('Enter');
   await choose(/^Crash/);
   await expect(app.headline).toContainText('You crashed S2');
-  await expect(strip(page)).toBeVisible();
+  await expect(strip(page)).toHaveCount(0);
 });
 
 test('The strip shows no decision while Predict asks for it', async ({ app, page }) => {

@@ -2,6 +2,7 @@ import { factPattern, words } from '../support/words.js';
 import { nodeName } from './support/accessible-names.js';
 import { chooseMemoryOnly } from './support/memory-only.js';
 import { expect, test } from './support/fixtures.js';
+import { showCauses } from './support/show-causes.js';
 
 test('A memory-only voter that forgets its vote elects a second leader, and the run stops at the violation', async ({
   app,
@@ -50,7 +51,7 @@ test('A memory-only voter that forgets its vote elects a second leader, and the 
   await expect(
     app.headlineRegion.getByRole('button', { name: words.violationProof.rerunFixed }),
   ).toBeVisible();
-  await app.headlineRegion.getByRole('button', { name: words.page.headline.ask }).click();
+  await showCauses(app.page);
   await expect(app.panel).toContainText(words.violationProof.memoryOnly);
 
   // The user can continue to see the consequences.

@@ -6,8 +6,9 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { findCutOffParts } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
+import { showCauses } from './support/show-causes.js';
 
-const { headline, tabs } = words.page;
+const { tabs } = words.page;
 
 /** The smallest phones, upright and on their side. */
 const EXTREME_SIZES = [
@@ -26,7 +27,7 @@ test('The panel of a scenario can be shown and hidden', async ({ app, page }) =>
     await expectNoAxeViolations(page, 'a story');
     const ways = [
       [() => app.showControls(), hide],
-      [() => page.getByRole('button', { name: headline.ask }).click(), escape],
+      [() => showCauses(page), escape],
       [() => page.keyboard.press('i'), hide],
       [() => app.node('S1').click(), escape],
       [() => app.showControls(), () => nextStop.click()],

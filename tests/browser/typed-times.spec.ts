@@ -4,6 +4,7 @@ import { factPattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
+import { showCauses } from './support/show-causes.js';
 
 test.use({ viewport: { width: 1366, height: 625 } });
 
@@ -50,7 +51,7 @@ test('Three typed timers and three typed latencies elect S2 at 205 ms', async ({
   await expect(app.feed.getByRole('listitem')).toHaveCount(6);
   expect((await app.stepUntilLeader()).leader).toBe('S2');
   expect(await page.evaluate('raftarium.world().time')).toBe(205);
-  await page.locator('.headline .ask').click();
+  await showCauses(page);
   await expect(page.locator('.cause-summary')).toContainText(/25\sms/);
 });
 

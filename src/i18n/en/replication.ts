@@ -14,7 +14,6 @@ const range = (from: Shown, to: Shown): string =>
 export const enReplication = {
   termsAlone: 'Terms only',
   strip: 'The message under discussion',
-  noMessage: 'No message is being discussed.',
   attempt: (attempt: number) => `attempt ${attempt}`,
   forwarded: 'Client request',
   term: (term: Shown) => `term ${term}`,

@@ -231,6 +231,7 @@ export const en = {
     /** Formats a verdict and its compared values, to be appended to the headline. */
     verdict: (parts: readonly string[]) => `(${parts.join('; ')})`,
     ask: 'Why?',
+    showCauses: 'Show the causes',
     stillInFlight: (node: string) =>
       `The entries that ${node} has already sent are still on their way.`,
     bypassesSnapshot: (nodes: readonly string[]) =>

@@ -3,7 +3,6 @@ import type { ReplicationWords } from '../en/replication.js';
 export const zhReplication: ReplicationWords = {
   termsAlone: '只看任期',
   strip: '正在讲解的消息',
-  noMessage: '当前没有正在讲解的消息。',
   attempt: (attempt) => `第 ${attempt} 次尝试`,
   forwarded: '客户端请求',
   term: (term) => `任期 ${term}`,

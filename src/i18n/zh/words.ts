@@ -214,6 +214,7 @@ export const zh: Words = {
     changes: (node, clauses) => `${node} ${clauses.join('，').replace(/，(?=[^，]*$)/, '，并')}`,
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
+    showCauses: '查看原因',
     stillInFlight: (node) => `${node} 已经发出的条目仍在途中。`,
     bypassesSnapshot: (nodes) =>
       `已丢弃的条目仍在发往 ${nodes.join('、')} 的途中。如果现在重启，${nodes.join('、')} 可能不用快照就能追上。`,

@@ -10,15 +10,22 @@ const LINE_SHARE = 0.98;
 const LONG_TEXT_LENGTH = 400;
 const MAX_LINES_IN_ONE_COLUMN = 8;
 const MIN_FONT_PX = 13;
+/** The class that hides a sentence from the eye, but not from screen readers. */
+const HIDDEN_CLASS = 'in-words';
 
 /**
  * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
- * still higher than its region's usual height, the explanation is set more densely, and if necessary the title too.
+ * still higher than its region's usual height, the lines move closer together. If that is not enough, the last
+ * `.sentence` elements are hidden, and only then does the title become smaller. Returns the hidden text.
+ *
+ * No sentence is hidden as long as the text stays within `extraShare` of the window's height.
  */
-export function fitHeadline(container: HTMLElement): void {
+export function fitHeadline(container: HTMLElement, extraShare = 0): string {
   const headline = container.querySelector('h1');
   const explanation = container.querySelector('p');
-  if (headline === null || explanation === null) return;
+  if (headline === null || explanation === null) return '';
+  const sentences = [...explanation.querySelectorAll('.sentence')];
+  for (const { classList } of sentences) classList.remove(HIDDEN_CLASS);
   for (const { style } of [headline, explanation])
     Object.assign(style, { fontSize: '', columns: '' });
   container.removeAttribute('data-dense');
@@ -35,17 +42,40 @@ export function fitHeadline(container: HTMLElement): void {
   }
   headline.style.whiteSpace = '';
   const { minHeight } = getComputedStyle(container.parentElement ?? container);
-  const isTooHigh = (): boolean => container.offsetHeight > Number.parseFloat(minHeight) - 1;
+  const usualHeight = Number.parseFloat(minHeight) - 1;
+  const isTooHigh = (): boolean => container.offsetHeight > usualHeight;
   if (isTooHigh()) container.setAttribute('data-dense', 'explanation');
+  const room = Math.max(usualHeight, extraShare * windowHeightOf(container));
+  // A region without a usual height, as in a lesson's column, grows with its text.
+  const hidden = usualHeight > 0 ? hideLastSentences(container, sentences, room) : '';
   if (isTooHigh()) container.setAttribute('data-dense', 'all');
   if (container.matches('.with-line-breaks') || container.textContent.length > LONG_TEXT_LENGTH)
     fitLongText(container, [headline, explanation]);
+  return hidden;
+}
+
+const windowHeightOf = ({ ownerDocument }: Element): number =>
+  ownerDocument.documentElement.clientHeight;
+
+/** Hides sentences from the end until the text fits into `room` px, and returns them. The first sentence always stays. */
+function hideLastSentences(
+  container: HTMLElement,
+  sentences: readonly Element[],
+  room: number,
+): string {
+  let hidden = '';
+  for (const sentence of sentences.slice(1).toReversed()) {
+    if (container.offsetHeight <= room) break;
+    sentence.classList.add(HIDDEN_CLASS);
+    hidden = sentence.textContent + hidden;
+  }
+  return hidden.trim();
 }
 
 /** Keeps a text within its share of the window, as far as it stays legible. A long list is first set in columns. */
 function fitLongText(container: HTMLElement, blocks: readonly HTMLElement[]): void {
   const share = Number.parseFloat(getComputedStyle(container).getPropertyValue('--headline-share'));
-  const maxHeight = share * container.ownerDocument.documentElement.clientHeight;
+  const maxHeight = share * windowHeightOf(container);
   const isTooHigh = (): boolean => container.offsetHeight > maxHeight;
   for (const block of blocks)
     if (block.childElementCount > MAX_LINES_IN_ONE_COLUMN && isTooHigh())

@@ -1,4 +1,5 @@
-import { useLayoutEffect, type ReactNode } from 'react';
+import { useContext, useId, useLayoutEffect, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -6,12 +7,17 @@ import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { textDirectionOf, type TextDirection } from '../../ui/text-direction.js';
 import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
+import { ExtraShareContext, IsShortenedContext } from './headline-contexts.js';
+import { MovedSentences, MovedSentencesButton } from './moved-sentences.js';
 
 /** The last word of a text, together with its number or value. In Chinese, it is the last two characters. */
 const LAST_WORD =
   /(?:\p{sc=Han}{1,2}|(?!\p{M})[^\s\p{sc=Han}]{1,16})(?: = \S{1,8}| \d{1,8})?\p{P}{0,3}$/u;
 
-/** Renders a headline and its reason without truncating them. A long text wraps, and takes room from the cluster. */
+/**
+ * Renders a headline and its reason. If `ExtraShareContext` allows it, the sentences that do not fit move under Why?.
+ * Otherwise a long text wraps, and takes room from the cluster.
+ */
 export function HeadlineText({
   title,
   why = '',
@@ -32,11 +38,16 @@ export function HeadlineText({
   readonly children?: ReactNode;
 }) {
   const container = useAnnouncedRef<HTMLDivElement>(isAnnounced);
+  const extraShare = useContext(ExtraShareContext);
+  const [moved, setMoved] = useState('');
+  const popoverId = useId();
   useLayoutEffect(() => {
     const element = container.current;
     if (element === null) return undefined;
-    const refit = () => fitHeadline(element);
-    refit();
+    const fit = () => setMoved(fitHeadline(element, extraShare ?? 0));
+    fit();
+    // Why? takes room too, so it must appear before the browser paints.
+    const refit = () => flushSync(fit);
     // Refit in the next frame, because a ResizeObserver callback must not change the height that it observes.
     const resizeObserver = createResizeObserver(element, () => requestAnimationFrame(refit));
     const mutationObserver = new MutationObserver(refit);
@@ -49,10 +60,12 @@ export function HeadlineText({
       resizeObserver.disconnect();
       mutationObserver.disconnect();
     };
-  }, [container]);
+  }, [container, extraShare]);
   const direction = textDirectionOf(title, textDirectionOf(why));
   const [titleLines, whyLines] = [splitLines(title, direction), splitLines(why, direction)];
   const hasLineBreaks = titleLines.length > 1 || whyLines.length > 1;
+  // A list, such as the answers to a question, makes sense only as a whole.
+  const canShorten = extraShare !== null && !hasLineBreaks;
   return (
     <div
       className={hasLineBreaks ? 'headline with-line-breaks' : 'headline'}
@@ -70,34 +83,41 @@ export function HeadlineText({
       <p className={why === '' ? 'without-reason' : undefined}>
         {whyLines.map(({ text, dir, linesBelow }) => (
           <span key={linesBelow} className="headline-line" dir={dir}>
-            {linesBelow > 0 ? (
-              withNonBreakingPhrases(text)
-            ) : (
-              <LastLine text={text}>
-                {cite !== undefined && <span className="cite">{cite}</span>} {children}
-              </LastLine>
+            {canShorten ? <Sentences text={text} /> : <Passage text={text} />}
+            {linesBelow === 0 && (
+              <span className="headline-ending">
+                {' '}
+                {cite !== undefined && <span className="cite">{cite}</span>}{' '}
+                <IsShortenedContext value={moved !== ''}>{children}</IsShortenedContext>
+                {moved !== '' && <MovedSentencesButton popoverId={popoverId} />}
+              </span>
             )}
           </span>
         ))}
       </p>
+      {moved !== '' && <MovedSentences key={why} id={popoverId} text={moved} />}
     </div>
   );
 }
 
-function LastLine({
-  text,
-  children,
-}: {
-  readonly text: string;
-  readonly children: ReactNode;
-}): Markup {
+/** Marks each sentence for `fitHeadline`. A space belongs to the sentence after it, and is hidden with it. */
+function Sentences({ text }: { readonly text: string }): Markup {
+  const sentences = splitSentences(text);
+  const endOf = (count: number): number => sentences.slice(0, count).join('').trimEnd().length;
+  return sentences.map((_, i) => (
+    <span key={endOf(i)} className="sentence">
+      <Passage text={text.slice(endOf(i), endOf(i + 1))} />
+    </span>
+  ));
+}
+
+/** Renders a text that Why? may follow, so its last word is never broken. */
+function Passage({ text }: { readonly text: string }): Markup {
   const [lastWord = ''] = LAST_WORD.exec(text) ?? [];
   return (
     <>
       {withNonBreakingPhrases(text.slice(0, text.length - lastWord.length))}
-      <span className="headline-ending">
-        {lastWord} {children}
-      </span>
+      {lastWord !== '' && <span className="unbroken">{lastWord}</span>}
     </>
   );
 }
@@ -134,7 +154,7 @@ const FINAL_ABBREVIATION = /\b(?:etc|incl|resp|[a-z]\.[a-z])\.\s+$/i;
  */
 export function splitSentences(text: string): readonly string[] {
   const sentences: string[] = [];
-  for (const part of text.split(/(?<=[.?!]\s+)(?=\p{L})|(?<=[。？！])/u)) {
+  for (const part of text.split(/(?<=[.?!]\s+)(?=\p{L})|(?<=[。？！])(?![”）])/u)) {
     const last = sentences.at(-1) ?? '';
     const continues =
       ABBREVIATION.test(last) || (FINAL_ABBREVIATION.test(last) && /^\p{Ll}/u.test(part));

@@ -1,4 +1,4 @@
-import { max, min } from 'd3';
+import { greatest, max, min } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
 import type {
@@ -61,6 +61,8 @@ export interface PlacedHighlight {
 /** The most comparisons at one log index that are drawn individually. Any more are drawn as a single yellow column. */
 const MAX_JOINED_CHECKS = 3;
 const BADGE_RADIUS_EM = { most: 0.46, least: 0.36, dot: 0.22 } as const;
+/** A badge rises by less than half the gap between two rows, so that it stays nearer to its own cell. */
+const BADGE_LIFT = { mostEm: 0.22, shareOfGap: 0.4 } as const;
 const [BALLOT_WIDTH_EM, EMPTY_LOG_WIDTH_EM] = [2.1, 1.3];
 /** How far a yellow background extends above and below its cell, in px, if the rows are far enough apart. */
 const SPOT_MARGIN_PX = 3;
@@ -98,15 +100,25 @@ const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
   y: y + height / 2,
 });
 
-/** A tick or a cross is at the corner of its box, where it covers no text. */
-function badgeAt(box: Box, sign: CheckSymbolBadge['sign'], { em }: LogGeometry): CheckSymbolBadge {
+/**
+ * A tick or a cross is just above the corner of its box, because a cell's text can reach almost to that corner. If the
+ * top of the rows would cut it off, it moves to the right instead, unless another entry is there.
+ */
+function badgeAt(
+  box: Box,
+  sign: CheckSymbolBadge['sign'],
+  { em, rows, logs, columns, spans }: LogGeometry,
+): CheckSymbolBadge {
   const point = rightMiddleOf(box);
   if (sign === 'dot') return { ...point, sign, radius: BADGE_RADIUS_EM.dot * em };
   const radius = Math.max(
     BADGE_RADIUS_EM.least * em,
     Math.min(BADGE_RADIUS_EM.most * em, box.width / 3),
   );
-  return { x: point.x, y: box.y, sign, radius };
+  const lift = Math.min(BADGE_LIFT.mostEm * em, BADGE_LIFT.shareOfGap * (rows.row - rows.cell));
+  if (box.y - lift >= radius) return { x: point.x, y: box.y - lift, sign, radius };
+  const isAtEnd = point.x + lift >= spans.cells.left + columns.x(logs[0]?.length ?? 0);
+  return { x: point.x + (isAtEnd ? BADGE_LIFT.mostEm * em : 0), y: box.y, sign, radius };
 }
 
 /** Returns the points of a line that joins two badges. Its vertical part follows the one that is further right. */
@@ -207,4 +219,28 @@ export function placeHighlight(highlight: Highlight, geometry: LogGeometry): Pla
       isLatest: annotated === highlight.latest,
     })),
   };
+}
+
+/** Lists the outlined empty slots of a row, in px from its first cell. Returns undefined if it has none. */
+export function emptySlotsInRow(
+  highlight: PlacedHighlight | null,
+  row: number,
+  { rows, spans }: LogGeometry,
+): readonly ColumnSpan[] | undefined {
+  const slots = (highlight?.events ?? [])
+    .flatMap(({ emptySlots }) => emptySlots)
+    .filter(({ y }) => Math.floor(y / rows.row) === row)
+    .map(({ x, width }) => ({ left: x - spans.cells.left, width }));
+  return slots.length === 0 ? undefined : slots;
+}
+
+/** Returns the widest part of a span that none of the `taken` spans covers. */
+export function widestFreePart(whole: ColumnSpan, taken: readonly ColumnSpan[]): ColumnSpan {
+  const endOf = ({ left, width }: ColumnSpan): number => left + width;
+  const parts = [whole.left, ...taken.map(endOf)].map((start) => {
+    const left = Math.max(whole.left, start);
+    const ends = taken.filter((one) => endOf(one) > left).map((one) => one.left);
+    return { left, width: Math.max(0, Math.min(endOf(whole), ...ends) - left) };
+  });
+  return greatest(parts, ({ width }) => width) ?? whole;
 }

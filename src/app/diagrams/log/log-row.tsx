@@ -14,6 +14,7 @@ import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useLogEm } from './use-log-em.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
+import type { ColumnSpan } from './annotation-geometry.js';
 import { AppliedValues } from './applied-values.js';
 import { MemoryOnlyFrame } from './disk-marks.js';
 import type { LessonAids } from './lesson-aids.js';
@@ -35,6 +36,8 @@ interface Props extends LogRowProps, LessonAids {
   readonly memoryOnly?: MemoryOnlyState | null | undefined;
   /** The number of missing entries to show in a label. 0 hides the label. */
   readonly behind?: number;
+  /** The empty slots that annotations outline in this row, in px from its first cell. */
+  readonly emptySlots?: readonly ColumnSpan[] | undefined;
   /** A text for screen readers at the end of the row. */
   readonly note?: string | undefined;
   readonly isCutOff?: boolean;
@@ -138,7 +141,12 @@ export const LogRow = memo(function LogRow(props: Props) {
           />
         ))}
         {behind > 0 && !struck.some(({ form }) => form === 'in-slot') && (
-          <MissingEntriesLabel length={log.length} behind={behind} columns={columns} />
+          <MissingEntriesLabel
+            length={log.length}
+            behind={behind}
+            columns={columns}
+            emptySlots={props.emptySlots ?? []}
+          />
         )}
         {marks?.next !== undefined && <ConflictRangeBracket follower={id} columns={columns} />}
       </div>

@@ -5,6 +5,7 @@ import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { usePointedName } from '../../ui/use-pointed-name.js';
 import { useLogEm } from './use-log-em.js';
 import { findColumn, indexRangePixelBounds, type LogColumns } from './log-columns.js';
+import { widestFreePart, type ColumnSpan } from './annotation-geometry.js';
 import type { IndexMarks } from './log-row-props.js';
 
 interface FollowerProps {
@@ -15,22 +16,28 @@ interface FollowerProps {
 /** The narrowest gap that has room for words, in em. */
 const BEHIND_WORDS_EM = 4.2;
 
-/** Shows how many entries a short log lacks, for when collapsed columns hide that number. */
+/**
+ * Shows how many entries a short log lacks, for when collapsed columns hide that number. If an annotation outlines an
+ * empty slot in the gap, the label takes the wider part beside it.
+ */
 export function MissingEntriesLabel({
   length,
   behind,
   columns,
+  emptySlots,
 }: {
   readonly length: number;
   readonly behind: number;
+  readonly emptySlots: readonly ColumnSpan[];
   readonly columns: LogColumns;
 }) {
   const text = useWords().log.behind(behind);
   const from = (findColumn(columns, length)?.to ?? 0) + 1;
-  const box = indexRangePixelBounds(columns, { from, to: Math.max(from - 1, length + behind) });
+  const gap = indexRangePixelBounds(columns, { from, to: Math.max(from - 1, length + behind) });
+  const box = widestFreePart(gap, emptySlots);
   const fits = box.width >= BEHIND_WORDS_EM * useLogEm();
   return (
-    <p className="log-behind line" style={box} title={text}>
+    <p className="log-behind line" style={{ ...box }} title={text}>
       <i />
       {fits && text}
       <i />

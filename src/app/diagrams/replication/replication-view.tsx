@@ -39,6 +39,8 @@ import './message-strip.css';
 
 /** The logs at full width, with the message under discussion and the leader's records. */
 export function ReplicationView({ isPicture = false }: { readonly isPicture?: boolean }): Markup {
+  // A clip counts as playing. Its logs must not jump between frames, so it keeps the strip's room.
+  const isStill = useAppState(({ playing }) => isPicture && !playing);
   const { names } = useWords().view;
   const message = useStripMessage();
   // One server's view must not show the messages and records of the others.
@@ -46,7 +48,7 @@ export function ReplicationView({ isPicture = false }: { readonly isPicture?: bo
   const [room, { width, height }] = useElementSize<HTMLDivElement>();
   const rem = useRootFontSizePx();
   const servers = useAppState(({ moment }) => moment.world.servers.length);
-  const layout = layOutView(width / rem, height / rem, servers);
+  const layout = layOutView(width / rem, height / rem, servers, message !== null || !isStill);
   useFallbackToCluster(layout.form.name === 'logs-alone' && !isPicture);
   return (
     <section
@@ -142,16 +144,16 @@ const LayeredLogs = memo(function LayeredLogs({
         ) : (
           <LatestClient />
         )}
-        <div className="strip" role="group" aria-label={words.strip}>
-          {message && request ? (
+        {message && request ? (
+          <div className="strip" role="group" aria-label={words.strip}>
             <MessageStrip
               {...{ message, request, geometry }}
               attempt={request.entries ? trail.indexOf(checked + 1) + 1 : 0}
             />
-          ) : (
-            <p className="strip-empty">{words.noMessage}</p>
-          )}
-        </div>
+          </div>
+        ) : (
+          <div className="strip-room" />
+        )}
       </div>
     );
   };

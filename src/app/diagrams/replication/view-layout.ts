@@ -24,7 +24,8 @@ interface Form extends PartHeights {
   readonly minRow: number;
 }
 
-const NO_STRIP = { key: 0, axis: 1.1, lane: 0, title: 0, cells: 0, fields: 0, result: 0 };
+const EMPTY_STRIP = { title: 0, cells: 0, fields: 0, result: 0 };
+const NO_STRIP = { ...EMPTY_STRIP, key: 0, axis: 1.1, lane: 0 };
 const LOGS_ALONE: Form = { ...NO_STRIP, name: 'logs-alone', minRow: 0 };
 const MINIMAL: Form = { ...NO_STRIP, name: 'minimal', minRow: 1.1, cells: 1.5, result: 1.25 };
 
@@ -110,13 +111,21 @@ const heightOf = (parts: PartHeights, servers: number, row: number): number =>
   parts.fields +
   parts.result;
 
-/** Lays out the part of the view below its tabs. Its size is in rem, and is 0 before it has been measured. */
-export function layOutView(width: number, height: number, servers: number): ViewLayout {
+/**
+ * Lays out the part of the view below its tabs. Its size is in rem, and is 0 before it has been measured. Without a
+ * strip, the logs get its room.
+ */
+export function layOutView(
+  width: number,
+  height: number,
+  servers: number,
+  hasStrip = true,
+): ViewLayout {
   const isNarrow = width > 0 && width < NARROW_REM;
   const form =
-    (isNarrow ? NARROW_FORMS : WIDE_FORMS).find(
-      (one) => width === 0 || heightOf(one, servers, one.minRow) <= height,
-    ) ?? LOGS_ALONE;
+    (isNarrow ? NARROW_FORMS : WIDE_FORMS)
+      .map((one) => (hasStrip ? one : { ...one, ...EMPTY_STRIP }))
+      .find((one) => width === 0 || heightOf(one, servers, one.minRow) <= height) ?? LOGS_ALONE;
   const spare =
     form.name === 'full' ? Math.max(0, height - heightOf(form, servers, TWO_LINE_ROW_EM)) : 0;
   const margin = Math.min(MARGINS.maxRem, (spare * MARGINS.share) / MARGINS.count);

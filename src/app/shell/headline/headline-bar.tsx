@@ -17,6 +17,8 @@ import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
 import { DropMessagesButton } from './drop-messages-button.js';
+import { ExtraShareContext } from '../../diagrams/headline/headline-contexts.js';
+import { extraShareOf } from './extra-share.js';
 import { HeadlineOfKind } from './headline-of-kind.js';
 import { FirstLessonOffer } from './newcomer-greeting.js';
 import { currentPageMode } from '../../store/modes/page-modes.js';
@@ -39,6 +41,7 @@ const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
 export function HeadlineBar() {
   const { label } = useWords().headline;
   const kind = useAppState(headlineKindOf);
+  const extraShare = useAppState(extraShareOf);
   const inClass = useAppState(isInClass);
   const followsScenario =
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
@@ -64,9 +67,11 @@ export function HeadlineBar() {
       className={`headline-bar by-${(kind === 'stop' || isFinding) && isBroken ? 'broken' : kind}`}
       aria-label={label}
     >
-      <Suspense fallback={KINDS_WITHOUT_PLACEHOLDER.has(kind) ? null : <CurrentEventHeadline />}>
-        <HeadlineOfKind kind={kind} />
-      </Suspense>
+      <ExtraShareContext value={extraShare}>
+        <Suspense fallback={KINDS_WITHOUT_PLACEHOLDER.has(kind) ? null : <CurrentEventHeadline />}>
+          <HeadlineOfKind kind={kind} />
+        </Suspense>
+      </ExtraShareContext>
       <FastForwardNote />
       {((kind === 'greeting' && !isPresenting) || offersLesson) && <FirstLessonOffer />}
       {sender !== null && <DropMessagesButton sender={sender} />}

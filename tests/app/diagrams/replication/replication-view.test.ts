@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { visibleRecordNames } from '../../../../src/app/diagrams/replication/records.js';
 import {
   stripRequestOf,
@@ -21,11 +21,13 @@ import { createRaftarium, type Raftarium } from '../../../../src/app/store/store
 import { decodeRunLink, encodeRunLink } from '../../../../src/formats/run-link.js';
 import { enReplication as words } from '../../../../src/i18n/en/replication.js';
 import { enVerdicts } from '../../../../src/i18n/en/verdicts.js';
+import { loadLanguage } from '../../../../src/i18n/languages.js';
 import { repairTrailOf } from '../../../../src/teaching/replication/repair-trail.js';
 import {
   scenarioToJson,
   type ScenarioDocument,
 } from '../../../../src/teaching/scenarios/scenario-document.js';
+import { openMovesAsItem, statesAtStops } from '../../../support/drafted-class.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { crash, timeOut, write } from '../../../support/short-runs.js';
@@ -48,6 +50,8 @@ function pageWithWrite(): Raftarium {
   page.dispatch(write(1));
   return page;
 }
+
+beforeAll(() => loadLanguage('en'));
 
 describe('The strip', () => {
   it('has no decision before the request arrives', () => {
@@ -109,10 +113,41 @@ describe('The strip', () => {
     },
   );
 
-  it.each([crash('S1'), { do: 'isolate', node: 'S3' } as const])('is empty after %o', (command) => {
+  it.each([crash('S1'), { do: 'isolate', node: 'S3' } as const])(
+    'is not drawn after %o',
+    (command) => {
+      const page = pageWithWrite();
+      page.dispatch(command);
+      expect(renderReplication(page)).not.toContain('class="strip"');
+    },
+  );
+
+  it('shows the request that a write sends', () => {
+    expect(textOfClass(renderReplication(pageWithWrite()), 'strip')).toContain(words.carries(1, 1));
+  });
+
+  it('shows the snapshot that a step sends', () => {
+    const page = scenarioAt('with-snapshots', 545);
+    page.stepOver(1);
+    expect(stripOf(page).exchange).toMatchObject({ path: '/install_snapshot', phase: 'request' });
+  });
+
+  it('shows a write’s request at the stop that a class gets for it', { tags: 'slow' }, async () => {
+    const page = await openMovesAsItem([timeOut('S1'), 100, write(1), 100]);
+    const state = statesAtStops(page).find(({ moment }) =>
+      moment.world.event.facts.some(({ kind }) => kind === 'entry-stored'),
+    )!;
+    expect(createStripMessageFinder(page.runSource)(state)?.exchange.request).toMatchObject({
+      entries: [{ command: 'SET x = 1' }],
+    });
+  });
+
+  it('gives its room to the logs in a still picture, but not in a clip', () => {
     const page = pageWithWrite();
-    page.dispatch(command);
-    expect(textOfClass(renderReplication(page), 'strip')).toBe(words.noMessage);
+    page.dispatch(crash('S1'));
+    expect(renderReplication(page)).toContain('--result-height:0rem');
+    page.store.setState({ playing: true });
+    expect(renderReplication(page)).not.toContain('--result-height:0rem');
   });
 
   it('is empty under an introduction, even just after a message', () => {
