@@ -46,7 +46,6 @@ test('An election shows the candidate’s requests, each vote, and the new leade
     ).toBeVisible();
   }
 
-  await expect(app.cluster.locator('.event')).toHaveText(words.page.stage.events.ring);
   await expect(app.cluster.locator('.rays')).toBeVisible();
   await expect(app.cluster.locator('.server-spot')).toHaveCount(1);
 
@@ -54,7 +53,8 @@ test('An election shows the candidate’s requests, each vote, and the new leade
   const { tally } = words.page.stage;
   const tallyNote = app.cluster.locator('.stage-note.tally');
   const oneVoteLabel = tally.open([tally.votes(1, 3)], tally.needs([2]));
-  await expect(tallyNote).toContainText(oneVoteLabel);
+  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
+  await expect(app.cluster.locator('.in-words')).toContainText(oneVoteLabel);
   const ballots = app.votes.getByRole('row', { name: /^.* 1 / });
   await expect(ballots).toContainText(words.log.votes.open);
   await expect(ballots).toContainText(words.log.votes.tally(new Map([[candidate, 1]])));
@@ -76,7 +76,7 @@ test('An election shows the candidate’s requests, each vote, and the new leade
       name: words.log.votes.cell(first, candidate, words.log.votes.states.granted),
     }),
   ).toBeVisible();
-  await expect(tallyNote).toContainText(oneVoteLabel);
+  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
   await expect(app.inFlight().filter({ hasText: words.messageDescriptions.vote.yes })).toHaveCount(
     1,
   );
@@ -93,7 +93,9 @@ test('An election shows the candidate’s requests, each vote, and the new leade
       name: textPattern(words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted)),
     }),
   ).toHaveCount(2);
-  await expect(tallyNote).toContainText(tally.decided([tally.votes(2, 3)], tally.elected));
+  await expect(app.cluster.locator('.in-words')).toContainText(
+    tally.decided([tally.votes(2, 3)], tally.elected),
+  );
   await expect(tallyNote.locator('.ballot.counted')).toHaveCount(2);
 
   // It sends heartbeats to the others, which follow it.
@@ -152,7 +154,7 @@ test('Among five servers, only the leader and its client have words, and no serv
   app,
   page,
 }) => {
-  const { roles, stage } = words.page;
+  const { roles } = words.page;
   await app.open();
   for (const { name, width, height, isPresenting } of [
     { name: 'a laptop', width: 1366, height: 625, isPresenting: false },
@@ -180,16 +182,15 @@ test('Among five servers, only the leader and its client have words, and no serv
       await expect(page.locator('.stage .client .command')).toBeVisible();
       await expect(shown(roles.follower)).toHaveCount(0);
       await expect(shown(roles.leader)).toHaveCount(1);
-      await expect(shown(new RegExp(`^${stage.electionIn} ?\\d+ ms$`))).toHaveCount(0);
       // The lease takes the place of the time until the next heartbeat.
       await expect(page.locator('.stage .lease')).toHaveText(/\d+ ms$/);
-      await expect(shown(stage.heartbeatIn)).toHaveCount(0);
+      await expect(page.locator('.countdown .ms')).toHaveCount(0);
       expect(await place()).toBe(before);
     });
   }
 });
 
-test('With seven servers, all show their time left, and only the clicked one has words', async ({
+test('With seven servers, all show their time left, and only the clicked one has its role', async ({
   app,
   page,
 }) => {
@@ -202,5 +203,5 @@ test('With seven servers, all show their time left, and only the clicked one has
   await expect(page.locator('.countdown .ms')).toHaveCount(7);
   await expect(labels).toHaveCount(0);
   await app.node('S4').click();
-  await expect(labels).toHaveCount(2);
+  await expect(labels).toHaveText([roles.follower]);
 });

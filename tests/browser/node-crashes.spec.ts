@@ -48,7 +48,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await app.selectNode(oldLeader);
   await page.keyboard.press('u');
   await expect(app.headline).toHaveText(factPattern('you-restarted', { node: oldLeader }));
-  await expect(app.cluster.locator('.event')).toHaveText(words.page.stage.events.restarted);
+  await expect(app.cluster.locator('.server-spot')).toHaveCount(1);
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'follower', 1));
   await expect(app.entries(oldLeader)).toHaveCount(1);
   await app.stepUntil('headline', new RegExp(`${oldLeader} .*stores entr`));

@@ -27,12 +27,12 @@ for (const [texts, file] of [
   }) => {
     await app.open(await linkTo(file));
     await expect(page.locator('.lesson-card .answers')).toBeVisible();
-    for (const [width, height, numbers] of [
-      [1366, 625, 4],
-      [390, 664, 1],
+    for (const [width, height] of [
+      [1366, 625],
+      [390, 664],
     ] as const) {
       await page.setViewportSize({ width, height });
-      await expect(page.locator('.countdown .ms')).toHaveCount(numbers);
+      await expect(page.locator('.countdown .ms')).toHaveCount(4);
       await expect(page.locator('.countdown')).toHaveCount(4);
       for (const diagram of diagramsOf(page)) await expect(diagram).toHaveCSS('opacity', '1');
       await expect(page.locator('.messages > .message')).toHaveCount(4);

@@ -63,7 +63,7 @@ test('A mouse drags the end of an election ring', async ({ app, page }) => {
     const shown = (await number.textContent())!;
     await page.mouse.up();
     await expect(app.playButton).toBeVisible();
-    await expect(page.locator('.countdown', { hasText: ` ${parseInt(shown)} ms` })).not.toHaveCount(
+    await expect(page.locator('.countdown', { hasText: `${parseInt(shown)} ms` })).not.toHaveCount(
       0,
     );
     expect(await page.evaluate(COMMAND)).toMatchObject({ node: 'S2', ms: parseInt(shown) });

@@ -22,6 +22,7 @@ export function placedLabelsOf(
   { inFocus = [], ...changes }: Partial<StageLabelInputs> & { inFocus?: readonly string[] } = {},
   words: Words = en,
 ): readonly PlacedLabel<StageLabel>[] {
+  const competing = changes.competing ?? [];
   const scene: StageLabelInputs = {
     world,
     highlight: null,
@@ -31,9 +32,10 @@ export function placedLabelsOf(
     captionDetailOf: (id) =>
       chooseCaptionDetail(findServer(world, id)!, geometry, {
         inFocus,
-        competing: [],
+        competing,
         highlighted: [],
       }),
+    competing,
     hasCaptionNotes: false,
     ...changes,
   };

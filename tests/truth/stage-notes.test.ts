@@ -161,24 +161,18 @@ const IS_TRUE_OF: Record<ServerEventName, (was: RaftServer, is: RaftServer) => b
   ring: (was, is) =>
     was.node.leadership === null && (is.node.candidacy ?? is.node.leadership) !== null,
   crown: (was, is) => was.node.leadership !== null && is.node.leadership === null,
-  'heartbeat-sent': (was, is) =>
-    is.node.leadership!.heartbeatTimer !== was.node.leadership!.heartbeatTimer,
-  killed: (_, is) => is.status === 'down',
-  restarted: (_, is) => is.status === 'up' && is.node.leadership === null,
-  frozen: (_, is) => is.status === 'paused',
-  thawed: (was, is) => was.status === 'paused' && is.status !== 'paused',
-  wiped: (_, is) => is.node.log.length === 0 && is.node.currentTerm === 0,
-  panicked: (_, is) => is.panic !== null,
 };
 
-function checkEventWords({ servers }: World, highlight: Highlight | null): readonly CheckedText[] {
+function checkEventDrawings(
+  { servers }: World,
+  highlight: Highlight | null,
+): readonly CheckedText[] {
   return servers.flatMap(({ id }) => {
     const found = findServerEvent(highlight, id);
     if (found === null) return [];
     const { name, event } = found;
     const isTrue = IS_TRUE_OF[name](serverIn(event.before, id), serverIn(event.after, id));
-    const word = name === 'killed' ? en.roles.down : en.stage.events[name];
-    return { kind: name, text: `${id} ${word}`, isTrue };
+    return { kind: name, text: `${id} ${name}`, isTrue };
   });
 }
 
@@ -205,7 +199,7 @@ beforeAll(() => {
       };
       record(findings.sides, checkSides(world));
       record(findings.tallies, checkTallies(moment, highlight));
-      record(findings.events, checkEventWords(world, highlight));
+      record(findings.events, checkEventDrawings(world, highlight));
     }
   }
 }, 0);
@@ -222,9 +216,9 @@ describe.each([
     kinds: ['open', 'elected', 'split', 'lost', 'pre-vote', 'joint'],
   },
   {
-    name: 'The word for what happened to a server',
+    name: 'The drawing of what happened to a server',
     found: findings.events,
-    kinds: ['ring', 'crown', 'killed', 'restarted', 'frozen', 'thawed', 'wiped'],
+    kinds: ['ring', 'crown'],
   },
 ])('$name', ({ found, kinds }) => {
   it('is true in every run', () => {

@@ -123,17 +123,7 @@ export const en = {
     unloggedOutcome: 'no winner recorded',
     neverSeen: 'never connected',
     nobody: 'none',
-    /** Labels that replace a server's countdown during a highlight. A crash has none, because the role says “Down”. */
-    events: {
-      'heartbeat-sent': 'heartbeat due',
-      ring: 'timer ran out',
-      crown: 'steps down',
-      restarted: 'restarted',
-      frozen: 'frozen',
-      thawed: 'resumes',
-      wiped: 'disk wiped',
-      panicked: 'threw an error',
-    },
+    events: { frozen: 'frozen' },
     tally: {
       votes: (count: number, of: number) => `${count} of ${of} ${of === 1 ? 'vote' : 'votes'}`,
       counted: (count: number, of: number) => `${count} of ${of} counted`,

@@ -120,16 +120,7 @@ export const zh: Words = {
     unloggedOutcome: '没有当选记录',
     neverSeen: '从未连上',
     nobody: '无',
-    events: {
-      'heartbeat-sent': '该发心跳了',
-      ring: '计时器到期',
-      crown: '退位',
-      restarted: '已重启',
-      frozen: '已冻结',
-      thawed: '已解冻',
-      wiped: '磁盘已清空',
-      panicked: '代码出错',
-    },
+    events: { frozen: '已冻结' },
     tally: {
       votes: (count, of) => `${count}/${of} 票`,
       counted: (count, of) => `自计 ${count}/${of} 票`,

@@ -1,43 +1,25 @@
-import { hasFactPurpose, type FactKindWithPurpose } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
 import { findFailureOf } from '../explain/failed-election.js';
 import { tallyOf } from './election-annotations.js';
-import {
-  isTargetReferencedByText,
-  type Highlight,
-  type AnnotatedEvent,
-  type TallyAnnotation,
-} from './annotation-types.js';
+import type { AnnotatedEvent, Highlight, TallyAnnotation } from './annotation-types.js';
 
-/** The events that are shown as a short label beside a server. */
-export type ServerEventName =
-  | FactKindWithPurpose<'sets status'>
-  | 'heartbeat-sent'
-  | 'ring'
-  | 'crown';
+/** The events that are drawn on a server: its timer runs out, or it loses its crown. */
+export type ServerEventName = 'ring' | 'crown';
 
 export interface ServerEvent {
   readonly name: ServerEventName;
   readonly event: AnnotatedEvent;
 }
 
-const eventNameOf = (fact: AnnotatedEvent['fact']): ServerEventName | undefined =>
-  !isTargetReferencedByText(fact) &&
-  (fact.kind === 'heartbeat-sent' || hasFactPurpose(fact, 'sets status'))
-    ? fact.kind
-    : undefined;
-
-/** Returns a server's latest event in a highlight that has a label, or null. */
+/** Returns a server's latest event in a highlight that has a drawing, or null. */
 export function findServerEvent(highlight: Highlight | null, id: NodeId): ServerEvent | null {
   for (const event of highlight?.events.toReversed() ?? []) {
-    const annotated = (['crown', 'ring'] as const).find((name) =>
+    const name = (['crown', 'ring'] as const).find((name) =>
       event.annotations.some((annotation) => annotation.kind === name && annotation.node === id),
     );
-    const name =
-      (event.highlightedServers.includes(id) ? eventNameOf(event.fact) : undefined) ?? annotated;
     if (name !== undefined) return { name, event };
   }
   return null;

@@ -17,6 +17,7 @@ import {
 import {
   gapBetween,
   gapToObstacles,
+  movableBoxOf,
   type StageObstacles,
 } from '../../../src/app/diagrams/stage/messages/message-separation.js';
 import {
@@ -167,6 +168,17 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
             (other) => other.box !== box && gapBetween(box, other.box) < -1,
           ),
       ),
+    );
+    expect(faulty).toEqual([]);
+  });
+
+  it('a label is nearer to its message than to any server’s label', () => {
+    const faulty = eventsWhere(({ causes, effects, labels, obstacles }) =>
+      labels.some(({ box, message }) => {
+        const own = [...causes, ...effects].find((one) => one.message === message)!;
+        const gap = gapBetween(box, own.box);
+        return obstacles.texts.some((text) => gapBetween(box, movableBoxOf(text)) <= gap);
+      }),
     );
     expect(faulty).toEqual([]);
   });

@@ -43,24 +43,17 @@ async function openStep(name: keyof typeof LESSON_LOADERS, step: number) {
   return page;
 }
 
-const stageOf = ({ servers }: World, size = { width: 700, height: 400 }) =>
+const stageOf = ({ servers }: World) =>
   layOutStage(
     servers.map(({ id }) => id),
-    size,
+    { width: 700, height: 400 },
     14,
   );
 
-function detailsOf(
-  moves: Move[],
-  nodes: number,
-  reasons = {},
-  size?: { width: number; height: number },
-) {
+function detailsOf(moves: Move[], nodes: number, reasons = {}) {
   const { world } = playWithLeader(moves, { nodes });
   const all = { inFocus: [], highlighted: [], competing: findCompetingTimers(world), ...reasons };
-  return world.servers
-    .map((server) => chooseCaptionDetail(server, stageOf(world, size), all))
-    .join(' ');
+  return world.servers.map((server) => chooseCaptionDetail(server, stageOf(world), all)).join(' ');
 }
 
 describe('A caption', () => {
@@ -78,15 +71,11 @@ describe('A caption', () => {
   it('is the same short number for all followers without a leader, highlighted or not', () => {
     expect(detailsOf([crash('S1')], 5, { highlighted: ['S3'] })).toBe('full time time time time');
   });
-
-  it('shows the time left instead of the role on a small stage', () => {
-    expect(detailsOf([crash('S1')], 3, {}, { width: 390, height: 160 })).toBe('full time time');
-  });
 });
 
 it.each<[string, Move[], string]>([
   ['the leader reaches every server', [], ''],
-  ['a candidate collects votes', [crash('S1'), timeOut('S2')], ''],
+  ['a candidate collects votes', [crash('S1'), timeOut('S2')], 'S2,S3,S4,S5'],
   ['a follower is cut off', [isolate('S4')], 'S4'],
   ['the crashed leader’s last heartbeats are still in flight', [75, crash('S1')], 'S2,S3,S4,S5'],
   ['a candidate reaches nobody', [crash('S1'), isolate('S2'), timeOut('S2')], 'S2,S3,S4,S5'],

@@ -8,7 +8,7 @@ export type CaptionDetail = 'none' | 'role' | 'time' | 'full';
 
 /** The servers that have a reason for a longer caption. */
 export interface CaptionReasons {
-  /** The user, the author or an event asks for their whole caption. */
+  /** The user or the author asks for their whole caption. */
   readonly inFocus: readonly (NodeId | null)[];
   readonly competing: readonly NodeId[];
   readonly highlighted: readonly NodeId[];
@@ -20,7 +20,7 @@ export interface CaptionReasons {
  */
 export function chooseCaptionDetail(
   server: RaftServer,
-  { spots, captionSize }: StageGeometry,
+  { spots }: StageGeometry,
   { inFocus, competing, highlighted }: CaptionReasons,
   { roleName, roleDetail, note }: NodeDecoration = {},
 ): CaptionDetail {
@@ -29,9 +29,7 @@ export function chooseCaptionDetail(
   const role = roleOrStatusOf(server);
   const isPlain = role === 'follower' && !roleName && !roleDetail;
   const isWhole = spots.length <= MAX_CAPTIONED_SERVERS || inFocus.includes(server.id);
-  // A small stage has room for one line, and the number says more than "Follower".
-  if (competing.includes(server.id))
-    return isPlain && (!isWhole || captionSize === 'role') ? 'time' : 'full';
+  if (competing.includes(server.id)) return isPlain && !isWhole ? 'time' : 'full';
   if (isWhole || role === 'leader') return 'full';
   return isPlain && !highlighted.includes(server.id) ? 'none' : 'role';
 }

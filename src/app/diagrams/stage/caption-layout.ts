@@ -22,24 +22,33 @@ export interface CaptionLayout {
 const ROLE_LINE_HEIGHT_EM = 1.15;
 
 /**
- * The sizes of a server's caption. `wide` has the role above "heartbeat in 100 ms", `narrow` moves the number to a
- * third line, and `role` has only the role.
+ * The sizes of a server's caption. `wide` has the role above "election in 92 ms", and `narrow` has it above "92 ms".
+ * `role` and `tiny` have one line, for either the role or the number.
  */
 export const CAPTION_SIZES_EM = {
-  wide: { width: 9.1, height: 2.5, minHeight: ROLE_LINE_HEIGHT_EM },
-  narrow: { width: 5, height: 3.1, minHeight: ROLE_LINE_HEIGHT_EM },
-  /** A two-line size for the top server of a small ring, where three lines would come too near the next server. */
-  flat: { width: 7.8, height: 2.05, minHeight: ROLE_LINE_HEIGHT_EM },
+  wide: { width: 9.1, height: 2.5 },
+  narrow: { width: 5, height: 2.15 },
+  /** Room for a note in place of the countdown, such as the time left in a lease, on two lines or on one. */
+  tall: { width: 5, height: 3.1 },
+  flat: { width: 7.8, height: 2.15 },
   role: { width: 5, height: ROLE_LINE_HEIGHT_EM },
+  tiny: { width: 3.7, height: ROLE_LINE_HEIGHT_EM },
 } as const;
+
+/** Cuts a caption's box down to its first line, or to its role and its countdown. */
+export function firstLinesOf(box: LabelBox, count: 1 | 2, em: number): LabelBox {
+  const { wide, narrow, role } = CAPTION_SIZES_EM;
+  const twoLines = box.width < wide.width * em ? narrow : wide;
+  return { ...box, height: Math.min(box.height, (count === 1 ? role : twoLines).height * em) };
+}
 
 export function layOutCaption(box: LabelBox, em: number): CaptionLayout {
   const isNarrow = box.width < CAPTION_SIZES_EM.wide.width * em;
   return {
     role: textPositionInBox(box, (isNarrow ? 0.85 : 1) * em),
-    status: textPositionInBox(box, (isNarrow ? 1.85 : 2.22) * em),
+    status: textPositionInBox(box, (isNarrow ? 1.92 : 2.22) * em),
     isNarrow,
-    secondLineY: box.width < CAPTION_SIZES_EM.flat.width * em ? box.y + 2.88 * em : null,
+    secondLineY: box.height >= CAPTION_SIZES_EM.tall.height * em ? box.y + 2.9 * em : null,
     hasStatus: box.height > ROLE_LINE_HEIGHT_EM * em,
   };
 }

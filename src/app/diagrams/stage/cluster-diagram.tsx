@@ -21,7 +21,6 @@ import { StaticNetworkLinks } from './network-links.js';
 import { StageAnimationLayer } from './animation-layer.js';
 import { SelectableNode, type NodeDecoration } from './node-disc.js';
 import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
-import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { useHighlight } from '../../ui/use-highlight.js';
 import { ServerGroupBackgrounds } from './server-bands.js';
 import { TimeoutAndStepDownEffects, ServerSpotlights } from './server-highlights.js';
@@ -143,16 +142,10 @@ export function ClusterDiagram({
                 geometry.spots.map((spot) => {
                   const server =
                     findServer(world, spot.id) ?? draftServers.find(({ id }) => id === spot.id);
-                  const event = findServerEvent(highlight, spot.id);
                   return (
                     server && (
                       <SelectableNode
                         key={spot.id}
-                        eventWord={
-                          event && event.name !== 'killed'
-                            ? words.stage.events[event.name]
-                            : undefined
-                        }
                         server={server}
                         spot={spot}
                         caption={captions[spot.id]}

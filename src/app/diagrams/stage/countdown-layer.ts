@@ -1,4 +1,4 @@
-import { range, select } from 'd3';
+import { range, select, type Selection } from 'd3';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Words } from '../../../i18n/en/words.js';
 import type { Timer } from '../../../core/raft/node.js';
@@ -6,6 +6,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/state/playhead.js';
 import { writeText, skipUnchangedWrites, type FrameCallback } from '../../ui/frame-loop.js';
+import { SMALL_TEXT_EM } from '../../ui/text-width.js';
 import {
   findNodePlacement,
   type LabelBox,
@@ -50,6 +51,11 @@ interface Countdown {
   readonly writeNumber: (timer: Timer, time: number) => void;
   /** The timer whose number was written last. */
   lastWrittenTimer: Timer | null;
+}
+
+interface CountdownText {
+  readonly element: Selection<SVGTextElement, unknown, null, undefined>;
+  readonly write: (remaining: string) => void;
 }
 
 const formOf = (
@@ -152,6 +158,9 @@ export function drawCountdown(
   countdown.writeNumber(timer, time);
 }
 
+/** The widths of a digit and of the unit, relative to the font size. A number that is too long for its caption shrinks. */
+const NUMBER_EM = { digit: 0.76, unit: 1.7 } as const;
+
 function createCountdown(
   root: SVGGElement,
   spot: NodePlacement,
@@ -164,10 +173,17 @@ function createCountdown(
   const group = select(root)
     .append('g')
     .attr('class', 'countdown')
+    .classed('election', !isHeartbeat)
     .attr('transform', `translate(${spot.x},${spot.y})`);
   const lines = hasText && caption ? layOutCaption(caption, geometry.em) : null;
   const name = isHeartbeat ? stage.heartbeatIn : stage.electionIn;
-  const writeText = lines ? appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms') : null;
+  const text = lines && appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms');
+  if (text && isHeartbeat && lines.isNarrow) appendHeart(group, text.element, geometry.em);
+  const widthEm = lines?.isNarrow && caption ? caption.width / geometry.em : Infinity;
+  const fitText = skipUnchangedWrites((digits: number) => {
+    const size = widthEm / (NUMBER_EM.digit * digits + NUMBER_EM.unit);
+    text?.element.style('font-size', size < SMALL_TEXT_EM ? `${size * geometry.em}px` : '');
+  });
   const arcScale = createTimerArcScale(longestTimeout);
   const writeFraction = isHeartbeat
     ? appendHeartbeatDots(group, geometry)
@@ -181,36 +197,53 @@ function createCountdown(
       ),
     writeNumber(timer, time) {
       this.lastWrittenTimer = timer;
-      writeText?.(formatShortTimeLeft(timer, time));
+      const remaining = formatShortTimeLeft(timer, time);
+      fitText(remaining.length);
+      text?.write(remaining);
     },
     lastWrittenTimer: null,
   };
 }
 
-/** Appends "election in … ms", or only "… ms" in a caption of one line. Returns a function that writes the number. */
+/** Appends "election in … ms", or only "… ms" in a narrow caption. `write` sets the number. */
 function appendText(
   group: SvgGroupSelection,
   spot: NodePlacement,
-  { role, status, secondLineY, hasStatus, isNarrow }: CaptionLayout,
+  { role, status, hasStatus, isNarrow }: CaptionLayout,
   name: string,
   unit: string,
-): (remaining: string) => void {
-  const x = status.x - spot.x;
+): CountdownText {
   const text = group
     .append('text')
     .classed('narrow', isNarrow)
-    .attr('x', x)
+    .attr('x', status.x - spot.x)
     .attr('y', (hasStatus ? status : role).y - spot.y)
     .attr('text-anchor', status.textAnchor);
-  const rest = text.append('tspan');
-  if (hasStatus) {
-    text.insert('tspan', 'tspan').text(name);
-    if (secondLineY === null) rest.text(' ');
-    else rest.attr('x', x).attr('y', secondLineY - spot.y);
-  }
-  const number = elementOfD3Selection(rest.append('tspan').attr('class', 'ms'));
-  rest.append('tspan').text(` ${unit}`);
-  return skipUnchangedWrites((remaining: string) => writeText(number, remaining));
+  if (!isNarrow) text.append('tspan').text(`${name} `);
+  const number = elementOfD3Selection(text.append('tspan').attr('class', 'ms'));
+  text.append('tspan').text(` ${unit}`);
+  return {
+    element: text,
+    write: skipUnchangedWrites((remaining: string) => writeText(number, remaining)),
+  };
+}
+
+/** A heart that is 1 wide, centred on x = 0, with its tip on the baseline. */
+const HEART_PATH = 'M0,0C-1,-0.7 -0.3,-1.25 0,-0.75C0.3,-1.25 1,-0.7 0,0Z';
+const HEART_EM = { size: 0.72, room: 0.95 } as const;
+
+/** Draws a heart at the aligned end of a leader's number, so that nobody takes it for an election timer. */
+function appendHeart(group: SvgGroupSelection, text: CountdownText['element'], em: number): void {
+  const [x, y] = [Number(text.attr('x')), Number(text.attr('y'))];
+  const anchor = text.attr('text-anchor');
+  const step = (anchor === 'end' ? -1 : 1) * HEART_EM.room * em;
+  const start = anchor === 'middle' ? x - 2 * em : x;
+  text.attr('x', start + step).attr('text-anchor', anchor === 'end' ? 'end' : 'start');
+  group
+    .append('path')
+    .attr('class', 'heart')
+    .attr('d', HEART_PATH)
+    .attr('transform', `translate(${start + 0.4 * step},${y}) scale(${HEART_EM.size * em})`);
 }
 
 /** The arc is drawn in straight pieces of this many degrees, too short to be noticed. */

@@ -48,11 +48,6 @@ interface Props extends NodeDecoration {
   readonly caption?: LabelBox | undefined;
   readonly selected: boolean;
   readonly words: Words;
-  /**
-   * What happened to the server in the highlighted event. This text replaces the countdown in the server's caption. If
-   * the caption has no countdown, the text replaces the role.
-   */
-  readonly eventWord?: string | undefined;
   readonly onSelect: (id: string) => void;
   /** Reports the server when the pointer or the focus is on it, and null when it has left. */
   readonly onPoint?: (id: string | null) => void;
@@ -102,7 +97,7 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
       {/* The text can be pressed like the disc. */}
       <g aria-hidden="true" onClick={() => onSelect(server.id)}>
         {caption && <rect className="target" {...boxOf(caption)} />}
-        <Caption {...props} eventWord={hasRole ? props.eventWord : undefined} />
+        <Caption {...props} />
       </g>
     </g>
   );
@@ -158,16 +153,7 @@ export function termTextsOf(term: number, words: Words): readonly string[] {
 }
 
 /** Renders a server's role, and a status text if its countdown is not running. */
-function Caption({
-  server,
-  caption,
-  geometry,
-  words,
-  roleName,
-  roleDetail,
-  note,
-  eventWord,
-}: ShapeProps) {
+function Caption({ server, caption, geometry, words, roleName, roleDetail, note }: ShapeProps) {
   const isSimulated = useSimulationStartMs() !== null;
   const isRecording = useIsRecorded() && !isSimulated;
   // Neither a recording nor messages show what a crashed server has on its disk.
@@ -182,26 +168,21 @@ function Caption({
   const role = roleName ?? (isUnseenLeader ? words.roles.leader : roleNameOf(server, words));
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
-      {(eventWord === undefined || lines.hasStatus) && (
+      <text
+        {...lines.role}
+        {...svgTextFitAttributes(role, SMALL_TEXT_EM * geometry.em, 'bold', caption)}
+      >
+        <tspan className="role">{role}</tspan>
+        {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
+      </text>
+      {status && lines.hasStatus && (
         <text
-          {...lines.role}
-          {...svgTextFitAttributes(role, SMALL_TEXT_EM * geometry.em, 'bold', caption)}
+          className={server.panic === null ? 'note' : 'note panicked'}
+          {...lines.status}
+          {...(typeof status === 'string' &&
+            lines.secondLineY === null &&
+            svgTextFitAttributes(status, SMALL_TEXT_EM * geometry.em, 'sans', caption))}
         >
-          <tspan className="role">{role}</tspan>
-          {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
-        </text>
-      )}
-      {eventWord !== undefined && (
-        <text
-          className="event"
-          {...(lines.hasStatus ? lines.status : lines.role)}
-          {...svgTextFitAttributes(eventWord, geometry.em, 'serif', caption)}
-        >
-          {eventWord}
-        </text>
-      )}
-      {status && lines.hasStatus && eventWord === undefined && (
-        <text className={server.panic === null ? 'note' : 'note panicked'} {...lines.status}>
           {typeof status === 'string' ? (
             <MultilineNodeStatus text={status} lines={lines} />
           ) : (

@@ -1,10 +1,9 @@
 import { range, scaleLinear, type ScaleLinear } from 'd3';
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import { isInFlight } from '../../../core/simulation/exchange.js';
 import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
-import { findServer, type World } from '../../../core/simulation/world.js';
+import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
 import { formatMs } from '../../../i18n/format-ms.js';
@@ -50,31 +49,17 @@ export function findTimersOutlastingScenario(
   return servers.flatMap(({ id, node }) => ((node.electionTimer?.deadline ?? 0) > end ? id : []));
 }
 
-/**
- * Returns the servers whose election timers compete: no leader reaches them, and nobody is asking for their votes. A
- * candidate joins them once none of its requests or their replies is on its way.
- */
+/** Returns the running servers whose election timers compete, because no leader reaches them. */
 export function findCompetingTimers(world: World): readonly NodeId[] {
-  const isAskingForVotes = ({ id, node }: RaftServer): boolean =>
-    node.candidacy !== null &&
-    world.exchanges.some(
-      (one) =>
-        one.from === id &&
-        isInFlight(one) &&
-        one.lost === null &&
-        findServer(world, one.to)?.status === 'up',
-    );
-  const senders = world.servers.filter(
-    (server) => server.node.leadership !== null || isAskingForVotes(server),
-  );
-  const isAddressed = ({ id, node }: RaftServer): boolean =>
-    senders.some(
-      (sender) =>
-        sender.node.currentTerm >= node.currentTerm &&
-        nodesReachableFrom(world, sender.id).includes(id),
+  const leaders = world.servers.filter(({ node }) => node.leadership !== null);
+  const isLed = ({ id, node }: RaftServer): boolean =>
+    leaders.some(
+      (leader) =>
+        leader.node.currentTerm >= node.currentTerm &&
+        nodesReachableFrom(world, leader.id).includes(id),
     );
   return world.servers
-    .filter((one) => one.status === 'up' && displayedTimerOf(one.node) && !isAddressed(one))
+    .filter((one) => one.status === 'up' && displayedTimerOf(one.node) && !isLed(one))
     .map(({ id }) => id);
 }
 

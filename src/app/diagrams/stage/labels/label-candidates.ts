@@ -7,6 +7,7 @@ import {
   boxCenterOf,
   type Box,
   type LabelBox,
+  type NodePlacement,
   type Point,
   type Size,
   type StageGeometry,
@@ -26,17 +27,9 @@ export interface LabelAnchor {
   readonly ids: readonly NodeId[];
 }
 
-/** A label's size, in em. */
-export interface LabelSize extends Size {
-  /** The height of its first line, if the rest may be hidden to make room for other labels. */
-  readonly minHeight?: number;
-}
-
 /** A possible place for a label, in px. */
 export interface LabelCandidate {
   readonly box: LabelBox;
-  /** The part of the box that no other label may cover. */
-  readonly minBox: LabelBox;
   /** Roughly the distance from the ideal position, in em. */
   readonly cost: number;
 }
@@ -45,9 +38,11 @@ export interface LabelCandidate {
  * The distances from a server's ring at which a label is tried, and the spacing of the positions that are tried around
  * the server.
  */
-const [GAPS_EM, STEP_EM] = [[0.35, 1, 1.9], { x: 0.8, y: 0.3 }] as const;
+const [GAPS_EM, STEP_EM] = [[0.35, 1, 1.9], { x: 0.8, y: 0.2 }] as const;
+/** The height of a server's name above its centre. */
+const NAME_RISE_EM = 0.3;
 /** Free space at the stage's edges, and for messages on both sides of a link. */
-const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.06 }, 0.8];
+const [EDGE_EM, LANE_CLEARANCE_EM] = [{ x: 0.2, y: 0.25 }, 0.76];
 /** How much nearer a label must be to its own server than to any other: at least `min`, and preferably `ample`. */
 const LEAD_EM = { min: 0.4, ample: 2 } as const;
 const WORD_EM: Size = { width: 5, height: 1.2 };
@@ -63,7 +58,7 @@ export function timeoutRaysBoxOf({ x, y }: Point, { outerRadius, em }: StageGeom
 /** The places where a label clearly belongs to its owner, the cheapest first. They ignore other labels. */
 export function candidateLabelPositions(
   owner: LabelAnchor,
-  size: LabelSize,
+  size: Size,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
   const search = { server: besideServers, ring: onRing, link: onLink, 'cut-link': onLink }[
@@ -72,45 +67,36 @@ export function candidateLabelPositions(
   return search(owner, size, geometry).toSorted((a, b) => a.cost - b.cost);
 }
 
-/** Extends a label's box to each size that fits beside the servers. Its first line stays in place. */
-export function enlargedBoxes(
-  box: LabelBox,
-  sizes: readonly Size[],
+/** Returns a function that checks whether a box is free of servers and links, and clearly belongs to this server. */
+export function createIsBesideServer(
+  spot: NodePlacement,
   geometry: StageGeometry,
-): readonly LabelBox[] {
-  const { em, spots, outerRadius } = geometry;
-  const share = { start: 0, middle: 0.5, end: 1 }[box.anchor];
-  return sizes
-    .map(({ width, height }) => ({
-      ...box,
-      x: box.x - share * (width * em - box.width),
-      width: width * em,
-      height: height * em,
-    }))
-    .filter((one) => isOnStage(one, geometry) && isClearOf(spots, one, outerRadius));
+  others: readonly Point[] = geometry.spots.filter((other) => other !== spot),
+): (box: Box) => boolean {
+  const isOutsideRing = createIsOutsideRing(geometry);
+  const rays = timeoutRaysBoxOf(spot, geometry);
+  return (box) =>
+    isOnStage(box, geometry) &&
+    !boxesCollide(box, rays) &&
+    distanceToNearest(others, box) - distanceToBox(box, spot) >= LEAD_EM.min * geometry.em &&
+    isOutsideRing(box);
 }
 
 function besideServers(
   { ids }: LabelAnchor,
-  size: LabelSize,
+  size: Size,
   geometry: StageGeometry,
 ): readonly LabelCandidate[] {
   const { spots, em } = geometry;
   const others = spots.filter(({ id }) => !ids.includes(id));
-  const isOutsideRing = createIsOutsideRing(geometry);
-  const candidates: LabelCandidate[] = [];
-  for (const spot of spots.filter(({ id }) => ids.includes(id))) {
-    const rays = timeoutRaysBoxOf(spot, geometry);
-    const leadOf = (box: Box) => (distanceToNearest(others, box) - distanceToBox(box, spot)) / em;
-    for (const box of boxesAround(spot, size, geometry)) {
-      if (!isOnStage(box, geometry) || boxesCollide(box, rays)) continue;
-      if (leadOf(box) < LEAD_EM.min || !isOutsideRing(box)) continue;
-      const minBox = size.minHeight ? { ...box, height: size.minHeight * em } : box;
-      if (leadOf(minBox) >= LEAD_EM.min)
-        candidates.push({ box, minBox, cost: costBeside(spot, box, leadOf, geometry) });
-    }
-  }
-  return candidates;
+  return spots
+    .filter(({ id }) => ids.includes(id))
+    .flatMap((spot) => {
+      const leadOf = (box: Box) => (distanceToNearest(others, box) - distanceToBox(box, spot)) / em;
+      return boxesAround(spot, size, geometry)
+        .filter(createIsBesideServer(spot, geometry, others))
+        .map((box) => ({ box, cost: costBeside(spot, box, leadOf, geometry) }));
+    });
 }
 
 /**
@@ -124,14 +110,14 @@ function costBeside(
   { centre, outerRadius, em }: StageGeometry,
 ): number {
   const middle = boxCenterOf(box);
-  const [dx, dy] = [(middle.x - spot.x) / em, (middle.y - spot.y) / em + STEP_EM.y];
+  const [dx, dy] = [(middle.x - spot.x) / em, (middle.y - spot.y) / em + NAME_RISE_EM];
   const gap = (distanceToBox(box, spot) - outerRadius) / em;
   // The last term breaks ties in favour of the right-hand side.
   const offset = 0.6 * Math.abs(dy) + 0.1 * Math.abs(dx) - 0.01 * dx;
   const inwards = 1.5 * Math.max(0, dx * unitVector(spot, centre).x);
   // Do not penalize a one-word label that is level with its server's name, because it clearly belongs to that server.
   const isLevel =
-    Math.abs(dy) < STEP_EM.y / 2 &&
+    Math.abs(dy) < NAME_RISE_EM / 2 &&
     box.width <= WORD_EM.width * em &&
     box.height <= WORD_EM.height * em;
   const ambiguity = isLevel
@@ -220,9 +206,7 @@ function onRing(
   ).flatMap(([spot, degrees], cost) => {
     const { x, y } = pointOnCircle(ring, degrees);
     const box = boxAround({ x: spot.x + x, y: spot.y + y }, size, em);
-    return isOnStage(box, geometry) && isClearOf(others, box, ring)
-      ? { box, minBox: box, cost }
-      : [];
+    return isOnStage(box, geometry) && isClearOf(others, box, ring) ? { box, cost } : [];
   });
 }
 
@@ -265,7 +249,7 @@ function onLink(
     if (!isClear || (isShort && !isOutsideRing(box))) return [];
     const cost =
       Math.abs(offset) + 4 * Math.abs(t - 0.5) + (isOutsideRing(box) ? 0 : AMONG_MESSAGES_COST);
-    return { box, minBox: box, cost };
+    return { box, cost };
   });
 }
 

@@ -1,20 +1,20 @@
 /*
  * Places the stage's stationary labels, such as captions, clients and vote tallies, in two passes.
  *
- * The first pass is greedy. Each label in turn takes the form and position with the lowest cost, which grows with the
+ * The first pass is greedy. Captions and ballots have fixed places. Each other label in turn takes the form and position with the lowest cost, which grows with the
  * distance from its owner, with shortening, and with overlapping earlier labels. Absent labels reserve a position too,
  * so that nothing moves when they appear. The second pass resolves the remaining overlaps: it hides the label with the
  * lower priority, or cuts a caption down to its first line.
  */
 import { sum } from 'd3';
-import { boxesCollide, type Box, type LabelBox, type StageGeometry } from '../geometry.js';
 import {
-  candidateLabelPositions,
-  enlargedBoxes,
-  type LabelCandidate,
-  type LabelAnchor,
-  type LabelSize,
-} from './label-candidates.js';
+  boxesCollide,
+  type Box,
+  type LabelBox,
+  type Size,
+  type StageGeometry,
+} from '../geometry.js';
+import { candidateLabelPositions, type LabelAnchor } from './label-candidates.js';
 
 /**
  * The placement parameters of each kind of label. Labels are placed in order of `turn`. If two labels overlap, the
@@ -24,25 +24,32 @@ import {
  * and `shortest` is added for the last form. `covering` is charged to another label that covers this kind.
  */
 const LABEL_KINDS = {
-  caption: { turn: 0, priority: 2, shorter: 5, shortest: 3, covering: 25 },
-  client: { turn: 1, priority: 4, shorter: 1.2, shortest: 8, covering: 40 },
-  clock: { turn: 2, priority: 1, shorter: 0, shortest: 0, covering: 25 },
-  group: { turn: 3, priority: 3, shorter: 1.5, shortest: 3, covering: 50 },
-  link: { turn: 4, priority: 0, shorter: 1, shortest: 8, covering: 20 },
-  tally: { turn: 5, priority: 5, shorter: 1.5, shortest: 5, covering: 50 },
+  caption: { turn: 0, priority: 2, shorter: 0, shortest: 0, covering: 25 },
+  tally: { turn: 1, priority: 5, shorter: 0, shortest: 0, covering: 4 },
+  client: { turn: 2, priority: 4, shorter: 1.2, shortest: 8, covering: 40 },
+  clock: { turn: 3, priority: 1, shorter: 0, shortest: 0, covering: 25 },
+  group: { turn: 4, priority: 3, shorter: 1.5, shortest: 3, covering: 50 },
+  link: { turn: 5, priority: 0, shorter: 1, shortest: 8, covering: 20 },
+  'joint-tally': { turn: 6, priority: 5, shorter: 1.5, shortest: 5, covering: 50 },
 } as const;
 
 /**
- * The costs of covering a countdown, of touching the text of other servers, of a tally covering its server's
- * clients, and of a group's note hiding a leader's role.
+ * The costs of covering a countdown, of touching the text of other servers, of a tally and a client of
+ * one server sharing a place, and of a group's note hiding a leader's role.
  */
 const COSTS = { countdown: 5.5, touching: 6, sharing: 1.5, leader: 100 } as const;
 /** The space between two labels, and the distance below which they read as one. */
 const [GAP_EM, TOUCHING_EM] = [0.1, 1.1];
 
-export interface LabelForm extends LabelSize {
+export interface LabelForm extends Size {
   /** A cost in addition to that of being shorter, for a form that loses something important. */
   readonly cost?: number;
+}
+
+interface LabelArea {
+  readonly box: LabelBox;
+  /** The part of the box that remains if another label needs the rest. */
+  readonly minBox: LabelBox;
 }
 
 export interface LabelToPlace {
@@ -55,10 +62,12 @@ export interface LabelToPlace {
   readonly forms: readonly LabelForm[];
   /** True if the label is hidden but reserves its position, so that nothing moves when it appears. */
   readonly isAbsent?: boolean;
-  /** True if only its first line is shown. The other lines reserve their position in the same way. */
-  readonly hasOneLine?: boolean;
-  /** Larger sizes that the label takes if the room is free. They reserve nothing, so they move no other label. */
-  readonly growsTo?: readonly LabelSize[];
+  /** The place of a label that is not searched for. */
+  readonly fixed?: LabelArea;
+  /** The part of its place that it fills now. The rest is reserved in the same way. */
+  readonly shownBox?: LabelBox;
+  /** True for the caption of a competing timer, which only a tally may hide. */
+  readonly isCompeting?: boolean;
   /** True for a leader's caption. A group's note moves away rather than hide it. */
   readonly isOfLeader?: boolean;
 }
@@ -69,7 +78,7 @@ export type PlacedLabel<Label extends LabelToPlace> = Label & {
   readonly formIndex: number;
 };
 
-interface Place extends LabelCandidate {
+interface Place extends LabelArea {
   readonly formIndex: number;
 }
 
@@ -92,26 +101,25 @@ export function placeLabels<Label extends LabelToPlace>(
   labels: readonly Label[],
   geometry: StageGeometry,
 ): readonly PlacedLabel<Label>[] {
-  const choices = choosePlaces(labels, geometry).map((choice) =>
-    choice.label.hasOneLine ? { ...choice, box: choice.minBox } : choice,
-  );
+  const choices = choosePlaces(labels, geometry).map((choice) => ({
+    ...choice,
+    box: choice.label.shownBox ?? choice.box,
+  }));
   // During an election, a leader's role outranks a group's note, because the tally already counts the votes.
   const hasTally = labels.some(({ kind, isAbsent }) => kind === 'tally' && !isAbsent);
-  const priorityOf = ({ label }: Choice): number =>
-    hasTally && label.isOfLeader
-      ? LABEL_KINDS.group.priority + 0.5
-      : LABEL_KINDS[label.kind].priority;
+  function priorityOf({ label }: Choice): number {
+    if (label.isCompeting) return LABEL_KINDS.client.priority + 0.5;
+    if (hasTally && label.isOfLeader) return LABEL_KINDS.group.priority + 0.5;
+    return LABEL_KINDS[label.kind].priority;
+  }
   const shown: Choice<Label>[] = [];
   for (const choice of choices.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
     if (!choice.label.isAbsent && !shown.some(({ minBox }) => boxesCollide(minBox, choice.minBox)))
       shown.push(choice);
   }
-  const boxes = shown.map(({ box }) => box);
-  return shown.map(({ label, box, minBox, formIndex }, i) => {
-    const isFree = (one: Box) => boxes.every((other, j) => j === i || !boxesCollide(other, one));
-    const enlarged = enlargedBoxes(box, label.growsTo ?? [], geometry).find(isFree);
-    if (enlarged !== undefined) boxes[i] = enlarged;
-    return { ...label, formIndex, box: enlarged ?? (isFree(box) ? box : minBox) };
+  return shown.map(({ label, box, minBox, formIndex }) => {
+    const isFree = shown.every((other) => other.label === label || !boxesCollide(other.box, box));
+    return { ...label, formIndex, box: isFree ? box : minBox };
   });
 }
 
@@ -128,16 +136,16 @@ function choosePlaces<Label extends LabelToPlace>(
     .join(' ');
   // Skip absent labels after the last visible label, because their reserved positions could affect no visible label.
   for (const label of inTurn.slice(0, inTurn.findLastIndex(({ isAbsent }) => !isAbsent) + 1)) {
-    const { kind, owner, forms } = label;
+    const { kind, owner, forms, fixed } = label;
     const key = [
       kind,
       owner.at,
       owner.ids,
       kind === 'group' ? leaders : '',
-      forms.map(({ width, height }) => `${width}×${height}`),
+      fixed ? Object.values(fixed.box) : forms.map(({ width, height }) => `${width}×${height}`),
     ].join();
     const search = searches.get(key) ?? {
-      place: cheapestPlace(label, choices, geometry),
+      place: fixed ? { ...fixed, formIndex: 0 } : cheapestPlace(label, choices, geometry),
       next: new Map() as Searches,
     };
     searches.set(key, search);
@@ -159,12 +167,13 @@ function cheapestPlace(
       formIndex * shorter + (form.cost ?? 0) + (form === label.forms.at(-1) ? shortest : 0);
     if (formCost >= lowestCost) break;
     for (const candidate of candidateLabelPositions(label.owner, form, geometry)) {
+      const { box } = candidate;
       if (formCost + candidate.cost >= lowestCost) break;
       const cost =
         formCost +
         candidate.cost +
-        sum(earlier, (other) => costOfMeeting(label, candidate.box, other, geometry.em));
-      if (cost < lowestCost) [best, lowestCost] = [{ ...candidate, formIndex }, cost];
+        sum(earlier, (other) => costOfMeeting(label, box, other, geometry.em));
+      if (cost < lowestCost) [best, lowestCost] = [{ box, minBox: box, formIndex }, cost];
     }
   }
   return best;
@@ -176,14 +185,15 @@ function costOfMeeting(label: LabelToPlace, box: Box, other: Choice, em: number)
   const isSameOwner = owner.ids.some((id) => label.owner.ids.includes(id));
   // Next to another server's caption or to another group's note, a note would look like their next line.
   const isMisleading =
-    label.kind !== 'caption' &&
-    label.kind !== 'client' &&
-    (kind === 'caption' || kind === 'group') &&
-    !isSameOwner;
+    label.kind !== 'client' && (kind === 'caption' || kind === 'group') && !isSameOwner;
   const touchingCost = isMisleading ? COSTS.touching : 0;
   if (!boxesCollide(box, other.box, GAP_EM * em)) return touchingCost;
+  // A candidate has either a row of ballots or a joint tally.
+  if (label.kind === 'joint-tally' && kind === 'tally') return 0;
   // This overlap is cheap, because a candidate rarely has clients.
-  if (isSameOwner && label.kind === 'tally' && kind === 'client') return COSTS.sharing;
+  const kinds = [label.kind, kind];
+  const hasTally = kinds.includes('tally') || kinds.includes('joint-tally');
+  if (isSameOwner && hasTally && kinds.includes('client')) return COSTS.sharing;
   const hidesIt = boxesCollide(box, other.minBox, GAP_EM * em);
   if (hidesIt && label.kind === 'group' && other.label.isOfLeader) return COSTS.leader;
   return touchingCost + (hidesIt ? LABEL_KINDS[kind].covering : COSTS.countdown);

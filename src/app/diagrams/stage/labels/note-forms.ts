@@ -15,7 +15,21 @@ export interface NoteTextLine {
   readonly style: 'plain' | 'strong' | 'verdict';
 }
 
-export type NoteLine = NoteTextLine | { readonly ballots: readonly TallyBallot[] };
+/** The size of a ballot, and the distance from one ballot to the next. */
+export interface BallotShape extends Size {
+  readonly pitch: number;
+  /** True if it has room for the voter's name. */
+  readonly isNamed: boolean;
+}
+
+export interface NoteBallotLine {
+  readonly ballots: readonly TallyBallot[];
+  readonly shape: BallotShape;
+  /** True if the candidate can no longer win. */
+  readonly hasFailed: boolean;
+}
+
+export type NoteLine = NoteTextLine | NoteBallotLine;
 
 /** One way to lay out a note beside the ring of servers. All lengths here are in em. */
 export interface NoteLayout extends Size {
@@ -34,7 +48,18 @@ export interface MultilineStageLabel extends LabelToPlace {
   readonly newestVoter?: NodeId | null;
 }
 
-export const BALLOT_SIZE_EM = { pitch: 1.85, width: 1.75, rowHeight: 1.65 } as const;
+export const NAMED_BALLOT: BallotShape = { pitch: 1.85, width: 1.75, height: 1.5, isNamed: true };
+
+export const blankBallotOf = (pitch: number): BallotShape => ({
+  pitch,
+  width: 0.85 * pitch,
+  height: Math.max(1, 0.9 * pitch),
+  isNamed: false,
+});
+
+export const ballotRowWidthOf = (count: number, { pitch, width }: BallotShape): number =>
+  (count - 1) * pitch + width;
+
 const LINE_HEIGHT_EM = 1.15;
 const FONTS = { plain: 'sans', strong: 'bold', verdict: 'serif' } as const;
 /** The space between the text of a card and its edge. */
@@ -45,14 +70,14 @@ export const strongLine = (text: string): NoteTextLine => ({ text, style: 'stron
 export const verdictLine = (text: string): NoteTextLine => ({ text, style: 'verdict' });
 
 export const lineHeightOf = (line: NoteLine): number =>
-  'ballots' in line ? BALLOT_SIZE_EM.rowHeight : LINE_HEIGHT_EM;
+  'ballots' in line ? line.shape.height : LINE_HEIGHT_EM;
 
 /** Replaces each digit with the widest one, so that a note's measured size does not change with its count. */
 const withWidestDigits = (text: string): string => text.replaceAll(/\d/g, '4');
 
 export const lineWidthOf = (line: NoteLine): number =>
   'ballots' in line
-    ? (line.ballots.length - 1) * BALLOT_SIZE_EM.pitch + BALLOT_SIZE_EM.width
+    ? ballotRowWidthOf(line.ballots.length, line.shape)
     : textWidth(
         withWidestDigits(line.text),
         line.style === 'verdict' ? 1 : SMALL_TEXT_EM,

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../core/raft/node.js';
 import { roleOrStatusOf } from '../../../../core/server/raft-server.js';
-import { rulesOf, type World } from '../../../../core/simulation/world.js';
+import type { World } from '../../../../core/simulation/world.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type {
   Highlight,
@@ -9,18 +9,19 @@ import type {
 import { findNewestVoter } from '../../../../teaching/annotations/server-annotations.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import type { CaptionDetail } from '../caption-detail.js';
-import { CAPTION_SIZES_EM } from '../caption-layout.js';
+import { firstLinesOf } from '../caption-layout.js';
 import {
   CLIENT_SIZES_EM,
   LONG_CLIENT_SIZES_EM,
   SMALL_CLIENT_SIZES_EM,
 } from '../clients/client-queues.js';
 import { faultLabels } from './fault-labels.js';
-import type { StageGeometry } from '../geometry.js';
+import type { LabelBox, StageGeometry } from '../geometry.js';
 import type { LabelToPlace } from './label-placement.js';
-import { withCardPadding, type MultilineStageLabel } from './note-forms.js';
+import { measureNoteLayout, withCardPadding, type MultilineStageLabel } from './note-forms.js';
 import type { ServerGroup } from '../server-groups.js';
-import { voteTallyLayouts } from './tally-variants.js';
+import { serverLabelPlacesOf, type ServerLabelPlaces } from './server-label-places.js';
+import { ballotLineOf, jointTallyLayouts } from './tally-variants.js';
 
 /** The state from which the stage's labels are derived. */
 export interface StageLabelInputs {
@@ -32,6 +33,8 @@ export interface StageLabelInputs {
   /** True if one of those clients has a command that needs a large label. */
   readonly hasLongRequests?: boolean;
   readonly captionDetailOf: (id: NodeId) => CaptionDetail;
+  /** The servers whose election timers compete, and show a number. */
+  readonly competing: readonly NodeId[];
   /** True if a caption can say more than a countdown, such as the time left in a lease. */
   readonly hasCaptionNotes: boolean;
 }
@@ -48,9 +51,10 @@ export function stageLabelsOf(
 ): readonly StageLabel[] {
   const { world, groups, serversWithClients, hasLongRequests = false } = scene;
   const usualForms = geometry.captionSize === 'role' ? SMALL_CLIENT_SIZES_EM : CLIENT_SIZES_EM;
+  const places = serverLabelPlacesOf(geometry, scene.hasCaptionNotes);
   return [
     ...geometry.spots.flatMap(({ id }): readonly StageLabel[] => [
-      captionLabel(id, scene, geometry),
+      ...captionLabels(id, places.captions[id], scene, geometry.em),
       {
         kind: 'client',
         owner: { at: 'server', ids: [id] },
@@ -60,32 +64,33 @@ export function stageLabelsOf(
     ]),
     ...groups.map((group) => groupLabel(group, groups)),
     ...faultLabels(world, words),
-    ...tallyLabels(scene, words),
+    ...tallyLabels(scene, places, geometry, words),
   ];
 }
 
-function captionLabel(
+function captionLabels(
   id: NodeId,
-  { world, captionDetailOf, hasCaptionNotes }: StageLabelInputs,
-  { captionSize }: StageGeometry,
-): StageLabel {
-  const { wide, narrow, flat, role } = CAPTION_SIZES_EM;
-  const isOfLeader = world.servers.some((one) => one.id === id && roleOrStatusOf(one) === 'leader');
-  const forms = {
-    wide: [wide, narrow, role],
-    narrow: [narrow, role],
-    role: hasCaptionNotes ? [narrow, flat, role] : [role],
-  }[captionSize];
+  box: LabelBox | undefined,
+  { world, captionDetailOf, competing }: StageLabelInputs,
+  em: number,
+): readonly StageLabel[] {
+  if (box === undefined) return [];
+  const server = world.servers.find((one) => one.id === id);
   const detail = captionDetailOf(id);
-  return {
-    kind: 'caption',
-    owner: { at: 'server', ids: [id] },
-    forms,
-    isAbsent: detail === 'none',
-    hasOneLine: detail !== 'full',
-    isOfLeader,
-    ...(isOfLeader && forms.length === 1 && { growsTo: [flat, narrow] }),
-  };
+  const minBox = firstLinesOf(box, 1, em);
+  const whole = server?.node.candidacy ? firstLinesOf(box, 2, em) : box;
+  return [
+    {
+      kind: 'caption',
+      owner: { at: 'server', ids: [id] },
+      forms: [],
+      fixed: { box, minBox },
+      shownBox: detail === 'role' ? minBox : whole,
+      isAbsent: detail === 'none',
+      isCompeting: competing.includes(id),
+      isOfLeader: server !== undefined && roleOrStatusOf(server) === 'leader',
+    },
+  ];
 }
 
 function groupLabel(
@@ -103,26 +108,40 @@ function groupLabel(
 }
 
 /**
- * Returns a vote tally label for every server. A server without a tally gets a hidden label that reserves a position,
- * because the server may still become a candidate.
+ * Returns a row of ballots for every server. A server without a tally gets a hidden label that reserves its place,
+ * because the server may still become a candidate. A tally in joint consensus is too large for that place.
  */
 function tallyLabels(
-  { world, highlight, tallies }: StageLabelInputs,
+  { highlight, tallies, world }: StageLabelInputs,
+  { ballots, ballotShape }: ServerLabelPlaces,
+  { spots }: StageGeometry,
   words: Words,
 ): readonly MultilineStageLabel[] {
-  const hasPreVote = world.capabilities.includes('pre-vote');
-  const forms = tallies.map((tally) =>
-    voteTallyLayouts(tally, rulesOf(world, tally.node), hasPreVote, words),
-  );
-  return world.servers.map(({ id, node }) => {
-    const index = tallies.findIndex((tally) => tally.node === id);
-    return {
-      kind: 'tally',
+  const anyJoint = tallies.find(({ voters }) => voters.length > 1);
+  return spots.flatMap(({ id }): readonly MultilineStageLabel[] => {
+    const tally = tallies.find(({ node }) => node === id);
+    const term = world.servers.find((one) => one.id === id)?.node.currentTerm ?? 0;
+    const common = {
       owner: { at: 'server', ids: [id] },
-      forms: forms[index] ?? forms[0] ?? [],
-      isAbsent: index < 0,
-      className: `tally ${termColorClass(node.currentTerm)} ${tallies[index]?.isPreVote ? 'pre-vote' : ''}`,
+      className: `tally ${termColorClass(term)} ${tally?.isPreVote ? 'pre-vote' : ''}`,
       newestVoter: findNewestVoter(highlight, id),
+    } as const;
+    const box = ballots[id];
+    const isJoint = tally !== undefined && tally.voters.length > 1;
+    const rows = tally?.voters.map((set) => ballotLineOf(set, tally, ballotShape)) ?? [];
+    const row = box && {
+      ...common,
+      kind: 'tally' as const,
+      forms: [measureNoteLayout(rows)],
+      fixed: { box, minBox: box },
+      isAbsent: tally === undefined || isJoint,
     };
+    const joint = anyJoint && {
+      ...common,
+      kind: 'joint-tally' as const,
+      forms: jointTallyLayouts(isJoint ? tally : anyJoint, ballotShape, words),
+      isAbsent: !isJoint,
+    };
+    return [row, joint].filter((label) => label !== undefined);
   });
 }

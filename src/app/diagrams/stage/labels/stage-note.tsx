@@ -4,11 +4,13 @@ import { BallotIcon } from '../../../ui/icons.js';
 import { useHighlightAnimation } from '../../../ui/use-highlight.js';
 import type { PlacedLabel } from './label-placement.js';
 import { textPositionInBox } from '../caption-layout.js';
+import type { Size } from '../geometry.js';
 import {
-  BALLOT_SIZE_EM,
+  ballotRowWidthOf,
   lineHeightOf,
   lineWidthOf,
   type MultilineStageLabel,
+  type NoteBallotLine,
   type TallyBallot,
 } from './note-forms.js';
 
@@ -55,8 +57,8 @@ export function StageNote({
         const spare = width - lineWidthOf(line) * em;
         const left = x + { start: 0, middle: spare / 2, end: spare }[box.anchor];
         return (
-          <g key={top} transform={`translate(${left},${box.y + top + 0.15 * em})`}>
-            <BallotRow ballots={line.ballots} newestVoter={newestVoter} em={em} />
+          <g key={top} transform={`translate(${left},${box.y + top})`}>
+            <BallotRow line={line} newestVoter={newestVoter} em={em} />
           </g>
         );
       })}
@@ -64,30 +66,63 @@ export function StageNote({
   );
 }
 
+/** A row of ballots. After a failed election, the places without a vote are grey and struck through. */
 function BallotRow({
-  ballots,
+  line: { ballots, shape, hasFailed },
   newestVoter,
   em,
 }: {
-  readonly ballots: readonly TallyBallot[];
+  readonly line: NoteBallotLine;
   readonly newestVoter: NodeId | null;
   readonly em: number;
 }) {
-  const scale = (BALLOT_SIZE_EM.width * em) / BALLOT_ICON_WIDTH_PX;
-  return ballots
-    .map((ballot, i) => ({ ...ballot, x: i * BALLOT_SIZE_EM.pitch * em }))
-    .map(({ voter, state, x }) => (
-      <g key={x} className="ballot-place" transform={`translate(${x},0) scale(${scale})`}>
-        {voter === newestVoter ? (
-          <>
-            <BallotIcon name="" state="pending" />
-            <g className="newest-ballot phase">
-              <BallotIcon name={voter} state={state} />
-            </g>
-          </>
-        ) : (
-          <BallotIcon name={voter} state={state} />
-        )}
+  const [width, height] = [shape.width * em, shape.height * em];
+  const draw = ({ voter, state }: TallyBallot) =>
+    shape.isNamed ? (
+      <g transform={`scale(${width / BALLOT_ICON_WIDTH_PX})`}>
+        <BallotIcon name={voter} state={state} />
       </g>
-    ));
+    ) : (
+      <BlankBallot {...{ state, width, height }} />
+    );
+  const votes = ballots.filter(({ state }) => state === 'counted').length;
+  const strikeEnd = ballotRowWidthOf(ballots.length, shape) * em;
+  return (
+    <g className={hasFailed ? 'failed' : undefined}>
+      {ballots
+        .map((ballot, i) => ({ ballot, x: i * shape.pitch * em }))
+        .map(({ ballot, x }) => (
+          <g key={x} className="ballot-place" transform={`translate(${x},0)`}>
+            {ballot.voter === newestVoter ? (
+              <>
+                {draw({ voter: '', state: 'pending' })}
+                <g className="newest-ballot phase">{draw(ballot)}</g>
+              </>
+            ) : (
+              draw(ballot)
+            )}
+          </g>
+        ))}
+      {hasFailed && (
+        <path className="strike" d={`M${votes * shape.pitch * em},${height / 2}H${strikeEnd}`} />
+      )}
+    </g>
+  );
+}
+
+/** A ballot that is too small for a name. Its size is in px. */
+function BlankBallot({ state, width, height }: Size & Pick<TallyBallot, 'state'>) {
+  const [fold, arm] = [0.3 * width, 0.24 * width];
+  const [x, y] = [width / 2, 0.55 * height];
+  return (
+    <g className={`ballot blank ${state}`}>
+      <path className="paper" d={`M0,0H${width - fold}L${width},${fold}V${height}H0Z`} />
+      {state === 'refused' && (
+        <path
+          className="refusal-cross"
+          d={`M${x - arm},${y - arm}L${x + arm},${y + arm}M${x + arm},${y - arm}L${x - arm},${y + arm}`}
+        />
+      )}
+    </g>
+  );
 }

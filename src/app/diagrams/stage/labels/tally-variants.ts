@@ -1,16 +1,14 @@
-import { cross } from 'd3';
 import { tallyVoterSet } from '../../../../core/raft/quorum.js';
 import { FIGURE_2_RULES, type Rules } from '../../../../core/raft/rules.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { TallyAnnotation } from '../../../../teaching/annotations/annotation-types.js';
-import { MAX_ROOMY_SERVERS } from '../geometry.js';
 import {
   measureNoteLayout,
   plainLine,
   strongLine,
-  verdictLine,
+  type BallotShape,
+  type NoteBallotLine,
   type NoteLayout,
-  type NoteLine,
   type TallyBallot,
 } from './note-forms.js';
 
@@ -43,46 +41,35 @@ export function formatTallyLine(tally: TallyAnnotation, rules: Rules, words: Wor
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
 }
 
-/**
- * Returns the layouts of a vote tally, from largest (ballots and a line of text) to smallest (only the count). Each
- * layout keeps its size until the election ends.
- */
-export function voteTallyLayouts(
+/** Returns the row of ballots for one set of voters. */
+export function ballotLineOf(
+  set: readonly string[],
   tally: TallyAnnotation,
-  rules: Rules,
-  hasPreVote: boolean,
-  words: Words,
+  shape: BallotShape,
+): NoteBallotLine {
+  const hasFailed = tally.result === 'split' || tally.result === 'lost';
+  return { ballots: ballotsOf(set, tally), shape, hasFailed };
+}
+
+/**
+ * Returns the layouts of a tally in joint consensus, from largest to smallest. It needs words, because it counts the
+ * old and the new voters separately.
+ */
+export function jointTallyLayouts(
+  tally: TallyAnnotation,
+  shape: BallotShape,
+  { stage: { tally: words } }: Words,
 ): readonly NoteLayout[] {
-  const { voters } = tally;
-  const inOneLine = (one: TallyAnnotation): readonly NoteLine[] => [
-    {
-      text: formatTallyLine(one, rules, words),
-      style: one.result === 'open' ? 'plain' : 'verdict',
-    },
-  ];
-  const stacked = (one: TallyAnnotation): readonly NoteLine[] => {
-    const { counts, verdict } = describeTally(one, rules, words);
-    const lastLine = one.result === 'open' ? strongLine(verdict) : verdictLine(verdict);
-    return [...counts.map(plainLine), lastLine];
-  };
-  const later = cross(
-    ['open', 'elected', 'split', 'lost'] as const,
-    new Set([false, hasPreVote || tally.isPreVote]),
-    (result, isPreVote) => ({ ...tally, result, isPreVote }),
-  );
-  const formOf = (linesOf: typeof stacked, ballots: readonly NoteLine[]) =>
-    measureNoteLayout([...linesOf(tally), ...ballots], later.flatMap(linesOf));
-  const layouts = voters.length === 1 ? [inOneLine, stacked] : [stacked];
-  const ballots = voters.map((set) => ({ ballots: ballotsOf(set, tally) }));
-  const hasBallots = voters.every((set) => set.length <= MAX_ROOMY_SERVERS);
+  const sets = tally.voters.map((set, i) => {
+    const count = `${tallyVoterSet(set, tally.granted).count}/${set.length}`;
+    const name = (i === 0 ? words.ofOld : words.ofNew)(count);
+    return { count, name, row: ballotLineOf(set, tally, shape) };
+  });
   return [
-    ...(hasBallots ? layouts.map((layout) => formOf(layout, ballots)) : []),
-    ...layouts.map((layout) => formOf(layout, [])),
-    formOf((one) => describeTally(one, rules, words).counts.map(strongLine), []),
-    measureNoteLayout(
-      voters.map((set) => strongLine(`${tallyVoterSet(set, tally.granted).count}/${set.length}`)),
-    ),
-  ];
+    sets.flatMap(({ name, row }) => [plainLine(name), row]),
+    sets.map(({ name }) => strongLine(name)),
+    sets.map(({ count }) => strongLine(count)),
+  ].map((lines) => measureNoteLayout(lines));
 }
 
 /**

@@ -3,10 +3,7 @@ import type { NodeId } from '../../../../core/raft/node.js';
 import type { RaftServer } from '../../../../core/server/raft-server.js';
 import { findServer } from '../../../../core/simulation/world.js';
 import type { NodePerspective } from '../../../../teaching/explain/knowledge/node-perspective.js';
-import {
-  findServerEvent,
-  visibleTallies,
-} from '../../../../teaching/annotations/server-annotations.js';
+import { visibleTallies } from '../../../../teaching/annotations/server-annotations.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { marksOmitCountdowns } from '../../../../teaching/scenarios/picture-needs.js';
 import type { AppState } from '../../../store/state/app-state.js';
@@ -23,7 +20,7 @@ import type { Subject } from '../../subject/subject.js';
 import { chooseCaptionDetail, type CaptionDetail, type CaptionReasons } from '../caption-detail.js';
 import type { NodeDecoration } from '../node-disc.js';
 import { layOutCaption } from '../caption-layout.js';
-import type { Box, LabelBoxes, StageGeometry } from '../geometry.js';
+import type { Box, LabelBox, LabelBoxes, StageGeometry } from '../geometry.js';
 import { placeLabels, type PlacedLabel } from './label-placement.js';
 import type { MultilineStageLabel } from './note-forms.js';
 import { stageLabelsOf, type StageLabel, type StageLabelInputs } from './stage-labels.js';
@@ -60,7 +57,7 @@ export function useStageLabels(
   const omitted = useDeepEqualSlice(omittedCountdowns);
   const competing = useDeepEqualSlice(shownCompetingTimers);
   const { world, highlight, subject, selected, pointed, decorationOf } = scene;
-  const { tabs, em, captionSize } = geometry;
+  const { tabs, em } = geometry;
   const clients = nodeView === null ? allClients : [];
   const tallies = useDeepEqualSlice(({ moment }) =>
     visibleTallies(world, highlight, nodeView === null ? moment : null).filter(
@@ -68,11 +65,10 @@ export function useStageLabels(
     ),
   );
   const ids = world.servers.map(({ id }) => id);
-  const withEvent = ids.filter((id) => findServerEvent(highlight, id) !== null);
   const reasons: CaptionReasons = {
     // A server's view is about what it knows of every other server.
-    inFocus: nodeView !== null || subject.hasCountdowns ? ids : [...withEvent, selected, pointed],
-    competing: competing.filter((id) => !omitted.includes(id) && !withEvent.includes(id)),
+    inFocus: nodeView !== null || subject.hasCountdowns ? ids : [selected, pointed],
+    competing: competing.filter((id) => !omitted.includes(id)),
     highlighted: subject.servers,
   };
   function captionDetailOf(id: NodeId): CaptionDetail {
@@ -84,6 +80,7 @@ export function useStageLabels(
   const visible: StageLabelInputs = {
     ...scene,
     captionDetailOf,
+    competing: reasons.competing,
     hasCaptionNotes: nodeView !== null || decorationOf !== undefined,
     world: nodeView?.world ?? world,
     tallies,
@@ -97,23 +94,23 @@ export function useStageLabels(
     );
   const hasNote = (id: NodeId): boolean =>
     nodeView === null && world.servers.some((one) => one.id === id && decorationOf?.(one).note);
-  const withCountdown = boxesOf('caption').filter(
-    ([id, box]) =>
-      captionDetailOf(id) === 'time' ||
-      ((captionSize !== 'role' || findServer(world, id)?.node.leadership) &&
-        layOutCaption(box, em).hasStatus &&
-        !hasNote(id) &&
-        !omitted.includes(id) &&
-        !withEvent.includes(id)),
-  );
+  const isAboutTimer = (id: NodeId): boolean =>
+    reasons.competing.includes(id) ||
+    (subject.hasCountdowns && nodeView === null && findServer(world, id)?.status === 'up');
+  const hasCountdown = ([id, box]: readonly [NodeId, LabelBox]): boolean =>
+    !hasNote(id) && !omitted.includes(id) && (layOutCaption(box, em).hasStatus || isAboutTimer(id));
+  // In a caption of one line, the number takes the place of the role.
+  const hasRole = ([id, box]: readonly [NodeId, LabelBox]): boolean =>
+    captionDetailOf(id) !== 'time' &&
+    (layOutCaption(box, em).hasStatus || !hasCountdown([id, box]));
   return {
     notes: labels.filter((label) => 'className' in label),
     clients,
     clientBoxes: Object.fromEntries(boxesOf('client')),
-    captions: Object.fromEntries(
-      boxesOf('caption').filter(([id]) => captionDetailOf(id) !== 'time'),
+    captions: Object.fromEntries(boxesOf('caption').filter(hasRole)),
+    countdownCaptions: useDeepEqualValue(
+      Object.fromEntries(boxesOf('caption').filter(hasCountdown)),
     ),
-    countdownCaptions: useDeepEqualValue(Object.fromEntries(withCountdown)),
     texts: useDeepEqualValue([
       ...labels.map(({ box }) => box),
       ...(tabs?.width ? [{ x: 0, y: 0, ...tabs }] : []),

@@ -8,7 +8,7 @@ import { isSameMessage, type StageMessage } from './messages-in-flight.js';
 const [REFUSAL, CONTENT, NEWS, ROUTINE, UNHEARD] = [0, 1, 2, 3, 4];
 
 /** How many messages are tried for the label. Placement is too slow to try them all in heavy traffic. */
-const MAX_CANDIDATES = 4;
+export const MAX_CANDIDATES = 4;
 
 /**
  * Lists the messages that compete for one label, best first: those of the subject, or else the most notable. Later

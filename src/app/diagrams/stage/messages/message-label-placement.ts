@@ -9,6 +9,7 @@ import {
   SEPARATION_EM,
   gapBetween,
   gapToObstacles,
+  movableBoxOf,
   pushApart,
   pushOffObstacles,
   type MovableBox,
@@ -45,6 +46,9 @@ const PUSH_FADE_EM = { byMessages: [0.6, 0.9], byObstacles: [2.8, 3.4] } as cons
  * because the label's box is larger than its text.
  */
 const OVERLAP_FADE_EM = [0.03, 0.15] as const;
+
+/** A label fades out while it gets this much nearer to a server's label than to its message. */
+const TEXT_LEAD_FADE_EM = [0.01, 0.2] as const;
 
 const ROUNDS = 4;
 /**
@@ -143,7 +147,9 @@ export function placeLabel(
     gapToObstacles(box, obstacles, outerRadius),
     ...boxes.map((other) => gapBetween(box, other)),
   );
+  const gapToTexts = Math.min(...stage.texts.map((one) => gapBetween(box, movableBoxOf(one))));
   const opacity = Math.min(
+    fadeOut((gapBetween(box, own) - gapToTexts) / em, TEXT_LEAD_FADE_EM),
     fadeOut(gapBetween(box, own) / em, DISTANCE_FADE_EM),
     fadeOut(byMessages, PUSH_FADE_EM.byMessages),
     fadeOut(byObstacles, PUSH_FADE_EM.byObstacles),

@@ -13,7 +13,7 @@ import { drawnScaleOf, isSameMessage, type StageMessage } from './messages-in-fl
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
-import { rankMessagesToLabel } from './message-label-choice.js';
+import { MAX_CANDIDATES, rankMessagesToLabel } from './message-label-choice.js';
 import { drawLabel, drawStillLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
   chooseLabel,
@@ -142,8 +142,13 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
     const causes = placed.filter(({ message }) => message.part === 'cause');
-    const main = step && findStepTriggerMessage(step)?.exchange;
-    const cause = causes.find(({ message }) => main && isSameMessage(message.exchange, main));
+    // The main cause comes first. Another message of its round can carry the label if it says the same.
+    const causeTexts = (step === null ? [] : [step, ...(step.others ?? [])]).flatMap((event) => {
+      const exchange = findStepTriggerMessage(event)?.exchange;
+      const cause = exchange && causes.find((one) => isSameMessage(one.message.exchange, exchange));
+      return cause ? { ...cause, text: formatCauseLabel(event, words, vocabulary) } : [];
+    });
+    const mainText = step && formatCauseLabel(step, words, vocabulary);
     const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
     // The number of a cause reaches up to 1 em beyond its server's ring.
     const outerRadius = Math.max(
@@ -152,7 +157,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     );
     const labels = placeStillLabels(
       [
-        cause && step ? [{ ...cause, text: formatCauseLabel(step, words, vocabulary) }] : [],
+        causeTexts.filter(({ text }) => text === mainText).slice(0, MAX_CANDIDATES),
         labelTextsOf(effects, world, view),
       ],
       placed,
@@ -160,6 +165,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     );
     // The trails of several candidates' messages would cover the whole cluster.
     const hasTrails = causes.length < world.servers.length;
+    trails.classList.toggle('crowded', !hasTrails);
     stillErasers = [
       ...causes.map((one) =>
         drawCauseHighlight(groupsOf(one.message).trail, one, geometry.em, hasTrails),

@@ -9,6 +9,7 @@ import {
   SEPARATION_EM,
   gapBetween,
   gapToObstacles,
+  movableBoxOf,
   type MovableBox,
   type StageObstacles,
 } from './message-separation.js';
@@ -39,7 +40,7 @@ const AMPLE_LEAD = 1;
 const TRAIL_HALF_WIDTH = 0.45;
 
 /** The cost per em of each flaw in a label's position. An em of distance from the message costs 1. */
-const COST = { covering: 200, onTrail: 3, nearerToOther: 30, offCentre: 0.2 };
+const COST = { covering: 200, onTrail: 3, nearerToOther: 30, nearerToText: 100, offCentre: 0.2 };
 const SECOND_LINE_COST = 1;
 
 /**
@@ -52,11 +53,14 @@ export function placeStillLabels(
   stage: StageObstacles,
 ): readonly StillLabel[] {
   const obstacles = withTimeoutRays(stage, placed);
+  const texts = stage.texts.map(movableBoxOf);
   const labels: StillLabel[] = [];
   for (const alternatives of groups) {
     const taken = labels.map(({ box }) => box);
     for (const alternative of alternatives) {
-      const label = findBestPlace(alternative, placed, taken, obstacles);
+      // Equal messages share one label.
+      if (labels.some(({ text }) => text === alternative.text)) break;
+      const label = findBestPlace(alternative, placed, taken, obstacles, texts);
       if (label === null) continue;
       labels.push(label);
       break;
@@ -71,6 +75,7 @@ function findBestPlace(
   placed: readonly PlacedStageMessage[],
   taken: readonly MovableBox[],
   obstacles: StageObstacles,
+  texts: readonly MovableBox[],
 ): StillLabel | null {
   const { em, outerRadius } = obstacles.geometry;
   const own = placed.find((one) => one.message === message) as PlacedStageMessage;
@@ -101,6 +106,8 @@ function findBestPlace(
       gapTo(rivals, box) - distanceOf(box),
     );
   };
+  /** How much nearer a label is to its message than to a server's label, as whose next line it would be read. */
+  const leadOverTextsOf = (box: MovableBox): number => gapTo(texts, box) - distanceOf(box);
   const costs: readonly PositionCost[] = [
     (box) =>
       distanceOf(box) +
@@ -111,6 +118,7 @@ function findBestPlace(
         COST.nearerToOther * Math.max(0, SEPARATION_EM - lead) + Math.max(0, AMPLE_LEAD - lead)
       );
     },
+    (box) => COST.nearerToText * Math.max(0, SEPARATION_EM - leadOverTextsOf(box)),
     (box) => COST.covering * Math.max(0, SEPARATION_EM - clearanceOf(box)),
     (box) => COST.onTrail * sum(trail, (piece) => Number(gapBetween(box, piece) < 0)),
   ];
@@ -123,6 +131,7 @@ function findBestPlace(
   });
   const { lines, box } = forms.reduce((best, form) => (form.cost < best.cost ? form : best));
   const gap = distanceOf(box);
+  if (leadOverTextsOf(box) <= 0) return null;
   // Only the cause of a step keeps its label on a stage that is too crowded for an unambiguous position.
   if (leadOf(box) < 0 && message.part !== 'cause') return null;
   const isAdjacent = gap <= MAX_UNJOINED_GAP;

@@ -136,6 +136,8 @@ export async function openOffscreenPage(
       else if (options.subject === 'space-time') choosePartOfSpaceTime(raftarium, copy, root);
       do await waitUntilDrawn();
       while (frameDocument.querySelector('.stage:empty, [aria-busy="true"]') !== null);
+      // Another moment can divide the picture differently.
+      if (clipFrame === undefined) await waitUntilSettled(frameDocument.body);
       shrinkSheetToFit(root);
       for (const draw of drawCallbacks) draw(copy.playhead());
       // Let React render first, because the log rows change when a highlight animation ends.

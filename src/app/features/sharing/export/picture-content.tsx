@@ -49,6 +49,14 @@ export function PictureContent({
   const shows = (view: PictureView) =>
     pictureView === view || (pictureView === 'all' && !isTextAlone && isOnPage(view));
   const servers = useAppState(({ moment }) => moment.world.servers.length);
+  // A clip keeps one layout, because the logs can fill while it plays.
+  const hasEmptyLogs = useAppState(
+    (state) =>
+      !state.playing &&
+      state.logView === 'logs' &&
+      currentLessonStep(state)?.figure === undefined &&
+      state.moment.world.servers.every(({ node }) => node.log.length === 0),
+  );
   const comparison = useAppState((state) => state.comparison);
   if (useAppState(({ sheet }) => sheet === 'logs'))
     return (
@@ -71,6 +79,7 @@ export function PictureContent({
       data-picture
       className={`composition of-${pictureView} ${note === '' ? '' : 'noted'}`}
       data-text-alone={isTextAlone || undefined}
+      data-empty-logs={hasEmptyLogs || undefined}
       data-unexplained={hiddenParts}
       style={{ '--nodes': servers }}
     >

@@ -16,6 +16,7 @@ import {
   pointOnLane,
 } from '../../../../../src/app/diagrams/stage/messages/message-lanes.js';
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
+import { findCompetingTimers } from '../../../../../src/app/diagrams/stage/timer-display.js';
 import {
   firstMomentOfWorld,
   momentFromNextWorld,
@@ -248,6 +249,78 @@ describe.each([
     const world = worldAfter(4, slowLink('S1', 'S2'), slowLink('S1', 'S3'), slowLink('S2', 'S4'));
     const labels = placedLabelsOf(world, geometryOf(4, LAPTOP), {}, words);
     expect(labels.filter(({ kind }) => kind === 'link')).toHaveLength(3);
+  });
+});
+
+const ELECTION_STAGES: Record<string, typeof LAPTOP> = {
+  LAPTOP,
+  PROJECTOR,
+  PHONE,
+  PHONE_IN_LESSON,
+  LARGE_SCREEN: { width: 985, height: 690, em: 17, hasTabs: true },
+  PHONE_ON_ITS_SIDE: { width: 430, height: 170, em: 14, hasTabs: false },
+  EMBED: { width: 358, height: 262, em: 14, hasTabs: true },
+  SAVED_PICTURE: { width: 960, height: 890, em: 37, hasTabs: false },
+};
+
+/** Seven servers leave no room for the top server's labels in a lesson on a phone. */
+const ELECTION_CASES = cross([3, 5, 7], Object.keys(ELECTION_STAGES)).filter(
+  ([nodes, name]) => nodes < 7 || name !== 'PHONE_IN_LESSON',
+);
+
+describe.each(ELECTION_CASES)('In an election among %i servers on %s', (nodes, name) => {
+  const [ids, stage] = [idsOf(nodes), ELECTION_STAGES[name]!];
+  const forEachElection = (
+    check: (labels: readonly Label[], candidates: string[], geometry: StageGeometry) => void,
+  ) => {
+    const geometry = geometryOf(nodes, stage);
+    for (const candidates of [
+      ids,
+      ...fc.sample(fc.subarray(ids, { minLength: 1 }), { seed: SEED, numRuns: 4 }),
+    ]) {
+      const world = worldAfter(
+        nodes,
+        ...candidates.map((node): SimulationCommand => ({ do: 'time-out', node })),
+      );
+      const competing = findCompetingTimers(world);
+      check(placedLabelsOf(world, geometry, { competing }), candidates, geometry);
+    }
+  };
+
+  it('every candidate has its ballots, and every server its countdown', () => {
+    // Among seven servers on a small stage, a candidate's ballots can take the place of its caption.
+    const isCrowded = nodes > 5 && /^(PHONE|PROJECTOR)/.test(name);
+    forEachElection((labels, candidates) => {
+      const captioned = isCrowded ? ids.filter((id) => !candidates.includes(id)) : ids;
+      expect(labels.map(nameOf)).toEqual(
+        expect.arrayContaining([
+          ...captioned.map((id) => `caption ${id}`),
+          ...candidates.map((id) => `tally ${id}`),
+        ]),
+      );
+    });
+  });
+
+  it('all captions have one size of at most two lines, and all rows of ballots one shape', () => {
+    forEachElection((labels) => {
+      const boxes = labels.filter(({ kind }) => kind === 'caption').map(({ box }) => box);
+      expect(new Set(boxes.map(({ width, height }) => `${width} ${height}`)).size).toBeLessThan(2);
+      expect(boxes.flatMap((box) => layOutCaption(box, stage.em).secondLineY ?? [])).toEqual([]);
+      const rows = labels.filter(({ kind }) => kind === 'tally').map(({ forms }) => forms[0]!);
+      expect(new Set(rows.map(({ width, height }) => `${width} ${height}`)).size).toBe(1);
+    });
+  });
+
+  it('no label touches another or the edge of the stage', () => {
+    forEachElection((labels, _, geometry) => {
+      expect(findBrokenRules(labels, geometry)).toEqual([]);
+      for (const { box } of labels) {
+        const margin = Math.min(box.y, stage.height - box.y - box.height);
+        expect(margin).toBeGreaterThan(0.2 * stage.em);
+        const touching = labels.filter((other) => boxesCollide(box, other.box, 1));
+        expect(touching).toHaveLength(1);
+      }
+    });
   });
 });
 

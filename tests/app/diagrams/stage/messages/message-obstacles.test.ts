@@ -37,3 +37,17 @@ it('The label of a vote request keeps clear of the candidate’s rays', () => {
   const rays = movableBoxOf(timeoutRaysBoxOf(geometry.spots[1]!, geometry));
   expect(gapBetween(label!.box, rays)).toBeGreaterThanOrEqual(0);
 });
+
+it('Equal messages share one label', () => {
+  const messages = voteRequestsOf('S2');
+  const obstacles = { geometry, texts: [] };
+  const placed = placeMessages(messages, () => 0.5, obstacles);
+  const labelsOf = (...texts: string[]) =>
+    placeStillLabels(
+      messages.map((message, i) => [{ message, text: texts[i]! }]),
+      placed,
+      obstacles,
+    );
+  expect(labelsOf('yes', 'no')).toHaveLength(2);
+  expect(labelsOf('yes', 'yes')).toHaveLength(1);
+});
