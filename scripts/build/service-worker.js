@@ -9,6 +9,8 @@ const cacheName = `${scope} VERSION`;
 const hashes = HASHES;
 const files = Object.keys(hashes);
 const pages = PAGES;
+/** The key under which a cache keeps the pages of the newest release. No such file exists. */
+const pageListKey = `${scope}pages.json`;
 
 addEventListener('install', (event) => {
   event.waitUntil(storeFiles());
@@ -36,6 +38,7 @@ async function storeFiles() {
   for (const name of [cacheName, ...(await otherCacheNames())]) {
     const target = await caches.open(name);
     await target.put(scope, page.clone());
+    await target.put(pageListKey, Response.json(pages));
   }
 }
 
@@ -77,12 +80,19 @@ addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   if (request.mode !== 'navigate') event.respondWith(fetchAsset(request));
   else if (isOwnPage(request.url)) event.respondWith(fetchPage(request));
+  else if (registration.waiting !== null) event.respondWith(fetchPageOfNextRelease(request));
 });
 
+/** Answers for a page that only the waiting release has, such as a new lesson. Other addresses go to the network. */
+async function fetchPageOfNextRelease(request) {
+  const list = await caches.match(pageListKey, { cacheName });
+  return list && isOwnPage(request.url, await list.json()) ? fetchPage(request) : fetch(request);
+}
+
 /** Returns true for the address of one of Raftarium's pages. The folder may contain other pages too. */
-function isOwnPage(url) {
+function isOwnPage(url, known = pages) {
   const path = url.slice(scope.length).replace(/[?#].*/, '');
-  return [path, `${path}index.html`, `${path}/index.html`].some((file) => pages.includes(file));
+  return [path, `${path}index.html`, `${path}/index.html`].some((file) => known.includes(file));
 }
 
 /**

@@ -187,6 +187,16 @@ test.describe('After a new release', () => {
     await expectBuildToOpenOffline(context, 'second');
   });
 
+  test('a page that only the new release has opens offline under the old worker', async ({
+    page,
+    context,
+  }) => {
+    site.release('second');
+    site.addPage('scenario/new/index.html');
+    await installUpdate(page);
+    await expectBuildToOpenOffline(context, 'second', 'scenario/new/');
+  });
+
   test('the old page opens offline if only a part of the new one has arrived', async ({
     context,
   }) => {
@@ -205,12 +215,12 @@ test.describe('After a new release', () => {
     return installUpdate(page);
   }
 
-  async function expectBuildToOpenOffline(context: BrowserContext, build: string) {
+  async function expectBuildToOpenOffline(context: BrowserContext, build: string, path = '') {
     const { address } = site;
     await site.close();
     await context.setOffline(true);
     const tab = await context.newPage();
-    await tab.goto(address);
+    await tab.goto(address + path);
     await expect(tab.locator('[data-node]').first()).toBeVisible();
     await expect(entryScript(tab, build)).toHaveCount(1);
   }

@@ -63,6 +63,13 @@ export class ReleaseServer {
     ]);
   }
 
+  /** Lists one more page in this build's service worker. */
+  addPage(path: string): void {
+    const worker = String(this.#files.get('service-worker.js'));
+    const edited = worker.replace('const pages = [', `$&${JSON.stringify(path)},`);
+    this.#files = new Map(this.#files).set('service-worker.js', edited);
+  }
+
   /** As if the page of a later release had arrived before that release's service worker. */
   replacePage(name: string): void {
     this.#files = new Map(this.#files).set(
