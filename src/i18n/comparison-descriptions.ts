@@ -11,6 +11,8 @@ export interface ScenarioDescription {
   readonly watch: string;
   /** A note on how etcd or hashicorp/raft differ from what the run shows. */
   readonly products?: string;
+  /** Phrases that the search should find, separated by commas. They are not displayed. */
+  readonly keywords?: string;
 }
 
 /** The texts for one of a comparison's two runs: its short name, its result as a headline, and the reason. */

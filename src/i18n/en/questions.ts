@@ -243,7 +243,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     answer:
       'A server that forgot its term or vote could vote twice in one term, and one that forgot its log could lose an entry that the leader had counted. So it saves them before it replies; a leader may send an entry while still saving it, but counts its own copy only afterwards.',
     keywords:
-      'persistent state, which state to persist before replying, log in memory, when to write to disk, reply before the entry is on disk, unstable log',
+      'persistent state, which state to persist before replying, log in memory, when to write to disk, reply before the entry is on disk, unstable log, restarted server votes twice, remember its vote after a restart or crash, vote again after a reboot',
   },
   restart: {
     question: 'Why is commitIndex not saved, and does a restart run requests twice?',

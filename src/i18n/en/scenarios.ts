@@ -306,6 +306,8 @@ export const enScenarios = {
     'two-votes': {
       title: 'Two votes in one term',
       about: 'These servers save nothing to disk.',
+      keywords:
+        'restarted server votes twice, remember its vote after a restart, vote again after a crash',
       watch:
         'We will make S1, then S2, time out early. In between, S3 votes, crashes and restarts. What if it forgets its vote?',
     },

@@ -210,7 +210,7 @@ export const zhQuestions: QuestionWords = {
       question: '为什么 currentTerm、votedFor 和日志必须写入磁盘？',
       answer:
         '服务器如果忘了任期或投票，就可能在一个任期内投两次票；如果忘了日志，就可能丢掉领导者已经计为副本的条目。所以它先保存、后应答；领导者可以边保存边发送条目，但保存完才能计入自己的副本。',
-      keywords: '哪些状态需要持久化',
+      keywords: '哪些状态需要持久化, 重启后再投一次票, 服务器重启后会投两次票, 重启后还记得投过票',
     },
     restart: {
       question: '为什么 commitIndex 不用保存？重启后请求会执行两次吗？',

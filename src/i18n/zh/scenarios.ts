@@ -264,6 +264,7 @@ export const zhScenarios: ScenarioWords = {
     'two-votes': {
       title: '一个任期投两次票',
       about: '这些服务器什么都不写入磁盘。',
+      keywords: '服务器重启后会投两次票, 重启后还记得投过票',
       watch:
         '我们会让 S1、S2 先后提前超时。其间 S3 会投票、宕机、再重启。它忘了自己投过票，要紧吗？',
     },

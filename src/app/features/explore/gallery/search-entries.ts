@@ -1,3 +1,4 @@
+import type { ScenarioDescription } from '../../../../i18n/comparison-descriptions.js';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
 import { CAPABILITY_NAMES } from '../../../../core/raft/capabilities.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
@@ -88,8 +89,13 @@ function scenarioEntries(scenario: NonChallengeScenarioName): readonly SearchEnt
     runDescription,
     place: { scenario, stop: 0 },
     textsIn(language) {
-      const { title, about, watch } = descriptionIn(language);
-      return { title, text: about, details: joinIn(language, [watch, end?.title, end?.why]) };
+      const { title, about, watch, keywords = '' }: ScenarioDescription = descriptionIn(language);
+      return {
+        title,
+        text: about,
+        keywords,
+        details: joinIn(language, [watch, end?.title, end?.why]),
+      };
     },
   };
   const stopEntries = [...stops, ...(end === undefined ? [] : [end])].map(

@@ -54,6 +54,19 @@ const COMMON = [
 ] as const;
 
 describe('The search', () => {
+  it.each([
+    'can a restarted server vote twice?',
+    'does a server remember its vote after a restart?',
+    'can a node vote again after a crash',
+    '服务器重启后会投两次票吗',
+    '重启后还记得投过票吗',
+  ])('finds why votes are on disk, and its scenario, for “%s”', (query) => {
+    expect(runDescriptions(query, 2)).toEqual([
+      'question/persist',
+      expect.stringMatching(/two-votes(?!-)/),
+    ]);
+  });
+
   it.each(COMMON)(
     'answers “%s” first, and finds it by “%s”',
     { tags: 'slow' },
