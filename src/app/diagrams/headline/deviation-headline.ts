@@ -79,6 +79,9 @@ function occasionPhrases(deviation: DeviationFact, facts: readonly Fact[]): read
   const commit = facts.find((fact) => fact.kind === 'committed');
   if (commit && does === 'count-copies')
     return factHeadlinePhrases({ ...deviation, actual: { does: 'commit', index: commit.to } });
+  // A leader checks the commit rule for every new entry, but the entry is the news.
+  const write = facts.find((fact) => fact.kind === 'entry-stored');
+  if (write && !commit && does !== 'store') return briefPhrases(write, factHeadlinePhrases(write));
   const main = representativeFact(facts.filter((fact) => fact !== deviation)) ?? deviation;
   const isSame = main === deviation || (does === 'delete' && main.kind === 'entries-deleted');
   return SIDE_EFFECTS.has(does) && !isSame ? briefPhrases(main, factHeadlinePhrases(main)) : [];
