@@ -202,7 +202,8 @@ export const zh: Words = {
     at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
     broken: (what, why) => `${what}。${why}`,
     several: (title, others) => `${title}，${others.join('、')} 也一样`,
-    changes: (node, clauses) => `${node} ${clauses.join('，').replace(/，(?=[^，]*$)/, '，并')}`,
+    changes: (node, clauses) =>
+      `${node} ${clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `并${clause}` : clause)).join('，')}`,
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
     showCauses: '查看原因',
