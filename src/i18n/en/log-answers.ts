@@ -130,6 +130,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '“{written}” comes after the entries. Put a role or a current term before the colon, as in “S1 (leader, term 4): 1 1 2”.',
   'other-columns':
     'The columns of “{written}” were not understood. Give each server a row with only its name and terms, as in “S1: 1 1 2”. Add current terms as “currentTerm: 4”.',
+  'left-over':
+    'The cell “{written}” is not a name, an entry, a role or a current term, and it could change the answers. Remove it, or write it as “leader”, “crashed” or a number under Role or Term.',
   'no-name':
     'It is not clear which server “{written}” belongs to. Start every log with a name and a colon, as in “S1: 1 1 2”.',
   'bad-name':
@@ -157,9 +159,12 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'crashed-as-log': '“{written}” was read as a log. If it lists servers, put S before each number.',
   'first-column-as-names': 'The first number of each row was read as the server’s number.',
   'first-column-as-terms':
-    'The first number of each row was read as a term. If it belongs to the name, put a colon after it.',
+    'The first number of each row was read as a term. If it belongs to the name, put a colon after it. Give current terms as “currentTerm: 4”.',
+  'number-beside-list':
+    'In “{written}”, the number outside the brackets was read as an entry. If it is a name, put a colon after it. Give current terms as “currentTerm: 4”.',
   'named-by-order': 'S1 was taken to be the first log, S2 the second, and so on.',
-  'pairs-as-logs': 'Each pair of numbers was read as a log with two entries.',
+  'pairs-as-logs':
+    'Each pair of numbers was read as a log with two entries, and not as a last term and index.',
   'outer-empty-log': 'A separator at the start or end of a line was read as adding an empty log.',
   'margin-skipped':
     'The dashes or empty cells before the logs were skipped, so each log starts at entry 1.',
@@ -167,8 +172,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'Your indexes start at {first}, but the answers count from 1: your entry {first} is entry 1 here, and any earlier entries are left out.',
   'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
-  'columns-skipped':
-    'Only the names and the logs were read. These columns were left out: {columns}.',
+  'columns-skipped': 'These columns were left out: {columns}.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',

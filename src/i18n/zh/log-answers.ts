@@ -118,6 +118,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '“{written}”写在了条目之后。角色和当前任期请写在冒号之前，例如“S1 (领导者, 任期 4): 1 1 2”。',
   'other-columns':
     '无法理解“{written}”的各列。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。当前任期请另写作“currentTerm: 4”。',
+  'left-over':
+    '单元格“{written}”不是名称、条目、角色或当前任期，却可能影响答案。请删去它，或在“角色”“任期”列中写成“领导者”“宕机”或数字。',
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',
   'bad-name':
     '请给每台服务器起不同的名称，最多 {maxNameLength} 个字符，例如用“S1”代替“{written}”。',
@@ -141,16 +143,19 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'header-kept': '“{written}”按日志读取。如果它是索引，请在行首加上“index:”。',
   'crashed-as-log': '“{written}”按日志读取。如果它列出的是服务器，请在每个数字前加上 S。',
   'first-column-as-names': '每行的第一个数字按服务器编号读取。',
-  'first-column-as-terms': '每行的第一个数字按任期读取。如果它是名称的一部分，请在它后面加上冒号。',
+  'first-column-as-terms':
+    '每行的第一个数字按任期读取。如果它是名称的一部分，请在它后面加上冒号。当前任期请另写作“currentTerm: 4”。',
+  'number-beside-list':
+    '“{written}”中括号外的数字按条目读取。如果它是名称，请在它后面加上冒号。当前任期请另写作“currentTerm: 4”。',
   'named-by-order': '这里把第一份日志当作 S1，第二份当作 S2，依此类推。',
-  'pairs-as-logs': '每对数字按一份含两个条目的日志读取。',
+  'pairs-as-logs': '每对数字按一份含两个条目的日志读取，而不是最后的任期和索引。',
   'outer-empty-log': '行首或行尾的分隔符之外按一份空日志读取。',
   'margin-skipped': '已跳过日志前的横线或空单元格，每份日志都从条目 1 开始。',
   'indexes-shifted':
     '你的索引从 {first} 开始，而答案从 1 开始计数：你的条目 {first} 在这里是条目 1，更早的条目不予考虑。',
   'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
-  'columns-skipped': '只读取了名称和日志。这些列已略去：{columns}。',
+  'columns-skipped': '这些列已略去：{columns}。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',

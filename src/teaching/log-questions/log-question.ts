@@ -211,6 +211,7 @@ export interface LogInputProblem {
     | 'several-lists'
     | 'after-terms'
     | 'other-columns'
+    | 'left-over'
     | 'no-name'
     | 'bad-name'
     | 'given-twice'
@@ -238,6 +239,8 @@ export type LogParseNote =
   | { readonly kind: 'header-skipped' }
   /** A row 1 2 3 … was read as a log. */
   | { readonly kind: 'header-kept'; readonly text: string }
+  /** In a row such as `3 [1, 2]`, the number outside the brackets was read as an entry. */
+  | { readonly kind: 'number-beside-list'; readonly text: string }
   /** A row such as `crashed: 2 3` was read as a log, although it could list servers. */
   | { readonly kind: 'crashed-as-log'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
@@ -250,7 +253,7 @@ export type LogParseNote =
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
-  /** A table's columns other than the names and the logs. */
+  /** A table's columns that cannot change an answer. */
   | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }

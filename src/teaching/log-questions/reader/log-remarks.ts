@@ -65,7 +65,7 @@ export const MARKED_REMARK = new RegExp(
   'iu',
 );
 const BRACKETED_REMARK = new RegExp(
-  String.raw`${AFTER_ENTRY}(?:[\s,]+|(?=\p{Ps}\p{Script=Han}))\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`,
+  String.raw`${AFTER_ENTRY}[\s,]*\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`,
   'iu',
 );
 /** Words that may stand for entries: numbers, placeholders and Raft's own kinds of entry. */

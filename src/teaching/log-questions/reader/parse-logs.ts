@@ -3,13 +3,15 @@
  * 1. Choose a format and split the text into rows (log-formats.ts).
  * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
  * 3. Parse the logs as one table, with their names and settings.
- * If that fails, the text is read again without the remarks after its logs, with pairs as entries (log-pairs.ts),
+ * Before that, a table with named columns (log-columns.ts) and a row for several servers (log-shared-rows.ts) are
+ * rewritten as one labelled log for each server.
+ * If the three steps fail, the text is read again without the remarks after its logs, with pairs as entries (log-pairs.ts),
  * with named entries (log-named-entries.ts), or as a block for each server (log-blocks.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
 import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
-import { withLogColumnAlone } from './log-column.js';
+import { rewriteTableWithLogColumn } from './log-columns.js';
 import { withoutCommentMarks } from './log-comments.js';
 import { givesOnlyCommitIndex } from './log-commit-index.js';
 import {
@@ -18,6 +20,7 @@ import {
   readLogs,
   withBareCommandsMarked,
 } from './log-entries.js';
+import { notesForDoubtfulNumbers } from './log-doubtful-numbers.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
 import { checkGuessedLeader } from './log-guessed-leader.js';
@@ -31,7 +34,6 @@ import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './
 import { findPointerLines } from './log-pointers.js';
 import {
   LOG_QUESTION_LIMITS,
-  type LogInputProblem,
   type LogParseNote,
   type LogQuestion,
   type ParsedLogs,
@@ -41,6 +43,7 @@ import { notesForLabel } from './log-roles.js';
 import { classifyRows } from './log-row-kinds.js';
 import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
 import { findGuessedLeader, readSettings, settingNotes } from './log-settings.js';
+import { withSharedRowsRepeated } from './log-shared-rows.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { serverName } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
@@ -49,7 +52,8 @@ const { minServers } = LOG_QUESTION_LIMITS;
 const MAX_TEXT_LENGTH = 4000;
 /** Rows are compared with each other, so their number is limited too. */
 const MAX_ROWS = 200;
-const QUOTES_ONE_PART = /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader/;
+const QUOTES_ONE_PART =
+  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|left-over/;
 
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
@@ -93,7 +97,15 @@ function readTextOrComment(text: string): ParsedLogs {
 }
 
 function readText(text: string): ParsedLogs {
-  const lines = withRoleLinesJoined(linesOf(text));
+  const table = orProblem(() => rewriteTableWithLogColumn(text));
+  if (table === null) return readLines(linesOf(text), text);
+  if ('problem' in table) return table;
+  const parsed = readLines(table.lines, text);
+  return 'problem' in parsed ? parsed : { ...parsed, notes: [...table.notes, ...parsed.notes] };
+}
+
+function readLines(written: readonly Line[], text: string): ParsedLogs {
+  const lines = withRoleLinesJoined(withSharedRowsRepeated(written));
   const parsed = withoutSkippedEntries(readWithoutPointers(lines), lines);
   if ('question' in parsed && parsed.question.logs.some((log) => log.length > 0)) return parsed;
   // If all logs are empty, rows of named entries may have been skipped as titles.
@@ -104,24 +116,8 @@ function readText(text: string): ParsedLogs {
     return named ?? { problem: { kind: 'entries-as-objects', line, text: entry } };
   }
   if ('problem' in parsed)
-    return (
-      readLogColumn(lines, parsed.problem) ??
-      readWithVariablesAsNames(text) ??
-      named ??
-      orAsBlocks(parsed, lines)
-    );
+    return readWithVariablesAsNames(text) ?? named ?? orAsBlocks(parsed, lines);
   return named !== null && 'question' in named ? named : parsed;
-}
-
-/** Reads only the column of logs, if a table was refused because of its other columns. */
-function readLogColumn(
-  lines: readonly Line[],
-  { kind, line = 0 }: LogInputProblem,
-): ParsedLogs | null {
-  const table = kind === 'other-columns' ? withLogColumnAlone(lines, line) : null;
-  if (table === null) return null;
-  const parsed = readWithoutPointers(table.lines);
-  return 'problem' in parsed ? parsed : { ...parsed, notes: [table.note, ...parsed.notes] };
 }
 
 /** Replaces a refusal by reading a block of rows for each server, if the text has blocks. */
@@ -265,6 +261,7 @@ function readQuestion(
     ...(tableNotes.length === 0 && mayBeIndexes(written.logs)
       ? [{ kind: 'numbers-as-terms' } as const]
       : []),
+    ...(paired === null ? notesForDoubtfulNumbers(written.logs) : []),
     ...nameNotes,
     ...settingNotes(table),
   ];

@@ -66,7 +66,10 @@ describe('Entries with a second number', () => {
       '2 3 | 2 | -; term-second; indexes-shifted',
     ],
     ['Format: term.index\nS1: 2.1 3.2\nS2: 2.1\nS3: -', '2 3 | 2 | -; term-first'],
-    ['Same index, term\nS1: [1, 2]\nS2: [1, 1]\nS3: -', '1 2 | 1 1 | -; line-skipped'],
+    [
+      'Same index, term\nS1: [1, 2]\nS2: [1, 1]\nS3: -',
+      '1 2 | 1 1 | -; line-skipped; pairs-as-logs',
+    ],
     ['(term, value)\nS1: (1,7) (1,4)\nS2: (1,7)\nS3: -', '1 1 | 1 | -; term-first'],
     [
       'Leader: (1,1) (2,1) <- longest\nF1: (1,1)\nF2: -',

@@ -25,10 +25,7 @@ describe('A heading that names columns', () => {
       '| Server | Log | Last index |\n|---|---|---|\n| S1 | 1, 1, 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | | 0 |',
       ['Last index'],
     ],
-    [
-      'Server\tcurrentTerm\tLog\tVote\nS1\t4\t1 1 2\tS1\nS2\t4\t1\tS1\nS3\t4\t\tS1',
-      ['currentTerm', 'Vote'],
-    ],
+    ['Server\tcurrentTerm\tLog\tVote\nS1\t4\t1 1 2\tS1\nS2\t4\t1\tS1\nS3\t4\t\tS1', ['Vote']],
     ['Server;Log;Last index\nS1;1,1,2;3\nS2;1;1\nS3;;0', ['Last index']],
     ['Server,Log,Last index\nS1,1 1 2,3\nS2,1,1\nS3,,0', ['Last index']],
     ['| 服务器 | 日志 | 长度 |\n| S1 | 1 1 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | - | 0 |', ['长度']],

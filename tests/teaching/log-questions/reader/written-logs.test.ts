@@ -74,7 +74,7 @@ it.each([
   'S2: 1 [1:mov]',
   'S2: 1 ✗ 2',
   'S2: 1 <- slow S4: 1 1',
-  'Ann: 1(add)',
+  'Ann: 1(add) 1',
   '(follower)',
   '⋮',
   'S2: 1 ✓ then 2',

@@ -141,6 +141,7 @@ const UNSKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
   'text-too-long',
   // A heading gives the numbers below it their meaning.
   'other-columns',
+  'left-over',
   'pair-order',
   'no-terms',
   'terms-missing',
