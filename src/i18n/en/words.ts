@@ -123,7 +123,6 @@ export const en = {
     unloggedOutcome: 'no winner recorded',
     neverSeen: 'never connected',
     nobody: 'none',
-    events: { frozen: 'frozen' },
     tally: {
       votes: (count: number, of: number) => `${count} of ${of} ${of === 1 ? 'vote' : 'votes'}`,
       counted: (count: number, of: number) => `${count} of ${of} counted`,

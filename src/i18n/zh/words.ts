@@ -120,7 +120,6 @@ export const zh: Words = {
     unloggedOutcome: '没有当选记录',
     neverSeen: '从未连上',
     nobody: '无',
-    events: { frozen: '已冻结' },
     tally: {
       votes: (count, of) => `${count}/${of} 票`,
       counted: (count, of) => `自计 ${count}/${of} 票`,

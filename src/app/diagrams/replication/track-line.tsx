@@ -115,7 +115,7 @@ function describeStatus(
   { id, status }: RaftServer,
   { stage, language }: Words,
 ): string | null {
-  if (status === 'paused') return stage.events.frozen;
+  if (status === 'paused') return stage.frozen;
   if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
   const role = membershipRoleOf(displayedConfiguration(world), id);
   return role === 'voter' ? null : votesAndLogAnnotationsWords[language].parts[role];
