@@ -11,13 +11,13 @@ const NUMBER_BESIDE_LIST = new RegExp(
 );
 const ONE_LIST = new RegExp(String.raw`^[\s,]*${LIST}[\s,]*$`, 'u');
 
-/** True if the first numbers of unnamed rows are 1, 2, 3 and so on. */
-const countsRows = (logs: readonly WrittenLog[]): boolean =>
+/** True if the first numbers of unnamed rows count up from `first`. */
+const countsRows = (logs: readonly WrittenLog[], first: number): boolean =>
   logs.length > 1 &&
   logs.some(({ row }) => wordsOf(row).length > 1) &&
   logs.every(
     ({ row, terms, commands }, i) =>
-      row.label === '' && commands.length === 0 && terms[0] === i + 1,
+      row.label === '' && commands.length === 0 && terms[0] === i + first,
   );
 
 /** True if every row starts with its highest number, as it would with a current term, and some row then falls. */
@@ -35,5 +35,7 @@ export function notesForDoubtfulNumbers(logs: readonly WrittenLog[]): readonly L
     plain.every(({ row, terms }) => terms.length === 2 && ONE_LIST.test(row.body))
   )
     return [{ kind: 'pairs-as-logs' }];
-  return countsRows(logs) || startsWithHighest(logs) ? [{ kind: 'first-column-as-terms' }] : [];
+  // A first row that counts 1, 2, 3 may have been taken for a row of indexes.
+  const isNumbered = countsRows(logs, 1) || countsRows(logs, 2);
+  return isNumbered || startsWithHighest(logs) ? [{ kind: 'first-column-as-terms' }] : [];
 }

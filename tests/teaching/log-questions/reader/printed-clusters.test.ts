@@ -65,6 +65,7 @@ it.each([
 it.each([
   ['1 [2, 2]\n2 [2, 3]\n3 [2]', 'number-beside-list'],
   ['1 3 3\n2 3 3 4\n3 3 3 5', 'first-column-as-terms'],
+  ['2 3 3\n3 3 3 4\n4 3 3 5', 'first-column-as-terms'],
   ['S1: 3 1 2\nS2: 3 1 2 2\nS3: 2 1', 'first-column-as-terms'],
   ['S1: [1, 2] 3\nS2: [1, 2, 2] 3\nS3: [1] 2', 'number-beside-list'],
   ['S1: (2, 4)\nS2: (2, 3)\nS3: (1, 2)', 'pairs-as-logs'],
