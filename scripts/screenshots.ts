@@ -66,7 +66,7 @@ async function saveLesson(app: RaftariumPage): Promise<void> {
   const { page } = app;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await app.open('/lesson/30-minutes/');
-  const question = page.getByText('What would be lost');
+  const question = page.locator('.lesson-card').getByText('What would be lost').first();
   while (!(await question.isVisible())) {
     await page.keyboard.press('PageDown');
     await app.waitForFrame();
