@@ -37,7 +37,7 @@ const changesVariable: EventTest = (before, { world }) =>
   !areWorldsEqualIgnoringTimers(before, world) &&
   variableRowsOf(before, world).some(hasChangedCell);
 
-export const isViolation = ({ safety, world }: Moment): boolean =>
+const isViolation = ({ safety, world }: Moment): boolean =>
   safety.violations.at(-1)?.event === world.events;
 
 /** True if a moment's event is the arrival of a message that was delayed on purpose, and not by random faults. */

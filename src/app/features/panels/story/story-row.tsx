@@ -45,7 +45,7 @@ export const StoryItemRow = memo(function StoryItemRow({
   );
 });
 
-export function StoryItemText({ item }: { readonly item: RowItem }) {
+function StoryItemText({ item }: { readonly item: RowItem }) {
   const words = useLocalizedCatalog(storyWords);
   const { facts, playback } = useWords();
   const language = useAppState((state) => state.preferences.language);
