@@ -20,9 +20,12 @@ const countsRows = (logs: readonly WrittenLog[], first: number): boolean =>
       row.label === '' && commands.length === 0 && terms[0] === i + first,
   );
 
-/** True if every row starts with its highest number, as it would with a current term, and some row then falls. */
+/**
+ * True if every row starts with its highest number, as it would with a current term, and some row then falls. A row
+ * with one number is no evidence, so two longer rows are needed.
+ */
 const startsWithHighest = (logs: readonly WrittenLog[]): boolean =>
-  logs.length > 1 &&
+  logs.filter(({ terms }) => terms.length > 1).length > 1 &&
   logs.every(({ terms }) => terms[0] === Math.max(...terms)) &&
   logs.some(({ terms: [first = 0, second = first] }) => first > second);
 
