@@ -214,6 +214,10 @@ function duplicatedExchanges(before: Moment, { event, exchanges }: World): reado
     : before.duplicated.filter((id) => exchanges.some((exchange) => exchange.id === id));
 }
 
+/** True if the moment's event violated a safety property. */
+export const isAtViolation = ({ safety, world }: Moment): boolean =>
+  safety.violations.at(-1)?.event === world.events;
+
 /** True if the moment's event is about a message that was duplicated on purpose. */
 export function isAtDuplicatedMessage({ feed, world }: Moment): boolean {
   const last = feed.last();

@@ -6,6 +6,7 @@
 import { isRefusedVote } from '../../core/history/news.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
+import { isAtViolation } from '../../core/history/moment.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
@@ -138,8 +139,7 @@ export function hasLogChanged(id: NodeId, before: World, after: World): boolean 
 export const mainChangeOf = (changes: readonly SpanChange[]): SpanChange | undefined =>
   changes.toSorted((a, b) => a.rank - b.rank || a.nodes.length - b.nodes.length).at(-1);
 
-const isViolation = ({ moment }: RunEvent): boolean =>
-  moment.safety.violations.at(-1)?.event === moment.world.events;
+const isViolation = ({ moment }: RunEvent): boolean => isAtViolation(moment);
 
 /** True if an edited rule changed the event for the first time, or a bug crashed a server. */
 const isNewMisbehaviour = ({ moment, fact }: RunEvent): boolean =>

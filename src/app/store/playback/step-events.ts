@@ -2,7 +2,7 @@
 import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
-import { isAtDuplicatedMessage, type Moment } from '../../../core/history/moment.js';
+import { isAtDuplicatedMessage, isAtViolation, type Moment } from '../../../core/history/moment.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
@@ -37,9 +37,6 @@ const changesVariable: EventTest = (before, { world }) =>
   !areWorldsEqualIgnoringTimers(before, world) &&
   variableRowsOf(before, world).some(hasChangedCell);
 
-const isViolation = ({ safety, world }: Moment): boolean =>
-  safety.violations.at(-1)?.event === world.events;
-
 /** True if a moment's event is the arrival of a message that was delayed on purpose, and not by random faults. */
 function isAtDelayedMessage(moment: Moment): boolean {
   const { event } = moment.world;
@@ -62,7 +59,7 @@ export const isExceptionalEvent: EventTest = (before, moment) =>
   moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
   isAtDelayedMessage(moment) ||
-  isViolation(moment) ||
+  isAtViolation(moment) ||
   holdsBack(before, moment);
 
 export const settlesElection: EventTest = (before, moment) =>
