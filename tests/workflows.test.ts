@@ -21,11 +21,19 @@ const jobsWith = (pattern: RegExp) => jobs.filter(({ text }) => pattern.test(tex
 const namesOfJobsWith = (pattern: RegExp) => jobsWith(pattern).map(({ name }) => name);
 
 it.each([
-  ['lint', 'types-and-lint'],
-  ['test:unit', 'unit-test'],
-  ['test:browser', 'browser-test'],
-])('`npm run %s` runs only in the job %s', (script, job) => {
-  expect(namesOfJobsWith(new RegExp(`npm run ${script}`))).toEqual([`${job} in ci.yml`]);
+  ['lint', ['types-and-lint in ci.yml']],
+  ['test:unit', ['unit-test in ci.yml', 'unit-test in full-size.yml']],
+  ['test:browser', ['browser-test in ci.yml', 'browser-test in full-size.yml']],
+])('`npm run %s` runs only in the jobs %j', (script, names) => {
+  expect(namesOfJobsWith(new RegExp(`npm run ${script}`))).toEqual(names);
+});
+
+it('Only the scheduled workflow runs the tests at full size', () => {
+  expect(readFileSync('.github/workflows/full-size.yml', 'utf8')).toMatch(/^ {2}schedule:$/m);
+  expect(namesOfJobsWith(/SOAK: /)).toEqual([
+    'unit-test in full-size.yml',
+    'browser-test in full-size.yml',
+  ]);
 });
 
 it('The type check runs once in CI, and once before the page is published', () => {

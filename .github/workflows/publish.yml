@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 24
           cache: npm
       # The build takes preview pictures in a browser, and the runner has no Chinese font.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-wqy-microhei
