@@ -4,8 +4,10 @@
  */
 export function enablePrintAtScreenSize(): void {
   const style = new CSSStyleSheet();
-  document.adoptedStyleSheets.push(style);
   window.addEventListener('beforeprint', () => {
+    // While any sheet is adopted, Chromium lays out the whole page again for each lazily loaded style sheet. This one
+    // comes first, so that a hand-out's page size overrides it. It stays, because `afterprint` may come too early.
+    if (!document.adoptedStyleSheets.includes(style)) document.adoptedStyleSheets.unshift(style);
     style.replaceSync(`@page { size: ${innerWidth}px ${innerHeight}px; margin: 0 }`);
   });
 }
