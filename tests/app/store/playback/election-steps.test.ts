@@ -83,6 +83,15 @@ describe('A round', () => {
     expect(titlesOfSteps(page, 3).join()).toMatch(/steps down/);
   });
 
+  it.each([1, 2, 3])('ends when a leader steps down (seed %i)', (seed) => {
+    const page = pageAtRest({ nodes: 5, seed });
+    page.dispatch(timeOut('S2'));
+    page.stepOver(1);
+    expect(worldOf(page).event.facts).toContainEqual(
+      expect.objectContaining({ kind: 'term-adopted', node: 'S1', role: 'leader' }),
+    );
+  });
+
   it('leaves a delayed heartbeat a step of its own', () => {
     const page = pageAtRest({});
     while (!kindsAt(page).includes('heartbeat-sent')) page.stepEvent();

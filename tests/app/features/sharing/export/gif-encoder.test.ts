@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { createGifEncoder } from '../../../../../src/app/features/sharing/export/gif-encoder.js';
 
 type Pixel = readonly [red: number, green: number, blue: number];
-const WIDTH = 512;
+const [COLORS, PIXELS_PER_COLOR] = [256, 8];
+const WIDTH = COLORS * PIXELS_PER_COLOR;
 
 /** Encodes frames that are one pixel high, and returns the channels that a decoder shows after each. */
 async function encodeAndDecode(...frames: (readonly Pixel[])[]): Promise<number[][]> {
@@ -35,10 +36,12 @@ test('A GIF shows each frame, including the pixels that have not changed', async
   expect(await encodeAndDecode(...frames)).toEqual(frames.map(channelsOf));
 });
 
-test('A frame with more colours than a palette stays close to each of them', async () => {
+test('A frame with one colour too many for the palette stays close to each colour', async () => {
   const levelOf = (i: number) => 31 + 32 * (Math.floor(i) % 8);
-  const frame = range(WIDTH).map((i): Pixel => [levelOf(i), levelOf(i / 8), levelOf(i / 64)]);
+  const frame = range(WIDTH)
+    .map((x) => x / PIXELS_PER_COLOR)
+    .map((i): Pixel => [levelOf(i), levelOf(i / 8), levelOf(i / 64)]);
   const [shown = []] = await encodeAndDecode(frame);
   const errors = channelsOf(frame).map((level, i) => Math.abs(level - shown[i]!));
-  expect(Math.max(...errors)).toBeLessThanOrEqual(64);
+  expect(Math.max(...errors)).toBeLessThanOrEqual(32);
 });
