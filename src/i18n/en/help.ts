@@ -143,7 +143,7 @@ export const enHelp = {
     },
     ballots: {
       title: 'Ballots',
-      note: 'A ballot beside a candidate shows the voter’s name, if there is room. Any other ballot shows the candidate’s name. When a candidate can no longer win, the rest of its row is struck through.',
+      note: 'A ballot beside a candidate shows the voter’s name, if there is room. Any other ballot shows the candidate’s name. When a candidate can no longer win, the empty places in its row are struck through.',
       pending: 'requested',
       granted: 'on its way',
       counted: 'counted',

@@ -66,7 +66,7 @@ export function StageNote({
   );
 }
 
-/** A row of ballots. After a failed election, the places without a vote are grey and struck through. */
+/** A row of ballots. After a failed election, places without a vote are grey, and empty ones are struck through. */
 function BallotRow({
   line: { ballots, shape, hasFailed },
   newestVoter,
@@ -86,7 +86,7 @@ function BallotRow({
       <BlankBallot {...{ state, width, height }} />
     );
   const votes = ballots.filter(({ state }) => state === 'counted').length;
-  const strikeEnd = ballotRowWidthOf(ballots.length, shape) * em;
+  const empty = ballots.filter(({ state }) => state === 'pending').length;
   return (
     <g className={hasFailed ? 'failed' : undefined}>
       {ballots
@@ -103,8 +103,11 @@ function BallotRow({
             )}
           </g>
         ))}
-      {hasFailed && (
-        <path className="strike" d={`M${votes * shape.pitch * em},${height / 2}H${strikeEnd}`} />
+      {hasFailed && empty > 0 && (
+        <path
+          className="strike"
+          d={`M${votes * shape.pitch * em},${height / 2}h${ballotRowWidthOf(empty, shape) * em}`}
+        />
       )}
     </g>
   );
