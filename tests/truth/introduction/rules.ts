@@ -75,7 +75,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           ),
       ),
     /it can never be lost|new leader has all committed|No write that was “done”/,
-    /refuses any candidate that lacks|keeps copies in agreement|not survive by luck/,
+    /keeps copies in agreement|not survive by luck/,
   ],
   [
     () => [3, 5].every((n) => majoritiesOf(n).every((a) => majoritiesOf(n).every((b) => a & b))),
@@ -153,7 +153,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         const isFree = voter.term < Number(request['term']) || (voter.vote ?? from) === from;
         return isAccepted === (isFree && !isOlder(viewOf(before, from).terms, voter.terms));
       }),
-    /[Vv]oters? refuses? |Length counts only|need not wait/,
+    /[Vv]oters? refuses? |refuses logs that are behind|Length counts only|need not wait/,
     /last terms come first|your vote depends on the logs|good log is not enough/,
   ],
   [
