@@ -176,10 +176,10 @@ describe.each(Object.entries(SITUATIONS))(
           ).toEqual([]);
           const cause = receivedMessage(before, worldOf(page));
           const causes = cause === null ? [] : [{ id: cause.id, phase: cause.leg }];
-          // An election can fail because a request gets no reply. That request is then the cause.
+          // An election can fail because a server's request gets no reply. That request is then the cause.
           const { event } = worldOf(page);
           const unanswered =
-            cause === null && event.kind === 'message'
+            cause === null && event.kind === 'message' && event.exchange.from !== 'client'
               ? [{ id: event.exchange.id, phase: 'request' }]
               : [];
           expect(step.drawnCauses).toEqual([...causes, ...unanswered]);
