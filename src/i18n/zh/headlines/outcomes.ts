@@ -43,7 +43,7 @@ export const zhOutcomeHeadlines = {
 
   'write-committed': '{leader} 已提交 {command}',
   'writes-committed': '{leader} 已提交 {command} 及之前的全部条目',
-  'write-is-safe': '这个条目属于本任期，且多数派已确认。',
+  'write-is-safe': '条目属于本任期，多数派已确认。',
   'write-blocked': '{leader} 暂时无法提交 {command}',
   'read-blocked': '{leader} 暂时无法应答 {command}',
   'majority-out-of-reach': '{leader} 联系不上多数派。',

@@ -49,7 +49,7 @@ export const zhSituationHeadlines = {
   'leader-frozen': '{leader} 已被冻结，不发送消息。',
   reached: '{nodes} 台服务器中有 {reached} 个能收到 {leader} 的消息，包括它自己。',
   'hears-too-few': '应答丢失，{leader} 无法确认新写入',
-  'heartbeats-prevent-election': '{leader} 的心跳仍在阻止选举。',
+  'heartbeats-prevent-election': '{leader} 的心跳仍阻止选举。',
   'change-was-undone': '成员变更已被撤销：{nodes} 不是成员',
   'still-use-change': '{nodes} 的日志里还留着那个配置，所以会不断尝试当选。',
 } as const;
