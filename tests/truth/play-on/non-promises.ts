@@ -17,6 +17,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'old-snapshot-rule',
     'first-read-rule',
     'no-op-commits',
+    'followers-learn-rule',
     'rule-leader-completeness',
     'change-no-voters',
     'change-fixed-voters',
@@ -58,6 +59,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'led-until-committed',
   ],
   'is played on by timer-results.test.ts': ['heartbeat-comes-first', 'message-comes-first'],
+  'is played on by rounds.test.ts': ['cannot-win', 'cannot-win-for-now'],
   'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
   'has the text of a sentence that is checked': ['lost-no-majority'],
   'describes a bug or its harm': [
