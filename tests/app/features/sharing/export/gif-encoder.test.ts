@@ -28,6 +28,7 @@ async function encodeAndDecode(...frames: (readonly Pixel[])[]): Promise<number[
   });
 }
 
+const levelOf = (i: number) => 31 + 32 * (Math.floor(i) % 8);
 const channelsOf = (frame: readonly Pixel[]) => frame.flatMap((pixel) => [...pixel, 255]);
 
 test('A GIF shows each frame, including the pixels that have not changed', async () => {
@@ -37,7 +38,6 @@ test('A GIF shows each frame, including the pixels that have not changed', async
 });
 
 test('A frame with one colour too many for the palette stays close to each colour', async () => {
-  const levelOf = (i: number) => 31 + 32 * (Math.floor(i) % 8);
   const frame = range(WIDTH)
     .map((x) => x / PIXELS_PER_COLOR)
     .map((i): Pixel => [levelOf(i), levelOf(i / 8), levelOf(i / 64)]);
