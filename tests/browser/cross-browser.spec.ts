@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import type { ConsoleApi } from '../../src/app/store/console-api.js';
-import { factPattern, votePattern, words } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { clientReplyText, nodeName } from './support/accessible-names.js';
 import { findStageOverlaps } from './support/stage-overlap.js';
 import { test, type Visitor } from './support/cross-browser-fixtures.js';
@@ -26,7 +26,7 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
   await visitor.press('ArrowRight');
   await visitor.expectText('h1', factPattern('starts-election', { node: 'S3', term: 1 }));
   await visitor.expectText('[data-node=S3]', nodeName('S3', 'candidate', 1));
-  await visitor.stepUntilHeadline(votePattern({ node: 'S1', candidate: 'S3', term: 1 }));
+  await visitor.stepUntilHeadline(/S1 and S2 vote for S3/);
   await visitor.stepUntilHeadline(
     factPattern('wins', { node: 'S3', term: 1, votes: 2, clusterSize: 3 }),
   );
