@@ -38,7 +38,7 @@ export function notesForDoubtfulNumbers(logs: readonly WrittenLog[]): readonly L
     plain.every(({ row, terms }) => terms.length === 2 && ONE_LIST.test(row.body))
   )
     return [{ kind: 'pairs-as-logs' }];
-  // A first row that counts 1, 2, 3 may have been taken for a row of indexes.
+  // A first row that counts 1, 2, 3 may have been read as a row of indexes.
   const isNumbered = countsRows(logs, 1) || countsRows(logs, 2);
   return isNumbered || startsWithHighest(logs) ? [{ kind: 'first-column-as-terms' }] : [];
 }
