@@ -4,14 +4,12 @@ import { formatMsRange } from './format-ms.js';
 export function shortCommand(command: string): string {
   if (command === '') return 'no-op';
   if (command.startsWith('MEMBERS ')) return command.includes(' + ') ? 'joint' : 'config';
-  return (
-    command
-      // A key that ends with a plus sign keeps the long form, because `x+=1` means ADD.
-      .replace(/^SET (\S*[^\s+]) = (\S+)$/, '$1=$2')
-      .replace(/^ADD (\S+) (\S+)$/, '$1+=$2')
-      .replace(/^GET (\S+)$/, 'get $1')
-      .replace(/^DEL (\S+)$/, 'del $1')
-  );
+  return command
+    // A key that ends with a plus sign keeps the long form, because `x+=1` means ADD.
+    .replace(/^SET (\S*[^\s+]) = (\S+)$/, '$1=$2')
+    .replace(/^ADD (\S+) (\S+)$/, '$1+=$2')
+    .replace(/^GET (\S+)$/, 'get $1')
+    .replace(/^DEL (\S+)$/, 'del $1');
 }
 
 /**
