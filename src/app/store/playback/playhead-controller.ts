@@ -318,6 +318,7 @@ export class PlayheadController {
         selection?.kind === 'message' ? messageSelectionAt(playhead.moment, selection) : selection,
     });
     this.publish();
+    this.store.getState().tool?.onSeek?.();
   }
 
   /** Moves the playhead to a stop's moment, and shows that stop. */

@@ -154,6 +154,8 @@ interface ToolHandlers {
   readonly onAdvance?: (how: 'play' | 'step') => boolean;
   /** Handles a step back. False if the run should go back as usual. */
   readonly onStepBack?: () => boolean;
+  /** Called after the playhead has jumped, for example by a step back. */
+  readonly onSeek?: () => void;
   /** Called after a command has started a detour. */
   readonly onDetourStart?: () => void;
   /** Continues after the user returned from a detour. */

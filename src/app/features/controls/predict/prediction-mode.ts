@@ -87,7 +87,7 @@ async function askQuorumQuiz(raftarium: Raftarium): Promise<void> {
 }
 
 function createPredictionTool(raftarium: Raftarium, prediction: PredictionState): Tool {
-  const setPending = (pending: PredictionQuestionState) =>
+  const setPending = (pending: PredictionQuestionState | null) =>
     raftarium.setTool(createPredictionTool(raftarium, { ...prediction, pending }));
   return {
     name: 'predict',
@@ -106,6 +106,10 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
           ? OUTCOMES_BY_DECISION[pending.question.decision][digit - 1]
           : undefined;
       return outcome === undefined ? null : () => submitPrediction(raftarium, outcome);
+    },
+    onSeek() {
+      // Forget the question, so that it is asked again when the run returns to its moment.
+      if (prediction.pending !== null) setPending(null);
     },
     stopAt(moment) {
       const { pending } = prediction;

@@ -146,6 +146,14 @@ describe('Prediction mode', () => {
     expect(pending(raftarium)?.answer).toBeNull();
   });
 
+  it('leaves the question on a step back, even to the event just before it', () => {
+    const raftarium = startPredicting();
+    playUntilStopped(raftarium);
+    const asked = events(raftarium);
+    raftarium.stepOver(-1);
+    expect([events(raftarium), pending(raftarium)]).toEqual([asked, null]);
+  });
+
   it('drops the question when another run starts', () => {
     const raftarium = startPredicting();
     playUntilStopped(raftarium);
