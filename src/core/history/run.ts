@@ -21,13 +21,13 @@ import {
   findLastCheckpoint,
   branchOwningEvent,
   sortParentsFirst,
-  replayNextMoment,
   findLastSharedEvent,
   toReadonlyBranch,
   type MutableBranch,
   type SavedBranches,
 } from './mutable-branch.js';
-import { momentAfterCommand, createFirstMoment, nextMoment, type Moment } from './moment.js';
+import { momentAfterCommand, createFirstMoment, type Moment } from './moment.js';
+import { RecentMoments } from './recent-moments.js';
 import {
   NO_UNKNOWN_FIELDS,
   type ImportedTraceBranch,
@@ -73,6 +73,7 @@ export class Run implements RunSource {
   #nextId = 0;
   #revision = 0;
   readonly #recording: ImportedTraceBranch | null;
+  readonly #recent = new RecentMoments();
 
   constructor(origin: Origin, recording: ImportedTraceBranch | null = null) {
     this.origin = origin;
@@ -192,7 +193,7 @@ export class Run implements RunSource {
   addAction(id: number, moment: Moment, timed: TimedCommand): Branch {
     this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
-    while (isScriptedCommandDue(branch.tip)) appendMoment(branch, nextMoment(branch.tip));
+    while (isScriptedCommandDue(branch.tip)) appendMoment(branch, this.#recent.after(branch.tip));
     this.#appendAction(branch, timed);
     return toReadonlyBranch(branch);
   }
@@ -322,7 +323,10 @@ export class Run implements RunSource {
   #nextMoment(branch: MutableBranch, moment: Moment): Moment {
     return (
       this.#nextRecordedMoment(branch, moment) ??
-      replayNextMoment(this.#toResumable(branch, moment), branch.actions)
+      this.#recent.after(
+        this.#toResumable(branch, moment),
+        findActionAfter(branch.actions, moment.world.events),
+      )
     );
   }
 
@@ -386,6 +390,9 @@ export class Run implements RunSource {
 
   /** Extends a branch by one event, recorded or simulated. */
   #extend(branch: MutableBranch): void {
-    appendMoment(branch, this.#nextRecordedMoment(branch, branch.tip) ?? nextMoment(branch.tip));
+    appendMoment(
+      branch,
+      this.#nextRecordedMoment(branch, branch.tip) ?? this.#recent.after(branch.tip),
+    );
   }
 }

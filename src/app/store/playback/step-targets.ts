@@ -51,17 +51,6 @@ const MAX_EVENTS_PER_STEP = 20_000;
 /** Step back first searches this many past events, and doubles that until it finds a step. */
 const FIRST_LOOKBACK_EVENTS = 16;
 
-/** Makes one search simulate each event only once, however often it looks ahead. */
-function withCachedEvents(branch: BranchHistoryWithStops): BranchHistoryWithStops {
-  const following = new Map<Moment, Moment>();
-  function peek(moment: Moment): Moment {
-    const next = following.get(moment) ?? branch.peek(moment);
-    following.set(moment, next);
-    return next;
-  }
-  return { ...branch, peek };
-}
-
 const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops): boolean =>
   !stops.some(({ at }) => moment.world.time <= at && at <= lookaheadEndOf(moment.world)) &&
   playWhileQuiet(moment, peek) !== null;
@@ -131,16 +120,15 @@ const playheadAfter = ({ first, last }: StepRound): Playhead => ({
 });
 
 /** Returns the same position, explained as the step that ends there. */
-export function explainedAsStep(playhead: Playhead, history: BranchHistoryWithStops): Playhead {
-  const round = findRoundAt(playhead, withCachedEvents(history));
+export function explainedAsStep(playhead: Playhead, branch: BranchHistoryWithStops): Playhead {
+  const round = findRoundAt(playhead, branch);
   return round?.last.world.events === playhead.moment.world.events
     ? { ...playheadAfter(round), moment: playhead.moment, time: playhead.time }
     : playhead;
 }
 
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */
-export function findNextStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
-  const branch = withCachedEvents(history);
+export function findNextStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   const step = findNextSingleStep(from, branch);
   const round = isEarlier(from, step) ? findRoundAt(step, branch) : null;
   if (round === null) return step;
@@ -148,8 +136,7 @@ export function findNextStep(from: Playhead, history: BranchHistoryWithStops): P
 }
 
 /** Returns the last step before a playhead. If there is none, it returns the start of the run. */
-export function findPreviousStep(from: Playhead, history: BranchHistoryWithStops): Playhead {
-  const branch = withCachedEvents(history);
+export function findPreviousStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
   for (let end = from; ;) {
     const step = findPreviousSingleStep(end, branch);
     const round = findRoundAt(step, branch);
