@@ -162,7 +162,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         changesOf(story).filter(([was, is]) => isLeader(was) && was.log !== is.log),
         ([was, is]) => startsWith(is, was, was.terms.length) && is.terms.at(-1) === is.term,
       ),
-    /called its index|means that the leader of term 1|continues the same log|leader appends it/,
+    /position is its index|means that the leader of term 1|continues the same log|leader appends it/,
     /term in which it is created|a leader keeps its own entries/,
   ],
   [
@@ -190,7 +190,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           return !isAccepted && is.log === was.log;
         return isAccepted && startsWith(was, leader, index) && startsWith(is, leader, end);
       }),
-    /sends each follower whatever|overwrites entries that differ|includes a check|must (both )?match/,
+    /sends each follower its missing entries|overwrites entries that differ|includes a check|must (both )?match/,
     /One match proves|both hold the same write|only after entry 3|keeps (what matches|the entries that match)/,
     /Entries that match the leader’s stay|first conflicting entry|stops at the first match/,
   ],
