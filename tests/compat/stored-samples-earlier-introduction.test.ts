@@ -12,12 +12,10 @@ import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderInPage } from '../support/render-in-page.js';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
-import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
 import { openSampleLink } from './sample-pages.js';
-import { documentOf, progressIn, stubBrowserStorage } from './stored-samples.js';
+import { documentOf, marksOfResultsIn, progressIn, stubBrowserStorage } from './stored-samples.js';
 
 /* Links, results and browser storage of release 7dbfef9b. Every later release must read them in the same way. */
 
@@ -139,15 +137,7 @@ describe('The new introduction', () => {
 });
 
 it('gives the results of lessons that were begun on the earlier introduction their marks', () => {
-  const results = findResultLines(readSample('results.txt')).map(({ result }) => result!);
-  expect(
-    results.map((result) => [
-      result.studentName,
-      result.about,
-      result.version,
-      scoreLessonResult(result),
-    ]),
-  ).toEqual([
+  expect(marksOfResultsIn(readSample('results.txt'))).toEqual([
     ['Ada Lovelace', 'write', undefined, { right: 1, questions: 6 }],
     ['张伟', 'two-leaders', '2', { right: 1, questions: 7 }],
   ]);

@@ -8,8 +8,6 @@ import { openClassEditor } from '../../src/app/features/teacher-tools/class-edit
 import { MyClassesMenu } from '../../src/app/features/teacher-tools/class-editor/my-classes-menu.js';
 import { openRunFromUrl } from '../../src/app/navigation/open-url.js';
 import { findLeader } from '../../src/core/simulation/world.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
-import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { presenterWords } from '../../src/i18n/catalogs/presenter.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
@@ -23,7 +21,13 @@ import {
   openSampleLink,
   visitStops,
 } from './sample-pages.js';
-import { documentOf, installSamplesOf, progressIn, stubBrowserStorage } from './stored-samples.js';
+import {
+  documentOf,
+  installSamplesOf,
+  marksOfResultsIn,
+  progressIn,
+  stubBrowserStorage,
+} from './stored-samples.js';
 
 /* Files, links, results and browser storage of release 0789de0e. Every later release must read them in the same way. */
 
@@ -161,15 +165,7 @@ describe('a student who began the course in aa3d412d', () => {
 });
 
 it('gives the results of both versions of a lesson their marks', () => {
-  const results = findResultLines(readSample('results.txt')).map(({ result }) => result!);
-  expect(
-    results.map((result) => [
-      result.studentName,
-      result.about,
-      result.version,
-      scoreLessonResult(result),
-    ]),
-  ).toEqual([
+  expect(marksOfResultsIn(readSample('results.txt'))).toEqual([
     ['Ada Lovelace', 'two-leaders', undefined, { right: 3, questions: 7 }],
     ['Ada Lovelace', 'figure-2', undefined, { right: 2, questions: 7 }],
     ['张伟', 'two-leaders', '2', { right: 3, questions: 7 }],

@@ -12,6 +12,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/json-validators.js';
 import type { ClassItem } from '../../src/formats/class-document.js';
 import { decodeClassLink } from '../../src/formats/class-link.js';
+import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 import { MemoryStorage } from '../support/memory-storage.js';
@@ -81,3 +82,9 @@ export async function migratedItems(): Promise<readonly ClassItem[]> {
   await migrateLegacyClass(library, 'Class 1');
   return classDocumentOf(library.list()[0]!.stored).items;
 }
+
+/** Returns the student, the lesson, its version and the score of each result in a text. */
+export const marksOfResultsIn = (text: string) =>
+  findResultLines(text)
+    .map(({ result }) => result!)
+    .map((result) => [result.studentName, result.about, result.version, scoreLessonResult(result)]);
