@@ -6,6 +6,7 @@ import { runWhenIdle } from './app/ui/idle.js';
 import { lessonNameInUrl, remoteLessonUrl, scenarioNameInUrl } from './app/urls/page-urls.js';
 import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
+import { installTapFeedback } from './app/shell/tap-feedback.js';
 import { installUndoKeys } from './app/shell/undo-keys.js';
 import { renderPage, replayEarlyClick } from './app/shell/render-page.js';
 import * as startup from './app/shell/startup.js';
@@ -41,6 +42,7 @@ async function startApp(): Promise<void> {
   const playback = plan.playback[isOpen ? 'openedRun' : 'defaultRun'];
   if (playback !== 'keep') raftarium[playback]();
   setTimeout(replayEarlyClick);
+  installTapFeedback(raftarium.waitingTap);
   installKeyboardShortcuts(raftarium);
   installUndoKeys(raftarium);
   const notLoaded = isOpen ? null : nameInUrl;

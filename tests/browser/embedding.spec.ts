@@ -68,6 +68,7 @@ test('The example in docs/reference/embed.md controls a frame from another origi
   // After a click in the frame, the keys of a clicker still reach the slides around it.
   await page.evaluate(`addEventListener('keydown', ({ key }) => (document.title = key))`);
   await frame.getByRole('button', { name: words.page.playback.step }).click();
+  await expect(frame.locator('[data-tapped]')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect(page).toHaveTitle('PageDown');
   // After typing, the first one returns the focus.

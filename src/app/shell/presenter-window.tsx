@@ -12,6 +12,7 @@ import {
   useIsRecorded,
 } from '../ui/app-context.js';
 import { installKeyboardShortcuts } from './keyboard-listeners.js';
+import { installTapFeedback } from './tap-feedback.js';
 import { RunTitle } from './run-title.js';
 import { useShownHeadline } from '../features/course/scenarios/stop-headline.js';
 import { shownHeadlineOf } from '../features/course/scenarios/shown-headline.js';
@@ -76,6 +77,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     root.id = 'root';
     popupDocument.body.replaceChildren(root);
     const stopStyles = mirrorStyleSheets(popupDocument);
+    const stopTaps = installTapFeedback(raftarium.waitingTap, popup);
     const stopKeys = installKeyboardShortcuts(raftarium, popupDocument);
     const stopUndoKeys = installUndoKeys(raftarium, popupDocument);
     const close = () => raftarium.setPresenterWindow(null);
@@ -83,6 +85,7 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     setContainer(root);
     return () => {
       stopStyles();
+      stopTaps();
       stopKeys();
       stopUndoKeys();
       popup.removeEventListener('pagehide', close);

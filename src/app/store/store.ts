@@ -20,6 +20,7 @@ import { createSeekActions } from './actions/seek-actions.js';
 import { createStepActions } from './actions/step-actions.js';
 import { createScenarioStopActions } from './actions/stop-actions.js';
 import { leaveInspectWhenDeselected } from './actions/auto-leave-inspect-tab.js';
+import { createWaitingTap } from './actions/waiting-tap.js';
 import { createOpenRunActions } from './actions/open-run-actions.js';
 import { createUndoActions } from './undo/undo-actions.js';
 import type { ScenarioStopOptions } from './playback/stop-policy.js';
@@ -45,7 +46,8 @@ export function createRaftarium(
     Math.max(Math.floor(controller.playhead.time), controller.branch.tip.world.time);
   const viewActions = createViewActions(store, endTime);
   const branchActions = createBranchActions(controller, viewActions, recorder);
-  const playbackActions = createPlaybackActions(controller, viewActions);
+  const waitingTap = createWaitingTap();
+  const playbackActions = createPlaybackActions(controller, viewActions, waitingTap);
   const stepActions = createStepActions(controller, viewActions, branchActions);
   const actions = {
     ...viewActions,
@@ -80,7 +82,9 @@ export function createRaftarium(
     /** The time in whole ms up to which the current branch has played. */
     endTime,
 
-    forPrograms: createProgramAccess(controller, actions),
+    waitingTap,
+
+    forPrograms: createProgramAccess(controller, actions, waitingTap),
 
     ...actions,
     ...createUndoActions(controller, recorder),

@@ -204,6 +204,11 @@ export class RaftariumPage {
     );
   }
 
+  /** Resolves when a clicked button has acted, which it does a frame later. A paused clock must first allow that frame. */
+  async waitForTap(): Promise<void> {
+    await expect(this.page.locator('[data-tapped]')).toHaveCount(0);
+  }
+
   /** Advances by a time in ms through the console, without drawing what happens in between. */
   async advance(ms: number): Promise<void> {
     await this.page.evaluate(`raftarium.advance(${ms})`);

@@ -12,7 +12,7 @@ export function DropMessagesButton({ sender }: { readonly sender: NodeId }) {
   }
   return (
     <div className="headline-actions">
-      <button type="button" className="primary" onClick={drop}>
+      <button type="button" className="primary" data-acts onClick={drop}>
         {label === 'dropOldEntries' ? words[label] : words[label](sender)}
       </button>
     </div>

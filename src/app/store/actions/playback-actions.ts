@@ -14,6 +14,7 @@ import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import type { ViewActions } from './view-actions.js';
+import type { WaitingTap } from './waiting-tap.js';
 import { stopReadingTimeMs } from '../playback/stop-reading-time.js';
 import { isRunPausedBySheet } from '../modes/page-modes.js';
 import { advancePlayhead, type PlayedEvent, type Playhead } from '../state/playhead.js';
@@ -32,7 +33,11 @@ const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
   'shared-end',
 ]);
 
-export function createPlaybackActions(controller: PlayheadController, viewActions: ViewActions) {
+export function createPlaybackActions(
+  controller: PlayheadController,
+  viewActions: ViewActions,
+  tap: WaitingTap,
+) {
   const { getState: get, setState: set } = controller.store;
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
@@ -136,6 +141,8 @@ export function createPlaybackActions(controller: PlayheadController, viewAction
       const { playing, speed, followsLive, liveSource, comparison } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
       if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld()) return;
+      // A tap acts on the moment at which it was made.
+      if (tap.isWaiting()) return;
       if (controller.isLingering) return controller.advanceWait(realMs);
       const { moments, pacer, visiblePlayhead } = controller;
       const stop = stops.comingStop(get());

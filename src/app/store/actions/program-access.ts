@@ -2,6 +2,7 @@ import type { Branch } from '../../../core/history/run-source.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
+import type { WaitingTap } from './waiting-tap.js';
 
 /**
  * The only way into the store for the console, frames and the element. Programs have no version, so these functions
@@ -27,6 +28,7 @@ interface Actions extends Pick<ProgramAccess, 'play' | 'seekTime'> {
 export function createProgramAccess(
   controller: PlayheadController,
   actions: Actions,
+  tap: WaitingTap,
 ): ProgramAccess {
   /**
    * Returns whether all events up to `time` have been played. Comparing times is not enough: a time slice can end
@@ -38,20 +40,28 @@ export function createProgramAccess(
     return playhead.time >= until && run.nextAt(latestBranch.id, playhead.moment) > until;
   }
 
+  /** Lets a tap act before a program that comes after it. */
+  const afterTap =
+    <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
+    (...args: Args): Result => {
+      tap.finish();
+      return call(...args);
+    };
+
   return {
-    play() {
+    play: afterTap(() => {
       actions.finishStepAnimation();
       actions.play();
       controller.stopPolicy.isPlayedByProgram = true;
-    },
-    pause: () => controller.pause(),
-    dispatch: actions.dispatchExactly,
-    seekTime: actions.seekTime,
-    advanceTowards(time) {
+    }),
+    pause: afterTap(() => controller.pause()),
+    dispatch: afterTap(actions.dispatchExactly),
+    seekTime: afterTap(actions.seekTime),
+    advanceTowards: afterTap((time) => {
       actions.advanceTowards(time);
       return controller.store.getState().liveSource !== null || hasReached(time);
-    },
-    playhead: () => controller.playhead,
-    branch: () => controller.latestBranch,
+    }),
+    playhead: afterTap(() => controller.playhead),
+    branch: afterTap(() => controller.latestBranch),
   };
 }

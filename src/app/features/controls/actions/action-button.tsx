@@ -38,6 +38,7 @@ export function ActionButton({ className, note, shortcut, impossible, onPress, c
         aria-disabled={impossible !== undefined}
         aria-keyshortcuts={key}
         title={impossible === undefined ? note : reasons[impossible]}
+        data-acts
         onClick={() => (impossible === undefined ? onPress() : setRefusal({ reason: impossible }))}
       >
         {children}

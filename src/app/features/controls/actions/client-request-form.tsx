@@ -45,6 +45,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
       {recipients.length > 0 && <ServerPicker draft={draft} />}
       <button
         type="submit"
+        data-acts
         className={sendClassName}
         aria-disabled={obstacle !== null}
         title={obstacle ?? undefined}

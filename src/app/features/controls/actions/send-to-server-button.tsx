@@ -18,6 +18,7 @@ export function SendToServerButton({ to, onSent }: Props) {
         className="wide send-to-server"
         aria-disabled={obstacle !== null}
         title={obstacle ?? words.sendTo(to)}
+        data-acts
         onClick={() => {
           if (send()) onSent?.();
         }}

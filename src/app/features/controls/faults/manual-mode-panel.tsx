@@ -42,6 +42,7 @@ export function ManualModePanel() {
           className="compact"
           type="button"
           disabled={messages.length === 0}
+          data-acts
           onClick={() => deliverMessages(raftarium, messages)}
         >
           {words.deliverAll}
@@ -50,6 +51,7 @@ export function ManualModePanel() {
           className="compact"
           type="button"
           disabled={messages.length === 0}
+          data-acts
           onClick={() =>
             raftarium.dispatchAll(messages.map(({ id }) => ({ do: 'drop', exchange: id })))
           }
@@ -110,6 +112,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         className="compact"
         type="button"
         aria-label={words.deliverThis(description)}
+        data-acts
         onClick={() => deliverMessages(raftarium, [exchange])}
       >
         {words.deliver}
@@ -118,6 +121,7 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         className="compact"
         type="button"
         aria-label={words.dropThis(description)}
+        data-acts
         onClick={() => raftarium.dispatch({ do: 'drop', exchange: exchange.id })}
       >
         {words.drop}
@@ -136,6 +140,7 @@ function TimerButton({ choice }: { readonly choice: ExpirableTimer }) {
       type="button"
       aria-label={words.runOutThis(node, words.kinds[kind])}
       title={`${words.kinds[kind]} · ${words.left(remainingTimerMs(timer, raftarium.playhead().time))}`}
+      data-acts
       onClick={() => raftarium.dispatch(command)}
     >
       <span translate="no">{node}</span>

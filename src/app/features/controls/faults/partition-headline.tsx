@@ -24,6 +24,7 @@ export function PartitionHeadline() {
           type="button"
           className="primary"
           disabled={!isSplit}
+          data-acts
           onClick={() => {
             raftarium.setTool(null);
             raftarium.dispatch({ do: 'partition', groups });

@@ -86,6 +86,7 @@ export function MembershipDraftHeadline({ draft }: { readonly draft: MembershipD
           type="button"
           className="primary"
           disabled={button === null}
+          data-acts
           onClick={() => void startDraftedMembershipChange(raftarium, draft)}
         >
           {button ?? words.draft.start}

@@ -13,16 +13,22 @@ export function PlaybackButtons({ playing, isAtStart = false, toStart, toggle, s
   const words = useWords().playback;
   return (
     <div className="buttons line">
-      <RoundButton className="to-start" label={words.start} disabled={isAtStart} onClick={toStart}>
+      <RoundButton
+        className="to-start"
+        label={words.start}
+        disabled={isAtStart}
+        data-acts
+        onClick={toStart}
+      >
         <ChevronFirst />
       </RoundButton>
-      <RoundButton label={words.back} disabled={isAtStart} onClick={() => step(-1)}>
+      <RoundButton label={words.back} disabled={isAtStart} data-acts onClick={() => step(-1)}>
         <ChevronLeft />
       </RoundButton>
       <RoundButton className="play" label={playing ? words.pause : words.play} onClick={toggle}>
         {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
       </RoundButton>
-      <RoundButton label={words.step} onClick={() => step(1)}>
+      <RoundButton label={words.step} data-acts onClick={() => step(1)}>
         <ChevronRight />
       </RoundButton>
     </div>

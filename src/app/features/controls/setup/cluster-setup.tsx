@@ -79,6 +79,7 @@ export function ClusterSetupForm() {
             <button
               type="button"
               className="primary"
+              data-acts
               onClick={confirmWith(() => raftarium.dispatch({ do: 'configure', settings }))}
             >
               {words.apply}

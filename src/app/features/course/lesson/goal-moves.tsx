@@ -56,6 +56,7 @@ function MoveButton({ attempt, move, label, onExplain }: ButtonProps): Markup {
       // Unlike `disabled`, this lets the button be pressed and reached with Tab.
       aria-disabled={!isPossible}
       onFocus={() => onExplain(isPossible ? null : move)}
+      data-acts
       onClick={() => (isPossible ? makeGoalMove(raftarium, move) : onExplain(move))}
     >
       {move.server === undefined ? label : <span translate="no">{move.server}</span>}

@@ -115,6 +115,7 @@ function ForwardButton({
       <button
         type="button"
         className="primary"
+        data-acts
         onClick={ignoreDoubleClick(() => performLessonAction(raftarium))}
       >
         {localize(step.do)}

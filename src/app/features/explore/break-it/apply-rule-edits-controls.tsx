@@ -47,7 +47,7 @@ export function ApplyRuleEditsControls({ edits, bug, children }: Props) {
   return (
     <div className="run-controls row">
       {children}
-      <button type="button" onClick={add}>
+      <button type="button" data-acts onClick={add}>
         {newCluster === null ? words.addToRun : words.startWithIt}
       </button>
       {bug !== null && (
@@ -83,6 +83,7 @@ export function ActiveBugsAndEditsList() {
   const removeButton = (command: SimulationCommand) => (
     <button
       type="button"
+      data-acts
       onClick={() => {
         raftarium.toggleSheet(null);
         raftarium.dispatch(command);

@@ -72,7 +72,7 @@ function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDo
       <p>
         {words.off} {words.startsNewCluster}
       </p>
-      <button type="button" className="primary" onClick={switchOn}>
+      <button type="button" className="primary" data-acts onClick={switchOn}>
         {words.switchOn}
       </button>
     </div>
@@ -144,7 +144,7 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
                 );
               })}
           </div>
-          <button type="button" className="primary" onClick={take}>
+          <button type="button" className="primary" data-acts onClick={take}>
             {words.takeUpTo(index)}
           </button>
         </>
