@@ -189,6 +189,7 @@ export class RaftariumPage {
   }
 
   async time(): Promise<number> {
+    await this.waitForTap();
     await this.waitForFrame();
     const text = await this.clock.locator('b').first().innerText();
     return Number(text.replace(/[^\d]/g, ''));
