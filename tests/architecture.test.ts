@@ -234,14 +234,7 @@ it('the initial bundle has only these catalogs, each with both languages', () =>
     listInitialFiles()
       .filter((file) => file.startsWith('src/i18n/zh/'))
       .toSorted(),
-  ).toEqual([
-    'src/i18n/zh/between-stops.ts',
-    'src/i18n/zh/capability-labels.ts',
-    'src/i18n/zh/client-status.ts',
-    'src/i18n/zh/message-descriptions.ts',
-    'src/i18n/zh/story.ts',
-    'src/i18n/zh/votes-and-log-annotations.ts',
-  ]);
+  ).toEqual(['src/i18n/zh/between-stops.ts', 'src/i18n/zh/rule-names.ts']);
 });
 
 describe('core, teaching and external', () => {

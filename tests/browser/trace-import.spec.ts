@@ -78,13 +78,13 @@ test('A dropped trace shows its first wrong step, and what should have happened'
   const wrong = { kind: 'entries-lost', from: 1, to: 2 } as const;
   const [deletes = ''] = words.judge.findings[wrong.kind](wrong, 'S0', String).split('. ');
   const first = app.panel.getByRole('button', { name: /^S0 / }).first();
-  await expect(first).toContainText(`${words.feed.rules['append-entries-3']}, §5.3`);
+  await expect(first).toContainText(`${words.ruleNames['append-entries-3']}, §5.3`);
   await expect(first).toContainText(/\b52\b/);
   await expect(first).toHaveAttribute('aria-current', 'step');
   // The finding replaces the headline, with the server, the deciding values and the rule.
   await expect(app.headline).toContainText(deletes);
   await expect(page.locator('.headline')).toContainText(
-    `${words.feed.rules['append-entries-3']}, §5.3`,
+    `${words.ruleNames['append-entries-3']}, §5.3`,
   );
   await expect(app.panel).toContainText(words.page.safety.properties['leader-completeness']);
   await expectNoAxeViolations(page, 'the verdict');

@@ -4,7 +4,7 @@ import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factHeadlinePhrases, formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { commandInSentence, shortCommand } from '../../src/i18n/short-command-formats.js';
 import type { Language } from '../../src/i18n/languages.js';
-import { storyWords } from '../../src/i18n/catalogs/story.js';
+import { ruleNameWords } from '../../src/i18n/catalogs/rule-names.js';
 import { PAPER_SECTION_BY_RULE } from '../../src/core/raft/facts.js';
 import { FIGURE_2_RULES } from '../../src/core/raft/rules.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
@@ -20,7 +20,7 @@ function feedLines(facts: readonly Fact[], language: Language): readonly string[
     const { title, why = '' } = formatFactHeadline(words.facts, fact);
     const cited =
       'rule' in fact
-        ? `[${words.cited(storyWords[language].rules[fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}]`
+        ? `[${words.cited(ruleNameWords[language][fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}]`
         : '';
     return [title, why, cited].filter((part) => part !== '').join(' ');
   });

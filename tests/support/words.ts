@@ -1,4 +1,5 @@
 import { enStory } from '../../src/i18n/en/story.js';
+import { enRuleNames } from '../../src/i18n/en/rule-names.js';
 import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
 import { enMembershipChange } from '../../src/i18n/en/membership-change.js';
 import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
@@ -68,6 +69,7 @@ export const words = {
   log: enVotesAndLogAnnotations,
   inspector: enNodeInspector,
   feed: enStory,
+  ruleNames: enRuleNames,
   clients: enClientStatus,
   messageDescriptions: enMessageDescriptions,
   page: en,

@@ -13,7 +13,7 @@ import {
 } from '../en/trace-findings.js';
 import type { Language } from '../languages.js';
 import { zhTraceFindings } from '../zh/trace-findings.js';
-import { storyWords } from './story.js';
+import { ruleNameWords } from './rule-names.js';
 
 /** The texts for the judge's findings. They are loaded with the verdict on a recorded run. */
 export const traceFindingWords: Readonly<Record<Language, TraceFindingWords>> = {
@@ -40,7 +40,7 @@ export function formatFindingRule({ rule, sections }: JudgeFinding, language: La
   const name =
     rule === 'persistent-state' || rule === 'rpc-results'
       ? words.unnumberedRules[rule]
-      : storyWords[language].rules[rule];
+      : ruleNameWords[language][rule];
   return words.rule(name, sections);
 }
 

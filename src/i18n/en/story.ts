@@ -1,6 +1,6 @@
 import { formatList } from './grammar.js';
 
-/** The Story's rows and filter, and the names of the rules that it cites. */
+/** The Story's rows and filter. */
 export const enStory = {
   title: 'What happened',
   empty: 'Nothing has happened yet.',
@@ -69,39 +69,6 @@ export const enStory = {
   none: (searched: number) =>
     `Nothing like this in the last ${searched === 1 ? 'event' : `${searched} events`}.`,
   older: 'Show earlier events',
-  rules: {
-    'all-servers-1': 'All servers, rule 1',
-    'all-servers-2': 'All servers, rule 2',
-    'followers-1': 'Followers, rule 1',
-    'followers-2': 'Followers, rule 2',
-    'candidates-2': 'Candidates, rule 2',
-    'candidates-3': 'Candidates, rule 3',
-    'candidates-4': 'Candidates, rule 4',
-    'leaders-1': 'Leaders, rule 1',
-    'leaders-2': 'Leaders, rule 2',
-    'leaders-3': 'Leaders, rule 3',
-    'leaders-4': 'Leaders, rule 4',
-    'request-vote-1': 'RequestVote rule 1',
-    'request-vote-2': 'RequestVote rule 2',
-    'append-entries-1': 'AppendEntries rule 1',
-    'append-entries-2': 'AppendEntries rule 2',
-    'append-entries-3': 'AppendEntries rule 3',
-    'append-entries-4': 'AppendEntries rule 4',
-    'append-entries-5': 'AppendEntries rule 5',
-    'retry-rpc': 'retry',
-    'stale-reply': 'late reply',
-    'client-to-leader': 'clients',
-    'no-op': 'no-op',
-    'pre-vote': 'pre-vote',
-    'check-quorum': 'CheckQuorum',
-    transfer: 'leadership transfer',
-    'read-index': 'ReadIndex',
-    'lease-reads': 'lease read',
-    snapshots: 'snapshots',
-    sessions: 'client sessions',
-    members: 'membership change',
-    learners: 'learners',
-  },
 };
 
 export type StoryWords = typeof enStory;

@@ -6,6 +6,11 @@ import { enVerdicts } from './verdicts.js';
 import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
+import { enStory } from './story.js';
+import { enVotesAndLogAnnotations } from './votes-and-log-annotations.js';
+import { enClientStatus } from './client-status.js';
+import { enMessageDescriptions } from './message-descriptions.js';
+import { enCapabilityLabels } from './capability-labels.js';
 
 /** Names the source of a list of sections. In the code, `§` refers to the Raft paper, and `D§` to Ongaro's dissertation. */
 const nameSources = (sections: string) =>
@@ -20,6 +25,11 @@ export const en = {
   bugNames: enBugNames,
   commandLabels: enCommandLabels,
   runEditLabels: enRunEditLabels,
+  story: enStory,
+  votesAndLogAnnotations: enVotesAndLogAnnotations,
+  clientStatus: enClientStatus,
+  messageDescriptions: enMessageDescriptions,
+  capabilityLabels: enCapabilityLabels,
 
   preset: {
     'memory-only': 'Minimal, memory only',

@@ -7,6 +7,11 @@ import { zhVerdicts } from './verdicts.js';
 import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
 import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
+import { zhStory } from './story.js';
+import { zhVotesAndLogAnnotations } from './votes-and-log-annotations.js';
+import { zhClientStatus } from './client-status.js';
+import { zhMessageDescriptions } from './message-descriptions.js';
+import { zhCapabilityLabels } from './capability-labels.js';
 
 const nameSources = (sections: string) =>
   sections.replace(/^§/, 'Raft 论文 §').replaceAll('D§', 'Raft 博士论文 §').replaceAll(', ', '、');
@@ -20,6 +25,11 @@ export const zh: Words = {
   bugNames: zhBugNames,
   commandLabels: zhCommandLabels,
   runEditLabels: zhRunEditLabels,
+  story: zhStory,
+  votesAndLogAnnotations: zhVotesAndLogAnnotations,
+  clientStatus: zhClientStatus,
+  messageDescriptions: zhMessageDescriptions,
+  capabilityLabels: zhCapabilityLabels,
 
   preset: {
     'memory-only': '最小实现，仅内存',

@@ -4,10 +4,9 @@ import type {
   Annotation,
   RangeAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import { useApp, useLocalizedCatalog } from '../../ui/app-context.js';
+import { useApp, useWords } from '../../ui/app-context.js';
 import { usePointedName, type PointedName } from '../../ui/use-pointed-name.js';
 import { useLogEm } from './use-log-em.js';
 import { createEntryAppearanceLookup } from './entry-appearance.js';
@@ -43,7 +42,7 @@ export function LogEntries(props: Props) {
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
+  const words = useWords().votesAndLogAnnotations;
   const em = useLogEm();
   const { id } = server;
   const { moment, runDescription } = raftarium.store.getState();

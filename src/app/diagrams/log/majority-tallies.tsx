@@ -1,7 +1,6 @@
 import { Check } from 'lucide-react';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import { tallyVoterSet, type VoterSets } from '../../../core/raft/quorum.js';
-import { useLocalizedCatalog } from '../../ui/app-context.js';
+import { useWords } from '../../ui/app-context.js';
 import './majority-tallies.css';
 
 interface Props {
@@ -15,7 +14,7 @@ interface Props {
 
 /** Renders a tally for each set of voters, with one box per server and a divider at the majority. */
 export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
-  const names = useLocalizedCatalog(votesAndLogAnnotationsWords).sets;
+  const names = useWords().votesAndLogAnnotations.sets;
   return voters.map((set, i) => {
     const { count, needed } = tallyVoterSet(set, counted);
     const jointName = i === 0 ? 'old' : 'new';

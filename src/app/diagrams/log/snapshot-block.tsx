@@ -1,10 +1,9 @@
 import { Archive } from 'lucide-react';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import type { Log } from '../../../core/raft/log.js';
 import { stateInSnapshot } from '../../../core/server/state-machine-state.js';
 import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useShownValues } from '../../ui/use-shown-values.js';
-import { useLocalizedCatalog } from '../../ui/app-context.js';
+import { useWords } from '../../ui/app-context.js';
 import { termColorClass } from '../../ui/formatting.js';
 import { useLogEm } from './use-log-em.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
@@ -23,7 +22,7 @@ const [ICON_WIDTH_EM, GAP_EM] = [2.3, 0.4];
 
 /** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. Its values get room first, if all of them fit. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
+  const words = useWords().votesAndLogAnnotations;
   const blockEm = x(start) / useLogEm();
   const values = useShownValues(stateInSnapshot(snapshot).machine)
     .map(([key, value]) => `${key}=${value}`)

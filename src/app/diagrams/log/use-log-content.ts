@@ -1,16 +1,10 @@
 import { useMemo } from 'react';
 import type { Moment } from '../../../core/history/moment.js';
 import type { RunPoint } from '../../../core/history/run-point.js';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { departureFromScript } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
-import {
-  useApp,
-  useAppState,
-  useLocalizedCatalog,
-  useWorldIgnoringTimers,
-} from '../../ui/app-context.js';
+import { useApp, useAppState, useWorldIgnoringTimers, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { cellLabelsAt, type CellLabel } from './cell-labels.js';
 import { entryLabelOf } from './entry-appearance.js';
@@ -20,7 +14,7 @@ import { listScriptedLabels, recentlyDeletedRange } from './reserved-columns.js'
 /** Returns everything about the open run that decides its columns, apart from the text's subject. */
 export function useLogContent(): Required<Omit<LogPanelContent, 'mentioned' | 'opened'>> {
   const { raftarium } = useApp();
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
+  const words = useWords().votesAndLogAnnotations;
   const { servers } = useWorldIgnoringTimers();
   const isLesson = useAppState(({ runDescription }) => runDescription?.lesson !== undefined);
   const run = useAppState(() => raftarium.run());

@@ -8,15 +8,7 @@ import {
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
 import { formatPhrase, formatPhrases, phrase } from '../../../i18n/phrases.js';
 import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
-import {
-  useApp,
-  useIsServerLog,
-  useNodeIds,
-  useWords,
-  useAppState,
-  useLocalizedCatalog,
-} from '../../ui/app-context.js';
+import { useApp, useIsServerLog, useNodeIds, useWords, useAppState } from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
@@ -35,8 +27,7 @@ import './vote-table.css';
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
-  const { stage } = useWords();
+  const { stage, votesAndLogAnnotations: words } = useWords();
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
   const list = useAppState(({ moment }) => moment.outcomes.list);
@@ -175,7 +166,7 @@ function FailedElectionsRow({
   readonly row: FailedElections;
   readonly columns: number;
 }) {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords).votes;
+  const words = useWords().votesAndLogAnnotations.votes;
   const { list } = useWords().facts.grammar;
   return (
     <tr className="failed-elections">
@@ -198,7 +189,7 @@ function VoterSetTallyRows({
   readonly votes: TermVotes;
   readonly columns: number;
 }) {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords).votes;
+  const words = useWords().votesAndLogAnnotations.votes;
   return Object.entries(voters ?? {}).map(([candidate, sets]) => (
     <tr key={candidate} className="by-set">
       <td colSpan={columns}>
@@ -225,7 +216,7 @@ function VoteCell({
   readonly voter: string;
   readonly ballots: readonly Ballot[];
 }) {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
+  const words = useWords().votesAndLogAnnotations;
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const shown = granted.length > 0 ? granted : ballots.slice(-1);
   const { unlogged } = useWords().stage;
@@ -255,7 +246,7 @@ interface OutcomeProps extends TermProps {
 }
 
 function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomeProps) {
-  const words = useLocalizedCatalog(votesAndLogAnnotationsWords);
+  const words = useWords().votesAndLogAnnotations;
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));

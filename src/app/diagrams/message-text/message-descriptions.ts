@@ -1,5 +1,4 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { messageDescriptionWords } from '../../../i18n/catalogs/message-descriptions.js';
 import { arrivalTimeOf, type Exchange } from '../../../core/simulation/exchange.js';
 import { senderAndReceiver, hasPositiveReply } from './message-labels.js';
 
@@ -14,8 +13,10 @@ const VERB_KEY_BY_PATH = {
 } as const;
 
 /** The meaning of a message as a verb, for example "grants its vote". */
-export function messageVerbPhrase(exchange: Exchange, { language }: Words): string {
-  const words = messageDescriptionWords[language];
+export function messageVerbPhrase(
+  exchange: Exchange,
+  { messageDescriptions: words }: Words,
+): string {
   const { path, phase, request, reply } = exchange;
   const verbs = words[VERB_KEY_BY_PATH[path]];
   if (phase === 'reply') {
@@ -29,7 +30,7 @@ export function messageVerbPhrase(exchange: Exchange, { language }: Words): stri
 
 /** A message as a sentence: "S2 to S3: asks for a vote, term 2, arrives in 8 ms". */
 export function describeMessageInFlight(exchange: Exchange, now: number, words: Words): string {
-  const verbs = messageDescriptionWords[words.language];
+  const verbs = words.messageDescriptions;
   const [from, to] = senderAndReceiver(exchange);
   const verb = messageVerbPhrase(exchange, words);
   if (exchange.lost) return verbs.inWordsLost(from, to, verb);

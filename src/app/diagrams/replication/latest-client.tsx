@@ -1,6 +1,5 @@
-import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
-import { useApp, useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { describeClientStatus } from '../stage/clients/client-labels.js';
 import { useDrawnClients } from '../stage/clients/use-visible-clients.js';
@@ -11,7 +10,7 @@ import { useReplicationWords } from './words.js';
 export function LatestClient(): Markup {
   const { raftarium } = useApp();
   const words = useReplicationWords();
-  const statusWords = useLocalizedCatalog(clientStatusWords);
+  const statusWords = useWords().clientStatus;
   const clients = useDrawnClients(useSubject());
   const ofMenu = useAppState(({ selection }) =>
     selection?.kind === 'clients' ? selection.node : null,

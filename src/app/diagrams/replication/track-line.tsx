@@ -2,7 +2,6 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
-import { votesAndLogAnnotationsWords } from '../../../i18n/catalogs/votes-and-log-annotations.js';
 import { linkName, type World } from '../../../core/simulation/world.js';
 import type { ReplicationWords } from '../../../i18n/en/replication.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -113,10 +112,10 @@ function describeCut(
 function describeStatus(
   world: World,
   { id, status }: RaftServer,
-  { stage, language }: Words,
+  { stage, votesAndLogAnnotations }: Words,
 ): string | null {
   if (status === 'paused') return stage.frozen;
   if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
   const role = membershipRoleOf(displayedConfiguration(world), id);
-  return role === 'voter' ? null : votesAndLogAnnotationsWords[language].parts[role];
+  return role === 'voter' ? null : votesAndLogAnnotations.parts[role];
 }

@@ -1,7 +1,6 @@
 import { axisOf } from '../../../core/history/run-axis.js';
-import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import type { ClientInterval } from '../../../teaching/explain/client-intervals.js';
-import { useAppState, useLocalizedCatalog } from '../../ui/app-context.js';
+import { useAppState, useWords } from '../../ui/app-context.js';
 import { placeClientIntervals } from './client-interval-placement.js';
 import { describeClientInterval, useSpaceTimeWords } from './diagram-words.js';
 import { nodeLaneY, type SpaceTimeLayout } from './space-time-layout.js';
@@ -17,7 +16,7 @@ interface Props {
 /** Draws each request as a bar from its sending to its answer. Dotted lines join the bar's ends to the server's lane. */
 export function ClientLanes({ intervals, layout, x, labelsLeft }: Props) {
   const { spaceTime } = useSpaceTimeWords();
-  const statuses = useLocalizedCatalog(clientStatusWords);
+  const statuses = useWords().clientStatus;
   const textOf = (interval: ClientInterval) =>
     describeClientInterval(interval, spaceTime, statuses);
   const now = useAppState(({ branch, moment: { world } }) =>

@@ -1,15 +1,9 @@
-import { clientStatusWords } from '../../../i18n/catalogs/client-status.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
-import {
-  useApp,
-  useWords,
-  useScreenReaderState,
-  useLocalizedCatalog,
-} from '../../ui/app-context.js';
+import { useApp, useWords, useScreenReaderState } from '../../ui/app-context.js';
 import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
 import { areElectionsScripted } from '../../store/modes/lesson-view.js';
@@ -25,7 +19,7 @@ import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 /** Nodes, their groups, clients and messages in flight as text lists for screen readers. */
 export function StageScreenReaderLists({ groups }: { readonly groups: readonly ServerGroup[] }) {
   const words = useWords();
-  const clientText = useLocalizedCatalog(clientStatusWords);
+  const clientText = words.clientStatus;
   const appState = useScreenReaderState();
   const { world } = appState.moment;
   // A run can be paused between two events.

@@ -1,7 +1,6 @@
 import { max } from 'd3';
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
-import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
-import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useWords } from '../../../ui/app-context.js';
 import { isLongCommand, shortestCommand } from '../../../ui/shorten-command.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { useHighlight, useHighlightAnimation } from '../../../ui/use-highlight.js';
@@ -104,7 +103,7 @@ function divideWidth(
  * all fit, the last slot shows how many more are waiting. If only one figure fits, that figure shows the count.
  */
 export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
-  const words = useLocalizedCatalog(clientStatusWords);
+  const words = useWords().clientStatus;
   const [first] = clients;
   const isJustAnswered =
     useHighlight()?.latest.after.event.facts.some(

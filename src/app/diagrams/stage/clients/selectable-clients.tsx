@@ -1,6 +1,5 @@
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
-import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
-import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import { buttonPressProps } from '../../../ui/button-press-props.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ClientQueue } from './client-queues.js';
@@ -16,7 +15,7 @@ interface Props {
 /** Each server's clients, as one button that opens their menu. */
 export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
   const { raftarium } = useApp();
-  const words = useLocalizedCatalog(clientStatusWords);
+  const words = useWords().clientStatus;
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'clients' ? selection.node : null,
   );

@@ -1,8 +1,7 @@
 import { useId } from 'react';
 import { MAX_TYPED_COMMAND_LENGTH } from '../../../../core/kv/command.js';
 import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
-import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
-import { useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import { useWords } from '../../../ui/app-context.js';
 import { Form } from '../../../ui/form.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import type { ClientRequestDraft } from '../send/use-client-request-draft.js';
@@ -95,7 +94,7 @@ function ServerPicker({ draft: { to, recipients, setTo } }: Pick<Props, 'draft'>
 }
 
 function ReadModePicker({ draft: { readModes, readMode, setReadMode } }: Pick<Props, 'draft'>) {
-  const words = useLocalizedCatalog(capabilityLabelWords);
+  const words = useWords().capabilityLabels;
   return (
     <label className="action-hint popup">
       {words.read}{' '}

@@ -1,12 +1,11 @@
 import type { NodeId } from '../../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
 import { findLeader } from '../../../../core/simulation/world.js';
-import { clientStatusWords } from '../../../../i18n/catalogs/client-status.js';
 import {
   clientQueueAt,
   useVisibleClients,
 } from '../../../diagrams/stage/clients/use-visible-clients.js';
-import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ActionButton } from './action-button.js';
 
@@ -16,7 +15,7 @@ const MAX_CLIENTS = 4;
 /** Lets each client beside a server send its request again, to the current leader. */
 export function RetryButtons({ node }: { readonly node: NodeId }): Markup {
   const { raftarium } = useApp();
-  const words = useLocalizedCatalog(clientStatusWords);
+  const words = useWords().clientStatus;
   const hasLeader = useAppState(({ moment }) => findLeader(moment.world) !== null);
   const clients = clientQueueAt(useVisibleClients(), node).slice(0, MAX_CLIENTS);
   return clients.map(({ call, command, options, session }) => (

@@ -1,16 +1,9 @@
 import { sessionRequestsSince } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../../core/simulation/world.js';
-import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { formatClockRate } from '../../../../i18n/format-clock-rate.js';
 import { awaitedLessonAction, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
-import {
-  useApp,
-  useAppState,
-  useLocalizedCatalog,
-  useWords,
-  useWorldIgnoringTimers,
-} from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
@@ -161,7 +154,7 @@ const RETRY_WINDOW_MS = 10_000;
 
 /** A button that sends the latest request with a session sequence number to this server again. */
 function RetryButton({ id: to, onDone }: Props) {
-  const words = useLocalizedCatalog(capabilityLabelWords);
+  const words = useWords().capabilityLabels;
   const { raftarium } = useApp();
   const moment = useAppState((state) => state.moment);
   const request = sessionRequestsSince(moment, moment.world.time - RETRY_WINDOW_MS).at(-1);

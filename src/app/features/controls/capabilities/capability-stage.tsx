@@ -2,15 +2,9 @@ import { useMemo } from 'react';
 import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
 import { isSameNodeSet } from '../../../../teaching/explain/members/node-sets.js';
 import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
-import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { newestVoterSet } from '../../../../core/raft/configuration.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import {
-  useApp,
-  useWorldIgnoringTimers,
-  useLocalizedCatalog,
-  useWords,
-} from '../../../ui/app-context.js';
+import { useApp, useWorldIgnoringTimers, useWords } from '../../../ui/app-context.js';
 import { placeholderServersForDraft } from '../members/draft-plan.js';
 import {
   toggleSelectedMember,
@@ -39,7 +33,7 @@ function changeToDraw(state: AppState, choice: MemberSelection): VoterChange | n
 /** The cluster diagram with the decorations and the sets of voters that capabilities add. */
 export function CapabilityStage() {
   const { raftarium } = useApp();
-  const capabilityWords = useLocalizedCatalog(capabilityLabelWords);
+  const capabilityWords = useWords().capabilityLabels;
   const words = useMembershipChangeWords();
   const world = useWorldIgnoringTimers();
   const selection = useMemberSelection();

@@ -1,9 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { leaderQuorumContact } from '../../../../teaching/explain/members/leader-quorum-contact.js';
-import { capabilityLabelWords } from '../../../../i18n/catalogs/capability-labels.js';
 import { findServer } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
-import { useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useApp, useWords } from '../../../ui/app-context.js';
 import { TEXT_UPDATE_INTERVAL_MS, skipUnchangedWrites } from '../../../ui/frame-loop.js';
 import { CROWN_PATH } from '../../../ui/icons.js';
 import type { CaptionLayout } from '../../../diagrams/stage/caption-layout.js';
@@ -76,7 +75,7 @@ export function LeaseCountdownText({
   readonly id: string;
   readonly lines: CaptionLayout;
 }) {
-  const words = useLocalizedCatalog(capabilityLabelWords);
+  const words = useWords().capabilityLabels;
   const { raftarium } = useApp();
   const text = () =>
     words.lease(Math.ceil(contactAt(raftarium.visiblePlayhead(), id)?.lease?.left ?? 0));

@@ -1,8 +1,7 @@
 import { Check, ChevronDown } from 'lucide-react';
 import type { FactTopic } from '../../../../core/history/fact-traits.js';
-import { storyWords } from '../../../../i18n/catalogs/story.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
-import { useLocalizedCatalog, useNodeIds } from '../../../ui/app-context.js';
+import { useNodeIds, useWords } from '../../../ui/app-context.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { useScenarioStops } from '../../../ui/use-story-items.js';
 
@@ -18,7 +17,7 @@ interface Props {
  * it.
  */
 export function StoryFilterMenu({ filter, onChange }: Props) {
-  const words = useLocalizedCatalog(storyWords);
+  const words = useWords().story;
   const ids = useNodeIds();
   const hasStops = useScenarioStops().length > 0;
   const { scope, node, topic } = filter;

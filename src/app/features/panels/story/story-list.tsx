@@ -1,9 +1,8 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { storyWords } from '../../../../i18n/catalogs/story.js';
 import { newestFeedLines, type FeedFilter } from '../../../../teaching/explain/feed-filter.js';
 import type { StoryFilter } from '../../../../teaching/story/story-filter.js';
 import { withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
-import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useAppState, useWords } from '../../../ui/app-context.js';
 import {
   hidesFutureStoryItems,
   useMainEvents,
@@ -44,7 +43,7 @@ function MainEvents({ follows }: Props) {
 }
 
 function Items({ items, follows }: Props & { readonly items: readonly RowItem[] }) {
-  const words = useLocalizedCatalog(storyWords);
+  const words = useWords().story;
   const [pages, setPages] = useState(1);
   const reached = useReachedItemCount(items);
   const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
@@ -68,7 +67,7 @@ function Items({ items, follows }: Props & { readonly items: readonly RowItem[] 
 }
 
 function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
-  const words = useLocalizedCatalog(storyWords);
+  const words = useWords().story;
   const [pages, setPages] = useState(1);
   const feed = useAppState((state) => state.moment.feed);
   const whole = useAppState((state) =>
@@ -109,7 +108,7 @@ function Rows({
   readonly onEarlier: (() => void) | null;
   readonly children: ReactNode;
 }) {
-  const words = useLocalizedCatalog(storyWords);
+  const words = useWords().story;
   const list = useRef<HTMLDivElement>(null);
   const playing = useAppState((state) => state.playing);
   // A layout effect stops observing before the next layout, in which a tool that has just opened may resize the panel.

@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
 import type { TimedFact } from '../../../../core/history/moment.js';
-import { storyWords } from '../../../../i18n/catalogs/story.js';
+import { ruleNameWords } from '../../../../i18n/catalogs/rule-names.js';
 import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../../i18n/format-story-event.js';
 import { formatStoryOutcome } from '../../../../i18n/format-story-outcome.js';
@@ -46,8 +46,7 @@ export const StoryItemRow = memo(function StoryItemRow({
 });
 
 function StoryItemText({ item }: { readonly item: RowItem }) {
-  const words = useLocalizedCatalog(storyWords);
-  const { facts, playback } = useWords();
+  const { facts, playback, story: words } = useWords();
   const language = useAppState((state) => state.preferences.language);
   const editedLines = useDeepEqualSlice((state) => state.branch.tip.deviations.lines);
   if (item.kind === 'stop') {
@@ -74,7 +73,7 @@ export const FactRow = memo(function FactRow({
   ...place
 }: RowPlace & { readonly timedFact: TimedFact; readonly times: number }) {
   const { facts, cited } = useWords();
-  const { rules } = useLocalizedCatalog(storyWords);
+  const rules = useLocalizedCatalog(ruleNameWords);
   const { fact } = timedFact;
   return (
     <StoryRow item={storyEventOf(timedFact)} {...place}>
