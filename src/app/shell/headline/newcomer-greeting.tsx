@@ -21,11 +21,16 @@ export function NewcomerGreeting() {
 /** Offers the introduction on the home page until it is finished. Once it is begun, all free play offers to continue it. */
 export function FirstLessonOffer(): Markup {
   const { startLesson, continueLesson } = useWords().greeting;
-  const { raftarium } = useApp();
-  const isSuggested = useAppState(suggestsFirstLesson);
   const isHomePage = useAppState((state) => state.offersFirstLesson || state.showsGreeting);
   const [status] = useState(readIntroductionStatus);
   if (status === 'finished' || (status === 'new' && !isHomePage)) return null;
+  return <FirstLessonButton label={status === 'begun' ? continueLesson : startLesson} />;
+}
+
+/** A component of its own, so that a hidden offer does not examine the run after each command of a program. */
+function FirstLessonButton({ label }: { readonly label: string }): Markup {
+  const { raftarium } = useApp();
+  const isSuggested = useAppState(suggestsFirstLesson);
   async function start(): Promise<void> {
     raftarium.updatePreferences({ newcomer: false });
     await (await loadLesson()).openLessonByName(raftarium, INTRODUCTION_NAME);
@@ -37,8 +42,7 @@ export function FirstLessonOffer(): Markup {
         className={isSuggested ? 'primary' : undefined}
         onClick={() => void start()}
       >
-        {status === 'begun' ? continueLesson : startLesson}{' '}
-        <ArrowRight size="1.1em" aria-hidden="true" />
+        {label} <ArrowRight size="1.1em" aria-hidden="true" />
       </button>
     </div>
   );
