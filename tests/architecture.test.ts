@@ -226,7 +226,7 @@ function listInitialFiles(): readonly string[] {
 }
 
 it('the initial bundle does not have the validators of run files', () => {
-  expect(listInitialFiles()).not.toContain('src/core/history/run-validators.ts');
+  expect(listInitialFiles()).not.toContain('src/core/history/json-validators.ts');
 });
 
 it('the initial bundle has only these catalogs, each with both languages', () => {

@@ -3,8 +3,8 @@ import {
   listValidator,
   objectValidator,
   boundedStringValidator,
-  type Validator,
 } from '../core/history/json-validators.js';
+import type { Validator } from '../core/history/validation.js';
 import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
 import { formatFinding, traceFindingWords } from '../i18n/catalogs/trace-findings.js';
 import { isAnythingChecked, judgeTrace } from '../external/judge/judge-trace.js';

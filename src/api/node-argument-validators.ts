@@ -10,8 +10,8 @@ import {
   mergeValidators,
   validatorWithDefault,
   integerRangeValidator,
-  type Validator,
 } from '../core/history/json-validators.js';
+import type { Validator } from '../core/history/validation.js';
 import { MAX_TERM } from '../core/raft/term-and-role-changes.js';
 import { rejectUnknownFields } from './parse-argument.js';
 import type { Input, NodeOptions, Reply, Request, Send, Time } from './node-input.js';

@@ -2,7 +2,7 @@ import {
   tryValidate,
   throwValidationProblems,
   type Validator,
-} from '../core/history/json-validators.js';
+} from '../core/history/validation.js';
 import { enFileProblems } from '../i18n/en/file-problems.js';
 import { formatFileProblem } from '../i18n/catalogs/file-problems.js';
 

@@ -10,14 +10,16 @@ import {
   objectValidator,
   optionalFieldsValidator,
   ownField,
+  unionValidator,
+  validatorWithDefault,
+} from '../core/history/json-validators.js';
+import {
   throwUnexpectedValue,
   throwValidationProblems,
   tryValidate,
-  unionValidator,
-  validatorWithDefault,
   type ValidationResult,
   type Validator,
-} from '../core/history/json-validators.js';
+} from '../core/history/validation.js';
 import { checkRunFileVersion } from '../core/history/run-file-json.js';
 import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';

@@ -3,7 +3,7 @@
  * announces that `&name=` follows the items. A link that lacks the announced name has been cut.
  */
 import { findSimilarName, formatUntrustedName } from '../core/history/did-you-mean.js';
-import type { ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
   BUILT_IN_ITEMS,

@@ -1,4 +1,4 @@
-import type { ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/validation.js';
 import type { JsonSyntaxErrorKind, LineAndColumn } from '../core/history/validation-problem.js';
 
 /** Parses JSON. On failure, reports the position of the first error and, if possible, its likely cause. */

@@ -1,8 +1,5 @@
-import {
-  integerRangeValidator,
-  objectValidator,
-  tryValidate,
-} from '../core/history/json-validators.js';
+import { integerRangeValidator, objectValidator } from '../core/history/json-validators.js';
+import { tryValidate } from '../core/history/validation.js';
 import { validateTasks } from '../teaching/log-questions/exercises/exercise-task.js';
 import { fromBase64Url } from './deflate-base64url.js';
 import {

@@ -1,4 +1,5 @@
-import { ownField, isJsonObject, type ValidationResult } from '../core/history/json-validators.js';
+import { ownField, isJsonObject } from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
   parseScenario,

@@ -1,4 +1,4 @@
-import type { ValidationResult } from '../core/history/json-validators.js';
+import type { ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
   parseScenario,

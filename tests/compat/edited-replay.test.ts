@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld as createProgramWorld } from '../../src/api/simulation.js';
-import type { ValidationResult } from '../../src/core/history/json-validators.js';
+import type { ValidationResult } from '../../src/core/history/validation.js';
 import { toRunFileJson } from '../../src/core/history/run-file-json.js';
 import { advanceWorldToTime } from '../../src/core/simulation/advance-world.js';
 import { createWorld } from '../../src/core/simulation/world.js';

@@ -6,7 +6,7 @@ import { editsOfRun, mapRunEdits } from '../../src/core/history/run-commands.js'
 import { fileVersionOfRun } from '../../src/core/history/run-versions.js';
 import { Run } from '../../src/core/history/run.js';
 import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
-import type { ValidationResult } from '../../src/core/history/json-validators.js';
+import type { ValidationResult } from '../../src/core/history/validation.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { formatRunFile, parseRunFile } from '../../src/formats/run-file.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';

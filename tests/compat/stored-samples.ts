@@ -9,7 +9,7 @@ import { classDocumentOf } from '../../src/app/features/presenting/my-classes/st
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createDrafts } from '../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import type { ValidationResult } from '../../src/core/history/json-validators.js';
+import type { ValidationResult } from '../../src/core/history/validation.js';
 import type { ClassItem } from '../../src/formats/class-document.js';
 import { decodeClassLink } from '../../src/formats/class-link.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { RunWithSavedView } from '../../src/core/history/run-file-json.js';
 import type { Moment } from '../../src/core/history/moment.js';
-import type { ValidationResult } from '../../src/core/history/json-validators.js';
+import type { ValidationResult } from '../../src/core/history/validation.js';
 import type { ValidationProblem } from '../../src/core/history/validation-problem.js';
 import { Run } from '../../src/core/history/run.js';
 import { formatFileProblem, fileProblemWords } from '../../src/i18n/catalogs/file-problems.js';

@@ -1,4 +1,4 @@
-import { STARTED_FROM_EDITOR } from '../features/presenting/class/editor-drafts.js';
+import { STARTED_FROM_EDITOR } from '../store/state/drafts.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import type { Raftarium } from '../store/store.js';

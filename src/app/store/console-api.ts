@@ -1,5 +1,5 @@
 import { commandValidatorFor } from '../../core/history/run-validators.js';
-import { tryValidate } from '../../core/history/json-validators.js';
+import { tryValidate } from '../../core/history/validation.js';
 import { enFileProblems } from '../../i18n/en/file-problems.js';
 import { formatFileProblem } from '../../i18n/catalogs/file-problems.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';

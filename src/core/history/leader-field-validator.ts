@@ -1,13 +1,8 @@
 import type { NodeId } from '../raft/node.js';
 import { findInitialLeaderProblem } from '../simulation/initial-leader-problem.js';
 import { createWorld, type Origin } from '../simulation/world.js';
-import {
-  childJsonPath,
-  mergeValidators,
-  optionalFieldsValidator,
-  throwValidationProblems,
-  type Validator,
-} from './json-validators.js';
+import { childJsonPath, mergeValidators, optionalFieldsValidator } from './json-validators.js';
+import { throwValidationProblems, type Validator } from './validation.js';
 
 /** The first file version that has `cluster.leader`. */
 export const LEADER_FIELD_VERSION = 5;

@@ -21,19 +21,21 @@ import { withGeneratedMark } from './script-timing.js';
 import { runGeneratorToEnd } from '../util/progress-generators.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
-  tryValidate,
   ownField,
   isJsonObject,
   objectValidator,
-  throwValidationProblems,
   mergeValidators,
   childJsonPath,
   integerRangeValidator,
   checkInRange,
+} from './json-validators.js';
+import {
+  tryValidate,
+  throwValidationProblems,
   throwUnexpectedValue,
   type ValidationResult,
   type Validator,
-} from './json-validators.js';
+} from './validation.js';
 import type { BranchData, RunData } from './run.js';
 import { isForeignCommand } from '../kv/command.js';
 import type { Entry } from '../raft/node.js';

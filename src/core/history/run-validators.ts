@@ -47,7 +47,6 @@ import {
   nullableValidator,
   numberPairValidator,
   ownField,
-  throwValidationProblems,
   optionalFieldsValidator,
   boundedStringValidator,
   mergeValidators,
@@ -55,9 +54,8 @@ import {
   validatorWithDefault,
   integerRangeValidator,
   checkInRange,
-  throwUnexpectedValue,
-  type Validator,
 } from './json-validators.js';
+import { throwValidationProblems, throwUnexpectedValue, type Validator } from './validation.js';
 import type { UserCommandAtEvent } from './run-source.js';
 import { formatUntrustedName, suggestNameForError, findSimilarName } from './did-you-mean.js';
 import type { BranchData } from './run.js';

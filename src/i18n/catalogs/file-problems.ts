@@ -1,4 +1,4 @@
-import type { IgnoredField } from '../../core/history/json-validators.js';
+import type { IgnoredField } from '../../core/history/validation.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import type { ReplayEventCountMismatch } from '../../core/history/saved-run-replayer.js';
 import type { LessonStepProblem } from '../../teaching/scenarios/validate-lesson.js';

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { ValidationResult } from '../../core/history/json-validators.js';
+import type { ValidationResult } from '../../core/history/validation.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import { contentOfItem, kindOfItem, type ClassDocument } from '../../formats/class-document.js';
 import { parseClassFile } from '../../formats/class-file.js';

@@ -9,9 +9,8 @@ import {
   boundedStringValidator,
   mergeValidators,
   integerRangeValidator,
-  throwUnexpectedValue,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import { throwUnexpectedValue, type Validator } from '../../core/history/validation.js';
 import type { ExpectedValueKind } from '../../core/history/validation-problem.js';
 import { kvCommandValidator, nodeIdsForSize } from '../../core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';

@@ -6,8 +6,8 @@ import {
   mergeValidators,
   objectValidator,
   optionalFieldsValidator,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import type { Validator } from '../../core/history/validation.js';
 import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';

@@ -7,8 +7,8 @@ import {
   optionalFieldsValidator,
   unionValidator,
   validatorWithDefault,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import type { Validator } from '../../core/history/validation.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
 import { LESSON_NAMES, type LessonName } from './lesson-loaders.js';
 import { localizedTextValidator } from './lesson-steps.js';

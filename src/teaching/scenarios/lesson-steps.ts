@@ -12,14 +12,13 @@ import {
   nullValidator,
   objectValidator,
   enumValidator,
-  throwValidationProblems,
   optionalFieldsValidator,
   boundedStringValidator,
   mergeValidators,
   validatorWithDefault,
   integerRangeValidator,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import { throwValidationProblems, type Validator } from '../../core/history/validation.js';
 import type { RunPoint } from '../../core/history/run-point.js';
 import { runPointValidator } from './run-point-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';

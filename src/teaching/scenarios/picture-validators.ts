@@ -2,8 +2,8 @@ import {
   enumValidator,
   listValidator,
   optionalFieldsValidator,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import type { Validator } from '../../core/history/validation.js';
 import { nodeIdsForSize } from '../../core/history/run-validators.js';
 import {
   DIAGRAMS,

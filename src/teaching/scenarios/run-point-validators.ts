@@ -4,8 +4,8 @@ import {
   mergeValidators,
   objectValidator,
   optionalFieldsValidator,
-  type Validator,
 } from '../../core/history/json-validators.js';
+import type { Validator } from '../../core/history/validation.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { RunPoint } from '../../core/history/run-point.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';

@@ -9,7 +9,6 @@ import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../core/histor
 import { fileVersionOfRun } from '../../core/history/run-versions.js';
 import { timeOrRunPointValidator } from './run-point-validators.js';
 import {
-  tryValidate,
   booleanValidator,
   isJsonObject,
   listValidator,
@@ -22,10 +21,13 @@ import {
   validatorWithDefault,
   integerRangeValidator,
   checkInRange,
+} from '../../core/history/json-validators.js';
+import {
+  tryValidate,
   throwUnexpectedValue,
   type ValidationResult,
   type Validator,
-} from '../../core/history/json-validators.js';
+} from '../../core/history/validation.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';

@@ -28,7 +28,7 @@ import { openScenario } from '../../../src/app/features/course/scenarios/open-sc
 import { handleEscapeKey } from '../../../src/app/shell/escape-key.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { tryValidate } from '../../../src/core/history/json-validators.js';
+import { tryValidate } from '../../../src/core/history/validation.js';
 import { commandValidatorFor } from '../../../src/core/history/run-validators.js';
 import { Run } from '../../../src/core/history/run.js';
 import { answerLogQuestion } from '../../../src/teaching/log-questions/solver/answer-log-question.js';

@@ -6,7 +6,7 @@ import { runInTimeSlices } from '../../../src/app/store/util/time-slicing.js';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { ScenarioDocument } from '../../../src/teaching/scenarios/scenario-document.js';
-import type { ValidationResult } from '../../../src/core/history/json-validators.js';
+import type { ValidationResult } from '../../../src/core/history/validation.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 /** A short link to 1,000,000 events of nine nodes with thousands of messages in flight, which take minutes to play. */

@@ -3,8 +3,8 @@ import { formatUntrustedName } from '../../../src/core/history/did-you-mean.js';
 import {
   booleanValidator,
   optionalFieldsValidator,
-  tryValidate,
 } from '../../../src/core/history/json-validators.js';
+import { tryValidate } from '../../../src/core/history/validation.js';
 
 it('A name from a file is cut off only beyond 40 characters', () => {
   const longest = 'x'.repeat(40);

@@ -6,11 +6,10 @@
  * new tab starts from the latest item of that list, and each tab replaces only its own item.
  */
 import {
-  boundedStringValidator,
   throwUnexpectedValue,
   tryValidate,
   type Validator,
-} from '../../../core/history/json-validators.js';
+} from '../../../core/history/validation.js';
 import { readStored, writeStored } from '../util/browser-storage.js';
 
 /** Identifies the input of one field or form. Its value must be JSON. */
@@ -27,7 +26,10 @@ export interface DraftKey<Value> {
 
 export const textDraftKey = (name: string, maxLength = Infinity): DraftKey<string> => ({
   name,
-  validate: boundedStringValidator(maxLength),
+  validate: (value, path) =>
+    typeof value === 'string' && value.length <= maxLength
+      ? value
+      : throwUnexpectedValue(path, 'text'),
 });
 
 export const choiceValidator =
@@ -52,6 +54,9 @@ export const LESSON_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> =
 
 /** True if Plan a class was open when the tab was saved for a reload. */
 export const CLASS_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('playlist.open');
+
+/** Set while a class that was started from the editor is being presented. */
+export const STARTED_FROM_EDITOR: DraftKey<boolean> = checkboxDraftKey('playlist.presented');
 
 /** What the user has entered into sheets and forms. */
 export interface Drafts {

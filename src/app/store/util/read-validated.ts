@@ -1,4 +1,4 @@
-import { tryValidate, type Validator } from '../../../core/history/json-validators.js';
+import { tryValidate, type Validator } from '../../../core/history/validation.js';
 import { readStored, type StorageArea } from './browser-storage.js';
 
 /** Returns a stored value, or null if it is missing or invalid. */

@@ -4,9 +4,8 @@ import {
   integerRangeValidator,
   listValidator,
   objectValidator,
-  throwUnexpectedValue,
-  type Validator,
 } from '../../../core/history/json-validators.js';
+import { throwUnexpectedValue, type Validator } from '../../../core/history/validation.js';
 import { answerLogQuestion } from '../solver/answer-log-question.js';
 import { LOG_QUESTION_LIMITS, type EntryId, type LogQuestion } from '../log-question.js';
 import { distinctEntries, serverName, serversOf, type TermLogs } from '../term-logs.js';

@@ -1,4 +1,4 @@
-import { tryValidate } from '../../../../core/history/json-validators.js';
+import { tryValidate } from '../../../../core/history/validation.js';
 import { resultChecksum } from '../../../../formats/lesson-result.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';

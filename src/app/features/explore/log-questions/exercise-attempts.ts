@@ -3,8 +3,8 @@ import {
   nullableValidator,
   numberValidator,
   objectValidator,
-  tryValidate,
 } from '../../../../core/history/json-validators.js';
+import { tryValidate } from '../../../../core/history/validation.js';
 import { submittedExerciseValidator } from '../../../../formats/parse-result-line.js';
 import { type SubmittedExercise } from '../../../../formats/lesson-result.js';
 import {

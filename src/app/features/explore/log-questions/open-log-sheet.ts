@@ -16,9 +16,9 @@ import {
   listValidator,
   nullableValidator,
   objectValidator,
-  throwUnexpectedValue,
   validatorWithDefault,
 } from '../../../../core/history/json-validators.js';
+import { throwUnexpectedValue } from '../../../../core/history/validation.js';
 
 export interface LogsDraft {
   /** The question, encoded as a URL hash. */

@@ -1,4 +1,4 @@
-import type { ValidationResult } from '../../../../core/history/json-validators.js';
+import type { ValidationResult } from '../../../../core/history/validation.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
 import { decodeTextFile } from '../../../../formats/decode-text-file.js';
 import {

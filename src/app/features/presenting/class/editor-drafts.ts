@@ -7,9 +7,6 @@ import {
 } from '../../../../core/history/json-validators.js';
 import { checkboxDraftKey, textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 
-/** Set while a class that was started from the editor is being presented. */
-export const STARTED_FROM_EDITOR = checkboxDraftKey('playlist.presented');
-
 /** Asks the editor to add the current run when it opens. The value is the note that was typed in Share. */
 export const ADDS_CURRENT_RUN = textDraftKey('playlist.adding');
 

@@ -4,7 +4,8 @@ import { isClassItem } from '../../../store/modes/class-item.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
 import { showClassAddress } from './class-address.js';
-import { LEFT_CLASS_AT, STARTED_FROM_EDITOR, CLASSES_TO_EDIT } from './editor-drafts.js';
+import { LEFT_CLASS_AT, CLASSES_TO_EDIT } from './editor-drafts.js';
+import { STARTED_FROM_EDITOR } from '../../../store/state/drafts.js';
 
 /** Ends the class and reopens Plan a class at the current stop as soon as presenter mode ends. */
 export function returnToEditorAfterPresenting(raftarium: Raftarium): void {

@@ -4,8 +4,8 @@ import {
   listValidator,
   objectValidator,
   ownField,
-  throwUnexpectedValue,
 } from '../../../../core/history/json-validators.js';
+import { throwUnexpectedValue } from '../../../../core/history/validation.js';
 import type { ClassDocument, ClassItem } from '../../../../formats/class-document.js';
 import { parseClassItem } from '../../../../formats/class-file.js';
 
