@@ -1,3 +1,5 @@
+import type { Moment } from '../../../core/history/moment.js';
+import type { Fact } from '../../../core/simulation/facts.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
@@ -24,7 +26,20 @@ function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent
   if (stop.explains !== undefined) return draftedHeadline(state, stop.explains, words);
   const written = picturedStopText(state);
   if (written !== null) return withText({ title: '', why: '' }, written, words);
-  return headlineForMoment(state.moment, words, stop.event && [stop.event.fact]);
+  return headlineForMoment(
+    state.moment,
+    words,
+    stop.event && [asFactOf(state.moment, stop.event.fact)],
+  );
+}
+
+/**
+ * Returns a moment's own copy of a fact, if its event has one. A stop can have its fact from another replay, and the
+ * headline gives details only for the facts of its moment.
+ */
+function asFactOf({ world }: Moment, fact: Fact): Fact {
+  const json = JSON.stringify(fact);
+  return world.event.facts.find((own) => JSON.stringify(own) === json) ?? fact;
 }
 
 /** Replaces parts of a headline. The section of the paper belongs to the explanation, and is removed with it. */
