@@ -29,7 +29,6 @@ test('Quick clicks on one spot deliver one message each, while no animation has 
   for (const next of ['S1 → S3', 'S1 → S4', 'S1 → S5', 'S2 → S1', 'S3 → S1', 'S4 → S1']) {
     await page.mouse.down();
     await page.mouse.up();
-    await page.clock.runFor(20);
     await expect(list(page).getByRole('listitem').first()).toContainText(next);
   }
   await page.clock.runFor(600);
@@ -48,8 +47,6 @@ test('The page does not change between the press of a button and its release', a
   await page.clock.runFor(1000);
   await expect(app.headline).toHaveText(factPattern('starts-election'));
   await page.mouse.up();
-  await page.clock.runFor(20);
-  await app.waitForTap();
   await page.clock.runFor(600);
   await expect(app.headline).toHaveText(votePattern({ node: 'S3' }));
 });

@@ -77,6 +77,10 @@ function scrollPanelToTop(list: Element | null): void {
   list?.closest('.panel')?.scrollTo(0, 0);
 }
 
+/**
+ * A message with its buttons. They have no `data-acts`, because the next message takes their place. A quick second
+ * click would otherwise start on a button that is gone by its end.
+ */
 function MessageItem({ exchange }: { readonly exchange: Exchange }) {
   const words = useFaultWords().hand;
   const pageWords = useWords();
@@ -112,7 +116,6 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         className="compact"
         type="button"
         aria-label={words.deliverThis(description)}
-        data-acts
         onClick={() => deliverMessages(raftarium, [exchange])}
       >
         {words.deliver}
@@ -121,7 +124,6 @@ function MessageItem({ exchange }: { readonly exchange: Exchange }) {
         className="compact"
         type="button"
         aria-label={words.dropThis(description)}
-        data-acts
         onClick={() => raftarium.dispatch({ do: 'drop', exchange: exchange.id })}
       >
         {words.drop}
