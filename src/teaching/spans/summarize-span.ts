@@ -23,16 +23,18 @@ import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 export interface SpanSummary {
   /** The span's events, oldest first. */
   readonly events: readonly RunEvent[];
-  /**
-   * The main event, preceded by those in which other servers did the same. The list is empty if several messages
-   * brought no news.
-   */
-  readonly mainEvents: readonly RunEvent[];
+  /** What the span is about, or null if several messages brought no news. */
+  readonly subject: SpanSubject | null;
   /** What the servers did, in the order in which it happened. The list is empty if the main event says it all. */
   readonly changes: readonly SpanChange[];
   readonly obstacle: Obstacle | null;
   /** The one server that answered a sender differently from the others, and what those did. */
   readonly dissent: Dissent | null;
+}
+
+export interface SpanSubject {
+  /** The events that belong to the subject. The main event is the last. */
+  readonly events: readonly RunEvent[];
   /** The failed election whose tallies became final in the span. */
   readonly failure: FailedElection | null;
 }
@@ -54,14 +56,13 @@ export function summarizeSpan(events: readonly RunEvent[]): SpanSummary {
   const end = events.at(-1)?.after;
   return {
     events,
-    mainEvents,
+    subject: mainEvents.length === 0 ? null : { events: mainEvents, failure },
     changes: only === undefined ? changes : [],
     obstacle:
       end && failure?.kind === 'lost-election'
         ? findMinorityOf(end, failure.candidate)
         : findLatestObstacle(relevant),
     dissent: only === undefined ? findDissent(changes) : null,
-    failure,
   };
 }
 
@@ -108,17 +109,18 @@ function findDissent(changes: readonly SpanChange[]): Dissent | null {
 }
 
 /** Lists the events whose messages the picture marks. The exception comes first, or else the first main event. */
-export const shownEventsOf = ({
-  events,
-  mainEvents,
-  dissent,
-}: SpanSummary): readonly RunEvent[] => [
-  ...new Set([...(dissent?.exception.events ?? []), ...mainEvents, ...events.filter(hasNews)]),
+export const shownEventsOf = ({ events, subject, dissent }: SpanSummary): readonly RunEvent[] => [
+  ...new Set([
+    ...(dissent?.exception.events ?? []),
+    ...(subject?.events ?? []),
+    ...events.filter(hasNews),
+  ]),
 ];
 
 /** Lists the events that get marks on the logs: the refusals whose logs are still as they were, and the main events. */
 export function markedEventsOf(span: SpanSummary): readonly RunEvent[] {
-  const { events, mainEvents, changes, dissent } = span;
+  const { events, subject, changes, dissent } = span;
+  const mainEvents = subject?.events ?? [];
   const end = events.at(-1)?.after;
   if (end === undefined || changes.length === 0) return mainEvents;
   const refusals = events.filter(

@@ -293,7 +293,7 @@ const used = new Set<string>();
 const failures: string[] = [];
 
 function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
-  const { events, mainEvents, changes, obstacle } = page.store.getState().span!;
+  const { events, subject, changes, obstacle } = page.store.getState().span!;
   const check = (phrases: readonly Phrase[], id: string) => {
     for (const { text, values } of phrases.flatMap(withCauses)) {
       used.add(text);
@@ -312,7 +312,7 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
   }
   for (const reason of rejectionPhrases(changes))
     for (const id of reason.values.nodes) check([reason], id);
-  if (mainEvents.length === 0) check(noNewsPhrases(events), 'S1');
+  if (subject === null) check(noNewsPhrases(events), 'S1');
   check(
     [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
     obstacle && 'node' in obstacle ? obstacle.node : 'S1',

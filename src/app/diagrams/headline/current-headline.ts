@@ -136,7 +136,7 @@ function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): H
 
 /** Returns the world after the main event of a paused headline, or null if the headline describes no event. */
 export const worldAfterHeadlineEvent = ({ span }: AppState): World | null =>
-  span?.mainEvents.at(-1)?.after ?? null;
+  span?.subject?.events.at(-1)?.after ?? null;
 
 const HEADLINE_FIELDS = [
   'speed',

@@ -72,7 +72,7 @@ export function draftedHeadline(
 
 /** Returns a title that names all the timers that were reset, or that tells one rejection of a repair from the next. */
 function findFullerTitle({ span, moment }: AppState, words: Words): string | undefined {
-  const [fact, ...others] = span?.mainEvents.map((event) => event.fact) ?? [];
+  const [fact, ...others] = span?.subject?.events.map((event) => event.fact) ?? [];
   const result = fact?.kind === 'timer-reset' ? findTimerResult(moment) : null;
   if (result?.kind === 'reset')
     return formatHeadline(words.facts, timerResultPhrases(result)).title.replace(/。$/, '');
@@ -98,7 +98,7 @@ function findRule(state: AppState, words: Words): string | undefined {
   const topics = [
     isAtAction && action.leader !== null ? 'leader-lost' : undefined,
     kinds.has('timed-out-by-hand') && kinds.has('election-started') ? 'forced-election' : undefined,
-    state.span?.mainEvents.at(-1)?.fact.kind,
+    state.span?.subject?.events.at(-1)?.fact.kind,
     state.span === null ? news?.kind : undefined,
     world.event.facts.find(startsElection)?.kind,
     isAtAction && episode.phase === 'open' ? episode.opening.kind : undefined,
@@ -109,7 +109,7 @@ function findRule(state: AppState, words: Words): string | undefined {
 
 /** Returns what the title leaves out about the stop's event. If that is nothing, it says who leads. */
 function describeEvent({ moment, span }: AppState, shownTitle: string, words: Words): string {
-  const main = span?.mainEvents.at(-1)?.moment ?? moment;
+  const main = span?.subject?.events.at(-1)?.moment ?? moment;
   const { title, why } = headlineForMoment(main, words, main.world.event.facts);
   // The explanation can refer to the title's subject as "it".
   if (why) return shownTitle.includes(title) ? why : joinSentences(words.facts, [title, why]);

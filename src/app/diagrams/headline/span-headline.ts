@@ -45,7 +45,8 @@ export function spanHeadline(
   words: Words,
   showsCommands: boolean,
 ): HeadlineContent {
-  const { events, failure, obstacle } = span;
+  const { events, obstacle } = span;
+  const failure = span.subject?.failure ?? null;
   const format = (one: Phrase): string => formatPhrase(words.facts, one);
   if (failure === null) {
     const headline = describeChanges(span, words, showsCommands);
@@ -71,9 +72,9 @@ function describeChanges(
   allWords: Words,
   showsCommands: boolean,
 ): HeadlineContent {
-  const { events, mainEvents, changes, obstacle } = span;
+  const { events, subject, changes, obstacle } = span;
   const words = withoutBrokenRules(allWords, events.at(-1)?.moment.deviations.lines ?? []);
-  const [main, mainChange] = [mainEvents.at(-1), mainChangeOf(changes)];
+  const [main, mainChange] = [subject?.events.at(-1), mainChangeOf(changes)];
   if (main === undefined)
     return formatHeadline(words.facts, [...noNewsPhrases(events), ...obstaclePhrases(obstacle)]);
   if (mainChange === undefined)

@@ -27,7 +27,7 @@ export function CausesButton({
       !playing &&
       skipped === null &&
       moment.world.event.facts.some(({ kind }) => kind !== 'logged') &&
-      span?.mainEvents.length !== 0,
+      span?.subject !== null,
   );
   // A click in a diagram only highlights causes, so the button stays until the Inspect tab lists them.
   const showsCauses = useAppState(

@@ -31,15 +31,16 @@ export function headlineSubjectOf(state: AppState): TextSubject {
       moment,
     );
   const { span } = events;
+  const subjectEvents = span.subject?.events ?? [];
   const facts = [
-    ...span.mainEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),
+    ...subjectEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),
     ...span.changes.flatMap((change) => change.facts),
   ];
   return {
     discussed: facts.flatMap(discussedIndexOf),
     marks: [
-      ...span.mainEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
-      ...(span.failure === null ? [] : (['votes', 'countdowns'] as const)),
+      ...subjectEvents.flatMap(({ fact }) => markOfFact(fact) ?? []),
+      ...(span.subject?.failure == null ? [] : (['votes', 'countdowns'] as const)),
     ],
     keepsClients:
       facts.some((fact) => fact.kind === 'client-answered') ||

@@ -64,7 +64,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.
   if (highlight === null)
-    return span?.mainEvents.length === 0 ? span.events.flatMap(messagesOfEvent).slice(-1) : [];
+    return span?.subject === null ? span.events.flatMap(messagesOfEvent).slice(-1) : [];
   const { latest, events, highlightedServers: servers } = highlight;
   if (latest.fact.kind === 'servers-named') {
     const { event, exchanges } = moment.world;
@@ -74,7 +74,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
     );
   }
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
-  if (described.kind === 'span' && !isAtStop && described.span.mainEvents.at(-1) === latest)
+  if (described.kind === 'span' && !isAtStop && described.span.subject?.events.at(-1) === latest)
     return shownEventsOf(described.span).flatMap(messagesOfEvent);
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;

@@ -109,10 +109,11 @@ function highlightOfSpan(
   span: SpanSummary,
   struckOutEntries: readonly DeletionAnnotation[],
 ): Highlight | null {
-  const latest = span.mainEvents.at(-1);
+  const latest = span.subject?.events.at(-1);
   if (latest === undefined) return null;
   const highlight = highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
-  const { failure, events } = span;
+  const { events } = span;
+  const failure = span.subject?.failure ?? null;
   if (failure === null || events.some(hasMajorNews)) return highlight;
   // The headline is about the candidates, and not about the server that got the last reply.
   if (failure.kind === 'lost-election')

@@ -53,7 +53,7 @@ export function findWorldsAroundStep(
   const { span, isAtStop } = state;
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
-  const round = !isAtStop && span?.mainEvents.at(-1) === event ? span : null;
+  const round = !isAtStop && span?.subject?.events.at(-1) === event ? span : null;
   const { after } = round?.events.at(-1) ?? event;
   const isAtEvent =
     after.events === moment.world.events && after.time === time && slotProgress === undefined;
