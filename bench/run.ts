@@ -20,7 +20,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '7dbfef9b' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: 'c7e6b734' } },
   allowPositionals: true,
 });
 
