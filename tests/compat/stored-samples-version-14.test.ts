@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
 import { openRunFromUrl } from '../../src/app/navigation/open-url.js';
@@ -95,6 +95,8 @@ it.each([
 });
 
 it('keeps the choice to step by single messages', () => {
+  vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
+  vi.stubGlobal('navigator', { language: 'en' });
   expect(readPreferences().stepSize).toBe('message');
 });
 
