@@ -71,9 +71,16 @@ export function createStepActions(
     if (target.skipped && get().tool?.stopAt === undefined) controller.moveTo(target);
     else advanceTo(target);
     stepOrigins.set(controller.playhead, origin);
-    // Only the latest step inside a fold can be undone. Otherwise, going back would visit every round again.
-    if (isInsideFold(origin, steppedBranch())) stepOrigins.delete(origin);
+    forgetRepeatedStepBefore(origin);
     if (!tryAnimateFrom(origin)) controller.pause();
+  }
+
+  /** Of the steps inside a fold, only the first and the latest are retraced. Going back would otherwise visit every round again. */
+  function forgetRepeatedStepBefore(step: Playhead): void {
+    const repeated = stepOrigins.get(step);
+    const first = repeated && stepOrigins.get(repeated);
+    if (first && [first, repeated, step].every((one) => isInsideFold(one, steppedBranch())))
+      stepOrigins.set(step, first);
   }
 
   function stepBack(): void {

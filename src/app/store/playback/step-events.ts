@@ -54,13 +54,17 @@ function isAtDelayedMessage(moment: Moment): boolean {
   return found !== null && found.at >= sentAt;
 }
 
+/** True if a reply raises a follower's matchIndex. Such replies share a step, even if the leader must not commit yet. */
+const raisesMatchIndex = ({ event: { facts } }: World): boolean =>
+  facts.some((fact) => fact.kind === 'append-acknowledged' && fact.matchIndex > fact.before);
+
 /** True if an event needs its own explanation, which a summary of several events would leave out. */
 export const isExceptionalEvent: EventTest = (before, moment) =>
   moment.deviations.current !== null ||
   isAtDuplicatedMessage(moment) ||
   isAtDelayedMessage(moment) ||
   isAtViolation(moment) ||
-  holdsBack(before, moment);
+  (holdsBack(before, moment) && !raisesMatchIndex(moment.world));
 
 export const settlesElection: EventTest = (before, moment) =>
   exchangeIdOfEvent(moment.world.event) !== null && findSettledFailure(before, moment) !== null;
