@@ -34,11 +34,11 @@ describe.each([1, 2, 3])('With seed %i,', (seed) => {
     page.dispatchAll([isolate('S1'), write(1, 'S1'), crash('S1')]);
     page.dispatchAll([heal, restart('S1'), timeOut('S1')]);
     // The last step is the one at rest.
-    const replies = stepToRest(page)
-      .slice(0, -1)
-      .filter((events) => events.every((kinds) => kinds.includes('append-acknowledged')));
-    expect(replies).toHaveLength(1);
-    expect(replies.flat(2)).toContain('commit-withheld');
+    const steps = stepToRest(page).slice(0, -1);
+    expect(steps.flat(2)).toContain('commit-withheld');
+    expect(
+      steps.filter((events) => events.every((kinds) => kinds.includes('append-acknowledged'))),
+    ).toHaveLength(1);
   });
 
   it('each deletion of entries ends its step', () => {
