@@ -169,7 +169,9 @@ function checkConclusion(
   worlds: readonly World[],
 ): void {
   const at = worlds.findIndex((world, i) => i > 0 && deliversReply(worlds[i - 1]!, world, id));
-  const { leadership, candidacy } = nodeIn(worlds[at]!, from);
+  const { leadership } = nodeIn(worlds[at]!, from);
+  // A count belongs to the picture beside it, and not to the moment of the reply.
+  const now = nodeIn(worlds.at(-1)!, from);
   const { log, currentTerm, commitIndex } = nodeIn(worlds[at]!, from);
   const earlier = nodeIn(worlds[at - 1]!, from).leadership;
   const [confirmed, older] = [/already confirmed entry (\d+)/, /entry (\d+) is from an older/].map(
@@ -179,12 +181,14 @@ function checkConclusion(
   if (reason === words.earlierAttempt) expect(leadership?.nextIndex).toEqual(earlier?.nextIndex);
   if (confirmed) expect(earlier?.matchIndex[to]).toBe(confirmed);
   if (older) expect(log.at(older).term < currentTerm && commitIndex < older).toBe(true);
+  if (reason.includes('now counts'))
+    expect(now.leadership?.matchIndex).toEqual(leadership?.matchIndex);
   const votes = /has (\d+) of the (\d+) votes/.exec(text);
   if (text === words.becomesLeader)
     expect([nodeIn(worlds[at - 1]!, from).leadership, leadership !== null]).toEqual([null, true]);
   if (votes && !hasBugs(worlds[at]!) && worlds[at]!.capabilities.length === 0)
     expect(votes.slice(1).map(Number)).toEqual([
-      candidacy?.granted.length,
+      now.candidacy?.granted.length,
       Math.floor(worlds[at]!.servers.length / 2) + 1,
     ]);
 }

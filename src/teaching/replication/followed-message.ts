@@ -25,6 +25,10 @@ export interface FollowedMessage {
   /** True if the receiver's log has changed since it got the request. */
   readonly isOvertaken: boolean;
   readonly isReceiverDown: boolean;
+  /** The votes that the sender now has in the election of its request. It is null unless it is a candidate there. */
+  readonly senderVotes: number | null;
+  /** True if the sender's matchIndex for any follower has changed since it got the reply. */
+  readonly hasNewerCopies: boolean;
 }
 
 export interface ReplayablePast extends PastMoments {
@@ -50,6 +54,8 @@ export function followMessage(
     hasEnded: false,
     isOvertaken: false,
     isReceiverDown: false,
+    senderVotes: null,
+    hasNewerCopies: false,
   };
   return (now) => {
     while (!message.hasEnded && cursor.world.events < now.world.events) {
@@ -58,7 +64,7 @@ export function followMessage(
       message = afterEvent(message, cursor, next);
       cursor = next;
     }
-    message = withReceiverIn(now.world, message);
+    message = withSenderIn(now.world, withReceiverIn(now.world, message));
     return message;
   };
 }
@@ -70,6 +76,22 @@ function withReceiverIn(world: World, message: FollowedMessage): FollowedMessage
   return isOvertaken === message.isOvertaken && isReceiverDown === message.isReceiverDown
     ? message
     : { ...message, isOvertaken, isReceiverDown };
+}
+
+function withSenderIn(world: World, message: FollowedMessage): FollowedMessage {
+  const { exchange, answer } = message;
+  const [then, now] = [answer?.after ?? world, world].map(
+    (one) => findServer(one, exchange.from)?.node,
+  );
+  const isCounting =
+    exchange.path === '/request_vote' && now?.candidacy?.term === exchange.request.term;
+  const senderVotes = isCounting ? now.candidacy.granted.length : null;
+  const hasNewerCopies = world.servers.some(
+    ({ id }) => then?.leadership?.matchIndex[id] !== now?.leadership?.matchIndex[id],
+  );
+  return senderVotes === message.senderVotes && hasNewerCopies === message.hasNewerCopies
+    ? message
+    : { ...message, senderVotes, hasNewerCopies };
 }
 
 /** Returns a moment before the exchange's current message was sent. For a reply, that is before the request arrived. */

@@ -16,7 +16,7 @@ import {
   type FailedElection,
 } from '../explain/failed-election.js';
 import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
-import { hasMajorNews, hasNews, listSpanChanges, type SpanChange } from './span-changes.js';
+import { hasMajorNews, listSpanChanges, type SpanChange } from './span-changes.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 
@@ -107,15 +107,6 @@ function findDissent(changes: readonly SpanChange[]): Dissent | null {
   if (answers.length !== 2 || exception?.nodes.length !== 1 || others === undefined) return null;
   return exception.nodes.some((id) => others.nodes.includes(id)) ? null : { exception, others };
 }
-
-/** Lists the events whose messages the picture marks. The exception comes first, or else the first main event. */
-export const shownEventsOf = ({ events, subject, dissent }: SpanSummary): readonly RunEvent[] => [
-  ...new Set([
-    ...(dissent?.exception.events ?? []),
-    ...(subject?.events ?? []),
-    ...events.filter(hasNews),
-  ]),
-];
 
 /** Lists the events that get marks on the logs: the refusals whose logs are still as they were, and the main events. */
 export function markedEventsOf(span: SpanSummary): readonly RunEvent[] {

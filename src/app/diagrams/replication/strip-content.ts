@@ -85,8 +85,7 @@ export function stripResultOf(message: FollowedMessage, words: StripWords): Stri
   return {
     atReceiver: decisionOf(message, words) ?? request[requestProgressOf(message)](to),
     atSender:
-      (message.answer && conclusionOf(message.answer, words)) ??
-      (replyProgress === null ? '' : reply[replyProgress](from)),
+      conclusionOf(message, words) ?? (replyProgress === null ? '' : reply[replyProgress](from)),
   };
 }
 
@@ -178,11 +177,18 @@ function partsOfFact(fact: Fact, event: RunEvent, words: StripWords): DecisionPa
   }
 }
 
-function conclusionOf(answer: RunEvent, words: StripWords): SenderConclusion | null {
+/** Later replies may have changed what the sender counts, so a count is either the current one or left out. */
+function conclusionOf(
+  { answer, senderVotes, hasNewerCopies }: FollowedMessage,
+  words: StripWords,
+): SenderConclusion | null {
+  if (answer === null) return null;
   const { fact } = answer;
   const { text, compared } = verdictOf(answer, words);
   const restraint = answer.isBug ? undefined : restraintOf(answer, words);
-  if (text !== undefined) return { conclusion: text, reason: restraint ?? compared };
+  const isOutdated = hasNewerCopies && fact.kind === 'append-acknowledged';
+  if (text !== undefined)
+    return { conclusion: text, reason: restraint ?? (isOutdated ? undefined : compared) };
   switch (fact.kind) {
     case 'rejection-ignored':
       return { conclusion: words.strip.ignoresReply, reason: words.strip.earlierAttempt };
@@ -193,8 +199,8 @@ function conclusionOf(answer: RunEvent, words: StripWords): SenderConclusion | n
     case 'became-leader':
       return { conclusion: words.strip.becomesLeader };
     case 'vote-counted':
-      return fact.old === undefined
-        ? { conclusion: words.strip.countsVotes(fact.votes, fact.needed) }
+      return fact.old === undefined && senderVotes !== null
+        ? { conclusion: words.strip.countsVotes(senderVotes, fact.needed) }
         : null;
     default:
       return null;

@@ -9,6 +9,7 @@ import { isHeartbeat } from '../stage/messages/message-glyphs.js';
 import { asInFlight } from '../stage/messages/messages-in-flight.js';
 import { Envelope } from './envelope.js';
 import type { MessageForm } from './message-forms.js';
+import type { MessageEmphasis } from './use-message-emphasis.js';
 
 export interface TrackGeometry {
   readonly em: number;
@@ -23,8 +24,9 @@ export function envelopeProps(
   exchange: Exchange,
   form: MessageForm,
   track: TrackGeometry,
-  isDiscussed: boolean,
+  emphasis: MessageEmphasis,
 ) {
+  const isDiscussed = emphasis === 'subject';
   const { request, reply, lost } = exchange;
   return {
     className: `track-message ${termHueClass('term' in request ? request.term : 0)}`,
@@ -32,6 +34,7 @@ export function envelopeProps(
     'data-heartbeat': (isHeartbeat(exchange) && !isDiscussed && form.kind === 'icon') || undefined,
     'data-leg': reply === null ? 'request' : hasPositiveReply(exchange) ? 'yes' : 'no',
     'data-discussed': isDiscussed || undefined,
+    'data-quiet': emphasis === 'quiet' || undefined,
     'data-lost': lost ?? undefined,
   };
 }
@@ -41,12 +44,12 @@ export function TrackMessage({
   exchange,
   form,
   track,
-  isDiscussed,
+  emphasis,
 }: {
   readonly exchange: Exchange;
   readonly form: MessageForm;
   readonly track: TrackGeometry;
-  readonly isDiscussed: boolean;
+  readonly emphasis: MessageEmphasis;
 }): Markup {
   const { raftarium } = useApp();
   const words = useWords();
@@ -67,7 +70,7 @@ export function TrackMessage({
   return (
     <button
       type="button"
-      {...envelopeProps(exchange, form, track, isDiscussed)}
+      {...envelopeProps(exchange, form, track, emphasis)}
       aria-label={label}
       title={label}
       data-menu-anchor={isSelected || undefined}

@@ -26,6 +26,7 @@ import { Envelope } from './envelope.js';
 import { messageFormsOf, type MessageForm } from './message-forms.js';
 import { chooseMessageForms, spreadMessages } from './track-layout.js';
 import { envelopeProps, TrackMessage, type TrackGeometry } from './track-message.js';
+import { useMessageEmphasis } from './use-message-emphasis.js';
 import { useReplicationWords } from './words.js';
 
 const NO_EXCHANGES: readonly Exchange[] = [];
@@ -51,8 +52,9 @@ export function TrackMessages({ server, owner, discussed, beat, track }: Props):
   const { raftarium, frames } = useApp();
   const formsOf = useMessageForms();
   const isByHand = useAppState(({ tool }) => tool?.name === 'by-hand');
+  const emphasisOf = useMessageEmphasis(discussed);
   const rankOf = (one: Exchange) =>
-    (one.id === discussed ? 4 : 0) + (one.lost ? 0 : 2) + (isHeartbeat(one) ? 0 : 1);
+    (emphasisOf(one) === 'subject' ? 4 : 0) + (one.lost ? 0 : 2) + (isHeartbeat(one) ? 0 : 1);
   const candidates = useExchanges()
     .filter((one) => one.to === server && one.from !== CLIENT_SENDER_ID && !isConnectionError(one))
     // Other messages would seem to come from the owner's records, but by hand the user must be able to choose them.
@@ -67,7 +69,8 @@ export function TrackMessages({ server, owner, discussed, beat, track }: Props):
     .slice(0, MAX_MESSAGES)
     .map((exchange) => ({
       exchange,
-      forms: formsOf(exchange),
+      // The last form has no words.
+      forms: formsOf(exchange).slice(emphasisOf(exchange) === 'quiet' ? -1 : 0),
       senderEm: exchange.from === owner ? 0 : SENDER_EM,
     }));
   const choices = chooseMessageForms(
@@ -116,14 +119,14 @@ export function TrackMessages({ server, owner, discussed, beat, track }: Props):
       {shown.map(({ exchange, form, width }) => (
         <span key={exchange.id} className="track-mover" style={{ width: width * track.em }}>
           <BeatMotion {...{ exchange, beat, track, width }} isFromOwner={exchange.from === owner}>
-            <TrackMessage {...{ exchange, form, track }} isDiscussed={exchange.id === discussed} />
+            <TrackMessage {...{ exchange, form, track }} emphasis={emphasisOf(exchange)} />
             {exchange.from !== owner && <small translate="no">{exchange.from}</small>}
           </BeatMotion>
         </span>
       ))}
       {arrived && arrivedForm && (
         <span className="track-mover arrived phase" aria-hidden="true">
-          <span {...envelopeProps(arrived, arrivedForm, track, true)}>
+          <span {...envelopeProps(arrived, arrivedForm, track, 'subject')}>
             <Envelope form={arrivedForm} heightEm={track.heightEm} isReply={false} isLost={false} />
           </span>
         </span>

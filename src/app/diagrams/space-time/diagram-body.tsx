@@ -112,7 +112,8 @@ export function DiagramBody({
     [labelsLeft, reachedX, layout, step, traffic, words, x],
   );
   const { bandLabel } = placement;
-  const hasEffects = placement.flights.some(({ part }) => part === 'effect');
+  const hasThinVeil =
+    step.isEventOfSubject !== undefined || placement.flights.some(({ part }) => part === 'effect');
   const unknown = useMemo(() => messageKeysUnknownTo(nodeView, traffic), [nodeView, traffic]);
 
   const select = useCallback(
@@ -222,7 +223,7 @@ export function DiagramBody({
           </svg>
         </div>
         <div
-          className={`veil ${hasEffects ? 'thin' : ''}`}
+          className={`veil ${hasThinVeil ? 'thin' : ''}`}
           ref={veil}
           style={{ top: layout.clientsBottom, height: layout.axisTop - layout.clientsBottom }}
         />

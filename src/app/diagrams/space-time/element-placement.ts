@@ -53,6 +53,7 @@ export interface PlacedMessage {
 export interface PlacedEvent extends Point {
   readonly key: string;
   readonly event: SpaceTimeNodeEvent;
+  readonly isQuiet: boolean;
   readonly label: PlacedLabel | null;
 }
 
@@ -73,6 +74,8 @@ export interface StepMessageHighlights {
   /** True for the main one of the messages that caused the step. Only that message gets `causeLabel`. */
   readonly isMainCause?: (message: Exchange) => boolean;
   readonly causeLabel: string;
+  /** Only a round has this test. Other events are then pale, and so are other messages, even important ones. */
+  readonly isEventOfSubject?: ((event: SpaceTimeNodeEvent) => boolean) | undefined;
   /** True if the picture is too long to name every message, so that its events must tell the story. */
   readonly isLong?: boolean;
 }
@@ -134,14 +137,20 @@ export function placeSpaceTimeElements(
   words: SpaceTimeDiagramWords,
   labelsLeft = 0,
   reachedX = layout.width,
-  { partOf, isMainCause = () => true, causeLabel, isLong = false }: StepMessageHighlights = NO_STEP,
+  {
+    partOf,
+    isMainCause = () => true,
+    causeLabel,
+    isEventOfSubject,
+    isLong = false,
+  }: StepMessageHighlights = NO_STEP,
 ): SpaceTimePlacement {
   const flightsWith = (...parts: readonly (MessageRoleInStep | null)[]): readonly MessageFlight[] =>
     traffic.flights.filter(({ exchange }) => parts.includes(partOf(exchange)));
   // The current step's messages are placed first, so that they get the best positions.
   const shown = [
     ...flightsWith('cause'),
-    ...flightsWith('effect'),
+    ...flightsWith('answer', 'effect'),
     ...(hasTooManyMessages(traffic) ? [] : flightsWith('unrelated', null)),
   ];
   const { width } = layout;
@@ -254,6 +263,7 @@ export function placeSpaceTimeElements(
     ...point,
     key: `${event.event} ${event.node} ${event.kind} ${i}`,
     event,
+    isQuiet: isEventOfSubject?.(event) === false,
     label:
       // A request's own interval names it.
       (event.kind === 'request' && layout.clientMiddles.length > 0) ||
@@ -269,7 +279,8 @@ export function placeSpaceTimeElements(
     // Label only one lost message, one heartbeat and one reply to a heartbeat. A partition's band has its own label.
     const isRoutine = flight.byHand === undefined && isDrawnAsPlainLine(flight.exchange);
     const isRepeated =
-      (flight.lost || isRoutine) && flights.some(({ label }) => label?.text === name);
+      (flight.lost || isRoutine || part === 'answer') &&
+      flights.some(({ label }) => label?.text === name);
     // Among events chosen by hand, a message's name could be mistaken for that of another message or an event.
     const text =
       isRoutineDelivery(flight) ||
@@ -297,7 +308,7 @@ export function placeSpaceTimeElements(
       line,
       arrives: reachesReceiver(flight),
       part,
-      isImportant: traffic.important.has(key),
+      isImportant: isEventOfSubject === undefined && traffic.important.has(key),
       glyph,
       label,
     });

@@ -20,10 +20,11 @@ export const LaneEventMarkers = memo(function LaneEventMarkers({
   readonly words: SpaceTimeDiagramWords;
   readonly onSeek: (event: number) => void;
 }) {
-  return events.map(({ key, event, x, y, label }) => (
+  return events.map(({ key, event, x, y, label, isQuiet }) => (
     <g
       key={key}
       className={`lane-event ${event.kind} ${event.kind === 'store' ? termColorClass(event.term) : ''} ${viewer === null || event.node === viewer ? '' : 'pale'}`}
+      data-quiet={isQuiet || undefined}
       role="button"
       tabIndex={0}
       aria-label={describeLaneEvent(event, words)}

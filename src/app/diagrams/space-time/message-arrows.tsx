@@ -42,7 +42,9 @@ export const MessageArrows = memo(function MessageArrows({
           onClick={() => onSelect(flight)}
         >
           <path className="reach" d={pathOf(line)} />
-          {part === 'cause' && <path className="cause-band" d={pathOf(line)} />}
+          {(part === 'cause' || part === 'answer') && (
+            <path className="cause-band" d={pathOf(line)} />
+          )}
           <path className="trail" d={pathOf(line)} />
           <LineEnd flight={flight} line={line} arrives={arrives} />
         </g>

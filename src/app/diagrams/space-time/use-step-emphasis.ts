@@ -7,6 +7,7 @@ import {
   findStepTriggerMessage,
   findWorldsAroundStep,
   formatCauseLabelWithRoute,
+  listStepArrivals,
 } from '../stage/messages/step-messages.js';
 import { subjectMessagesOf } from '../subject/message-subject.js';
 import { NO_STEP, type StepMessageHighlights } from './element-placement.js';
@@ -21,14 +22,22 @@ export function useStepMessageHighlights(): StepMessageHighlights {
     (state) => (step === null ? [] : subjectMessagesOf(state)),
     shallow,
   );
+  const subject = useAppState(({ span }) => step?.round && span?.subject);
   return useMemo(() => {
     if (step === null || (ofSubject.length === 0 && findStepTriggerMessage(step) === null))
       return NO_STEP;
     const partOf = createMessageRoleLookup(step, ofSubject);
+    const [main = step] = listStepArrivals(step);
     return {
       partOf: (message) => partOf(message) ?? 'unrelated',
-      isMainCause: ({ id }) => id === findStepTriggerMessage(step)?.exchange.id,
-      causeLabel: formatCauseLabelWithRoute(step, words, vocabulary),
+      isMainCause: ({ id }) => id === findStepTriggerMessage(main)?.exchange.id,
+      causeLabel: formatCauseLabelWithRoute(main, words, vocabulary),
+      isEventOfSubject:
+        step.round && subject
+          ? ({ event, kind }) =>
+              (kind === 'defeat' && subject.failure !== null) ||
+              subject.events.some(({ after }) => after.events === event)
+          : undefined,
     };
-  }, [vocabulary, step, ofSubject, words]);
+  }, [vocabulary, step, ofSubject, subject, words]);
 }

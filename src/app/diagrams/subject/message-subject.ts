@@ -3,7 +3,7 @@ import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js'
 import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import { contradictionOf } from '../../../teaching/annotations/contradiction-annotations.js';
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
-import { shownEventsOf } from '../../../teaching/spans/summarize-span.js';
+import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
@@ -11,6 +11,7 @@ import { lessonToolOf, predictionStateOf, type AppState } from '../../store/stat
 import { headlineSourceOf } from '../headline/headline-source.js';
 import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
+import { findRoundMessages } from './round-messages.js';
 
 /** The animation loop asks on every frame. */
 const cache = new WeakMap<AppState, readonly Exchange[]>();
@@ -55,6 +56,14 @@ function arrivedMessagesOf({ tool, moment }: AppState): readonly Exchange[] {
 const messagesOfEvent = ({ before, after }: AnnotatedEvent): readonly Exchange[] =>
   discussedExchangesOf(before, after);
 
+/** In a round, the main event's message is followed by those that stand out. What the subject only caused is left out. */
+function messagesOfSpan(span: SpanSummary, main: AnnotatedEvent): readonly Exchange[] {
+  const round = findRoundMessages(span);
+  if (round === null) return (span.subject?.events ?? []).toReversed().flatMap(messagesOfEvent);
+  const arrived = [main, ...round.arrivals].flatMap((event) => messagesOfEvent(event).slice(0, 1));
+  return [...arrived, ...round.sent];
+}
+
 /** Lists the messages of the events that the headline explains, or those between the servers that a text names. */
 function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
@@ -75,7 +84,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   }
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
   if (described.kind === 'span' && !isAtStop && described.span.subject?.events.at(-1) === latest)
-    return shownEventsOf(described.span).flatMap(messagesOfEvent);
+    return messagesOfSpan(described.span, latest);
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
   const main = !isAtStop && described.kind === 'episode' ? first : latest;

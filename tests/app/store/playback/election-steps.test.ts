@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
 import { commandsToTimeOutAll } from '../../../../src/app/features/controls/actions/time-out-all.js';
-import {
-  findWorldsAroundStep,
-  listStepTriggerMessages,
-} from '../../../../src/app/diagrams/stage/messages/step-messages.js';
-import { subjectMessagesOf } from '../../../../src/app/diagrams/subject/message-subject.js';
 import { subjectOf } from '../../../../src/app/diagrams/subject/subject.js';
 import { openRunDocument, toRunDocument } from '../../../../src/app/store/runs/run-document.js';
 import { visibleTallies } from '../../../../src/teaching/annotations/server-annotations.js';
@@ -60,19 +55,6 @@ describe('A round', () => {
       'S2, S3, S4 and S5 vote for S1.',
       expect.stringMatching(/^S1 (leads|becomes the leader)/),
     ]);
-  });
-
-  it('marks all its messages, and starts with the server that decides differently', () => {
-    const page = pageAtRest({ nodes: 5 });
-    for (const id of ['S2', 'S3', 'S4']) page.dispatch(crash(id));
-    page.dispatch(write(1));
-    page.seekBy(50);
-    page.dispatchAll([crash('S1'), ...['S2', 'S3', 'S4'].map(restart), timeOut('S2')]);
-    expect(titlesOfSteps(page, 1)).toEqual(['S5 refuses to vote for S2. S3 and S4 vote for S2.']);
-    const state = page.store.getState();
-    const marked = listStepTriggerMessages(findWorldsAroundStep(state, page.playhead()));
-    expect(marked.map(({ to }) => to).toSorted()).toEqual(['S3', 'S4', 'S5']);
-    expect(subjectMessagesOf(state)[0]!.to).toBe('S5');
   });
 
   it('has all rejections of the messages that waited at a frozen server', () => {

@@ -10,17 +10,16 @@ const SPOT_MARGIN = 0.3;
 const ORIGIN_RADIUS = 0.26;
 
 /**
- * Highlights the message that caused a step, in the group of its trail. The trail gets a dot at the sender, and arrows
- * towards the receiver, unless `hasTrail` is false. Returns a function that removes all of it.
+ * Highlights the message that caused a step, or its answer, in the group of its trail. The trail gets a dot at the
+ * sender, and arrows towards the receiver. Returns a function that removes all of it.
  */
 export function drawCauseHighlight(
   trailGroup: SVGGElement,
   { message: { lane, size }, along, angle, shift, position }: PlacedStageMessage,
   em: number,
-  hasTrail: boolean,
 ): () => void {
   const group = select(trailGroup).insert('g', '.trail').attr('class', 'cause-highlight');
-  if (hasTrail) group.append('polyline').attr('points', lanePolylinePoints(lane, along, shift));
+  group.append('polyline').attr('points', lanePolylinePoints(lane, along, shift));
   const margin = SPOT_MARGIN * em;
   group
     .append('rect')
@@ -29,7 +28,6 @@ export function drawCauseHighlight(
     .attr('width', 2 * (size.halfWidth + margin))
     .attr('height', 2 * (size.halfHeight + margin))
     .attr('rx', size.cornerRadius + margin);
-  if (!hasTrail) return () => group.remove();
   group
     .append('circle')
     .attr('cx', lane.from.x)

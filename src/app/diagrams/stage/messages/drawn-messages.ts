@@ -33,7 +33,7 @@ export interface MessageFilter extends QueueState, MarkedMessages {
   readonly showsTermsAlone?: boolean;
 }
 
-/** Lists the messages that the stage draws: those in flight, and those that caused the current step. */
+/** Lists the messages that the stage draws: those in flight, and those that arrived in the current step. */
 export function listDrawnMessages(
   geometry: StageGeometry,
   world: World,
@@ -41,15 +41,15 @@ export function listDrawnMessages(
   disks: InitialDisks = [],
 ): readonly StageMessage[] {
   const { step, ofSubject, selected, minFlightMs, travelling } = filter;
-  const causes = listStepTriggerMessages(step);
+  const arrived = [...listStepTriggerMessages(step), ...(step?.round?.quiet ?? [])];
   const current = withoutLeftOverMessages(
     withLostMessages(world.exchanges, ofSubject),
     world.time,
     filter,
   );
   const exchanges = [
-    ...causes,
-    ...current.filter((other) => !causes.some((cause) => isSameMessage(other, cause))),
+    ...arrived,
+    ...current.filter((other) => !arrived.some((one) => isSameMessage(other, one))),
   ];
   const shown = exchanges.map((exchange) => shownExchangeOf(exchange, disks));
   const messages = stageMessagesOf(geometry, shown, filter.showsTermsAlone).filter(
@@ -64,6 +64,7 @@ export function listDrawnMessages(
 /**
  * Marks the messages of a stopped picture that are under discussion, and those that turn pale. Routine heartbeats turn
  * pale in every cluster. In a large one, so do messages that are lost at a cut, and those beside a discussed message.
+ * In a round, only the subject's messages and a selected one do not.
  */
 function withParts(
   messages: readonly StageMessage[],
@@ -73,15 +74,18 @@ function withParts(
   const partOf = createMessageRoleLookup(step, ofSubject);
   const isLarge = world.servers.length > MAX_CAPTIONED_SERVERS;
   const hasSubject = messages.some(({ exchange }) => partOf(exchange) !== null);
-  function isPale({ exchange }: StageMessage): boolean {
+  function isPale({ exchange, glyph }: StageMessage): boolean {
     // By hand, the user chooses among all messages, so none recedes.
     if (linesUp || exchange.id === selected) return false;
+    // Red would draw the eye away from a step's subject.
+    if (step !== null && (glyph.kind === 'cross' || exchange.lost !== null)) return true;
     return (isLarge && (hasSubject || exchange.lost === 'cut')) || isRoutine(exchange, world);
   }
-  return messages.map((message) => ({
-    ...message,
-    part: partOf(message.exchange) ?? (isPale(message) ? 'unrelated' : null),
-  }));
+  return messages.map((message) => {
+    const part = partOf(message.exchange) ?? (isPale(message) ? 'unrelated' : null);
+    const isChosen = part === 'unrelated' && message.exchange.id === selected;
+    return { ...message, part: isChosen ? 'effect' : part };
+  });
 }
 
 /** True for a heartbeat, or its reply, that tells nobody anything new. */

@@ -32,7 +32,12 @@ import {
 import { isQueued } from './queued-messages.js';
 import { drawCauseHighlight } from './cause-highlight.js';
 import { placeStillLabels, type MessageText } from './still-label-placement.js';
-import { findStepTriggerMessage, formatCauseLabel, formatMessageLabel } from './step-messages.js';
+import {
+  findStepTriggerMessage,
+  formatCauseLabel,
+  formatMessageLabel,
+  listStepArrivals,
+} from './step-messages.js';
 
 interface DrawnMessage {
   readonly flight: StageMessage;
@@ -111,7 +116,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       for (const group of [element, trail]) select(group).attr('data-part', flight.part);
       const isSelected = flight.exchange.id === selected;
       element.classList.toggle('selected', isSelected);
-      if (isSelected || flight.part === 'cause') bringToFront(element);
+      if (isSelected || isHighlighted(flight)) bringToFront(element);
       if (element.getAttribute('tabindex') !== tabIndex) element.setAttribute('tabindex', tabIndex);
     }
   }
@@ -135,21 +140,24 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     });
   }
 
-  /** In a stopped picture, highlights the messages that caused the step. It labels the main one, and one more of the subject. */
+  /** In a stopped picture, highlights the messages that caused the step, or their answers. It labels the main one, and one more of the subject. */
   function syncStillPicture(world: World, view: MessageLayerState): void {
     for (const erase of stillErasers) erase();
     const { step, texts, vocabulary } = view;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
-    const causes = placed.filter(({ message }) => message.part === 'cause');
+    const highlighted = placed.filter(({ message }) => isHighlighted(message));
     // The main cause comes first. Another message of its round can carry the label if it says the same.
-    const causeTexts = (step === null ? [] : [step, ...(step.others ?? [])]).flatMap((event) => {
+    const causeTexts = listStepArrivals(step).flatMap((event) => {
       const exchange = findStepTriggerMessage(event)?.exchange;
-      const cause = exchange && causes.find((one) => isSameMessage(one.message.exchange, exchange));
+      const cause =
+        exchange && highlighted.find((one) => isSameMessage(one.message.exchange, exchange));
       return cause ? { ...cause, text: formatCauseLabel(event, words, vocabulary) } : [];
     });
-    const mainText = step && formatCauseLabel(step, words, vocabulary);
-    const effects = drawn.map(({ flight }) => flight).filter(({ part }) => part === 'effect');
+    const mainText = causeTexts[0]?.text;
+    const effects = drawn
+      .map(({ flight }) => flight)
+      .filter(({ part }) => part === 'effect' || part === 'answer');
     // The number of a cause reaches up to 1 em beyond its server's ring.
     const outerRadius = Math.max(
       geometry.outerRadius,
@@ -163,12 +171,9 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       placed,
       { geometry: { ...geometry, outerRadius }, texts },
     );
-    // The trails of several candidates' messages would cover the whole cluster.
-    const hasTrails = causes.length < world.servers.length;
-    trails.classList.toggle('crowded', !hasTrails);
     stillErasers = [
-      ...causes.map((one) =>
-        drawCauseHighlight(groupsOf(one.message).trail, one, geometry.em, hasTrails),
+      ...highlighted.map((one) =>
+        drawCauseHighlight(groupsOf(one.message).trail, one, geometry.em),
       ),
       ...labels.map((one) => {
         const { element, trail } = groupsOf(one.message);
@@ -228,6 +233,8 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     label.move({ box, opacity: Math.max(0, Math.min(opacity, fade)) });
   };
 }
+
+const isHighlighted = ({ part }: StageMessage): boolean => part === 'cause' || part === 'answer';
 
 function isSameView(a: MessageLayerState, b: MessageLayerState): boolean {
   return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) =>

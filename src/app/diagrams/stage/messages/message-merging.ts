@@ -7,8 +7,8 @@ import type { StageMessage } from './messages-in-flight.js';
 const MAX_FILL = 0.4;
 
 /**
- * On a crowded lane, draws messages that look alike as a single message: the first to arrive. The message that caused
- * the current step is never merged. Neither is the `selected` exchange, because the user's actions apply only to that
+ * On a crowded lane, draws messages that look alike as a single message: the first to arrive. A highlighted message
+ * is never merged. Neither is the `selected` exchange, because the user's actions apply only to that
  * exchange.
  */
 export function mergeAlikeMessages(
@@ -20,7 +20,7 @@ export function mergeAlikeMessages(
     const filled = sum(onLane, ({ size }) => 2 * size.halfWidth);
     if (onLane.length === 1 || filled <= MAX_FILL * laneLength(lane)) continue;
     const others = onLane.filter(
-      ({ exchange, part }) => exchange.id !== selected && part !== 'cause',
+      ({ exchange, part }) => exchange.id !== selected && part !== 'cause' && part !== 'answer',
     );
     for (const [, alike] of groups(others, lookOf)) {
       const first = least(alike, ({ arrivesAt }) => arrivesAt);

@@ -9,8 +9,11 @@ import {
   type MessageShapeSize,
 } from './message-shape-geometry.js';
 
-/** In a stopped picture, a message has caused the current step, is otherwise part of the subject, or is unrelated. */
-export type MessageRoleInStep = 'cause' | 'effect' | 'unrelated';
+/**
+ * In a stopped picture, a message has caused the current step, is an answer that a round draws in place of such a
+ * message, is otherwise part of the subject, or is unrelated.
+ */
+export type MessageRoleInStep = 'cause' | 'answer' | 'effect' | 'unrelated';
 
 export interface StageMessage {
   readonly key: string;

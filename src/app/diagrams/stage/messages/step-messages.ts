@@ -16,28 +16,30 @@ import {
   isTargetReferencedByText,
   type WorldsAroundEvent,
 } from '../../../../teaching/annotations/annotation-types.js';
-import { shownEventsOf, type SpanSummary } from '../../../../teaching/spans/summarize-span.js';
+import type { SpanSummary } from '../../../../teaching/spans/summarize-span.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
+import { findRoundMessages, type RoundMessages } from '../../subject/round-messages.js';
 import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
 type WorldsAround = Pick<WorldsAroundEvent, 'before' | 'after'>;
 
 /** The worlds before and after the main event that the user has stepped to. */
 export interface WorldsAroundStep extends WorldsAround {
-  /** The same for the other events of its round. */
-  readonly others?: readonly WorldsAround[];
+  /** It is missing if the step has only one message. */
+  readonly round?: RoundMessages;
 }
 
 /** The animation loop asks on every frame, and compares the result by identity. */
 const stepByRound = new WeakMap<SpanSummary, WorldsAroundStep>();
 
-function worldsAroundRound(span: SpanSummary): WorldsAroundStep {
-  const [main, ...others] = shownEventsOf(span);
-  const step = stepByRound.get(span) ?? { before: main!.before, after: main!.after, others };
+function worldsAroundRound(span: SpanSummary, main: WorldsAround): WorldsAroundStep {
+  const round = findRoundMessages(span);
+  if (round === null) return main;
+  const step = stepByRound.get(span) ?? { before: main.before, after: main.after, round };
   stepByRound.set(span, step);
   return step;
 }
@@ -58,7 +60,7 @@ export function findWorldsAroundStep(
   const isAtEvent =
     after.events === moment.world.events && after.time === time && slotProgress === undefined;
   if (!isAtEvent || isTargetReferencedByText(event.fact)) return null;
-  return round === null ? event : worldsAroundRound(round);
+  return round === null ? event : worldsAroundRound(round, event);
 }
 
 /** The message between two servers that caused a step. */
@@ -81,11 +83,13 @@ export function findStepTriggerMessage({
   return { exchange: { ...exchange, phase: 'request', lost }, failure };
 }
 
-/** Lists the messages that caused a step, the main one first. */
+/** Lists the events of a step that are shown by the message that caused them, the main one first. */
+export const listStepArrivals = (step: WorldsAroundStep | null): readonly WorldsAround[] =>
+  step === null ? [] : (step.round?.arrivals ?? [step]);
+
+/** Lists the messages of those events. */
 export const listStepTriggerMessages = (step: WorldsAroundStep | null): readonly Exchange[] =>
-  (step === null ? [] : [step, ...(step.others ?? [])]).flatMap(
-    (event) => findStepTriggerMessage(event)?.exchange ?? [],
-  );
+  listStepArrivals(step).flatMap((event) => findStepTriggerMessage(event)?.exchange ?? []);
 
 function failureOf(exchange: Exchange, time: number): StepTriggerMessage['failure'] {
   if (arrivalTimeOf(exchange) > time) return 'noReply';
@@ -95,17 +99,21 @@ function failureOf(exchange: Exchange, time: number): StepTriggerMessage['failur
 }
 
 /**
- * Returns a function that tells whether a message has caused the step, or else is part of the subject. That function
- * returns null for any other message.
+ * Returns a function that tells a message's role in a step. For a message outside the subject, that function returns
+ * `unrelated` in a round, and otherwise null.
  */
 export function createMessageRoleLookup(
   step: WorldsAroundStep | null,
   ofSubject: readonly Exchange[],
 ): (message: Exchange) => MessageRoleInStep | null {
   const causes = listStepTriggerMessages(step);
+  const round = step?.round;
   return (message) => {
-    if (causes.some((cause) => isSameMessage(cause, message))) return 'cause';
-    return ofSubject.some((one) => isSameMessage(one, message)) ? 'effect' : null;
+    const isIn = (some: readonly Exchange[]) => some.some((one) => isSameMessage(one, message));
+    if (isIn(causes)) return 'cause';
+    if (round === undefined) return isIn(ofSubject) ? 'effect' : null;
+    if (!isIn(round.sent)) return 'unrelated';
+    return message.phase === 'reply' ? 'answer' : 'effect';
   };
 }
 

@@ -37,7 +37,7 @@ const MAX_UNJOINED_GAP = 0.7;
 const MAX_GAP = 5;
 /** A label is preferably this much nearer to its own message than to any other. */
 const AMPLE_LEAD = 1;
-const TRAIL_HALF_WIDTH = 0.45;
+const TRAIL_HALF_WIDTH = { usual: 0.45, pale: 0.05 };
 
 /** The cost per em of each flaw in a label's position. An em of distance from the message costs 1. */
 const COST = { covering: 200, onTrail: 3, nearerToOther: 30, nearerToText: 100, offCentre: 0.2 };
@@ -79,7 +79,6 @@ function findBestPlace(
 ): StillLabel | null {
   const { em, outerRadius } = obstacles.geometry;
   const own = placed.find((one) => one.message === message) as PlacedStageMessage;
-  const occupied = [...placed.map(({ box }) => box), ...taken];
   // The label also describes the other copies of a broadcast, and nobody takes it for that of a pale message.
   const rivals = placed
     .filter(
@@ -88,9 +87,10 @@ function findBestPlace(
         (other.part !== message.part || other.glyph.kind !== message.glyph.kind),
     )
     .map(({ box }) => box);
-  const trail = placed.flatMap((one) =>
-    one === own || one.message.part === 'cause' ? trailBoxes(one, em) : [],
-  );
+  const trail = trailBoxes(own, em);
+  // Across another message's arrow, the label would seem to describe that message.
+  const otherTrails = placed.flatMap((one) => (one === own ? [] : trailBoxes(one, em)));
+  const occupied = [...placed.map(({ box }) => box), ...otherTrails, ...taken];
 
   const gapTo = (others: readonly MovableBox[], box: MovableBox): number =>
     others.reduce((gap, other) => Math.min(gap, gapBetween(box, other) / em), Infinity);
@@ -198,10 +198,10 @@ function findConnector(
 
 /** Covers a message's trail with a box for each em of its length. */
 function trailBoxes(
-  { message: { lane }, along, shift }: PlacedStageMessage,
+  { message: { lane, part }, along, shift }: PlacedStageMessage,
   em: number,
 ): readonly MovableBox[] {
-  const half = TRAIL_HALF_WIDTH * em;
+  const half = (part === 'unrelated' ? TRAIL_HALF_WIDTH.pale : TRAIL_HALF_WIDTH.usual) * em;
   const count = Math.ceil((along * laneLength(lane)) / em);
   return range(count).map((i) => {
     const { x, y } = pointOnTrail(lane, along, shift, i / count);
