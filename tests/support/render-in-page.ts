@@ -7,7 +7,8 @@ import { AppProvider, type AppContextValue } from '../../src/app/ui/app-context.
 /** Renders a part of the page without a browser. The features' layers are empty. */
 export function renderInPage(page: Raftarium, part: ReactElement): string {
   // Outside a browser, React reads a store's initial state.
-  const raftarium = { ...page, store: { ...page.store, getInitialState: page.store.getState } };
+  const store = { ...page.store, getInitialState: page.store.getState };
+  const raftarium: Raftarium = { ...page, store, drawnStore: { ...page.drawnStore, ...store } };
   const layers = new Proxy({} as DiagramLayers, { get: () => () => null });
   return renderToStaticMarkup(
     createElement(

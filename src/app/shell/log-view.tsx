@@ -2,7 +2,7 @@ import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
 import { StateMachineValuesView } from '../features/panels/values/lazy.js';
-import { useApp, useAppState, useWords } from '../ui/app-context.js';
+import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 import { showsReplication } from '../store/modes/authored-picture.js';
 
@@ -25,7 +25,9 @@ export function LogView() {
         onSelect={(name) => raftarium.showLogView(name)}
       />
       <LogSheetButton />
-      <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineValuesView />}</Suspense>
+      <FollowsArrivals value>
+        <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineValuesView />}</Suspense>
+      </FollowsArrivals>
     </div>
   );
 }

@@ -3,14 +3,20 @@ import { LogPanel } from '../diagrams/log/log-panel.js';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
 import { SelectionMenuLoader } from '../features/controls/actions/selection-menu-loader.js';
-import { useApp, useAppState, useWords } from '../ui/app-context.js';
+import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
+import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { TabList } from '../ui/tab-list.js';
 import { showsLogsBesideValues } from './layout/page-layout.js';
 import { mainViewOf } from '../store/modes/authored-picture.js';
 import { ReplicationView } from '../diagrams/replication/lazy.js';
 
 const VIEWS = ['cluster', 'replication', 'space-time'] as const;
-const DIAGRAMS = { cluster: Stage, replication: ReplicationView, 'space-time': SpaceTimeDiagram };
+const Cluster = (): Markup => (
+  <FollowsArrivals value>
+    <Stage />
+  </FollowsArrivals>
+);
+const DIAGRAMS = { cluster: Cluster, replication: ReplicationView, 'space-time': SpaceTimeDiagram };
 
 /**
  * The main picture of the run: Cluster, Replication or Space-time. When a class looks at Values, the logs
@@ -27,7 +33,9 @@ export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
   if (showsLogs)
     return (
       <div className="main-view">
-        <LogPanel />
+        <FollowsArrivals value>
+          <LogPanel />
+        </FollowsArrivals>
         {menu}
       </div>
     );

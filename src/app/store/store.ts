@@ -62,6 +62,9 @@ export function createRaftarium(
   return {
     store,
 
+    /** Like `store`, but it follows the arrivals in a step's animation. Only diagrams read it. */
+    drawnStore: controller.drawnStore,
+
     drafts: createDrafts(() => store.getState().embedding !== 'none'),
 
     /** The playhead at this instant. It is a new object whenever it has moved. */

@@ -28,13 +28,22 @@ export function useApp(): AppContextValue {
   return app;
 }
 
+/** True around the diagrams that show each message's effect as it arrives, while a step is animated. */
+export const FollowsArrivals = createContext(false);
+
+/** Returns the store whose state a component shows. */
+export function useShownStore(): Omit<Raftarium['store'], 'setState'> {
+  const { store, drawnStore } = useApp().raftarium;
+  return useContext(FollowsArrivals) ? drawnStore : store;
+}
+
 /** Selects a part of the state. The component renders again when that part changes, as compared by `isSame`. */
 export function useAppState<Slice>(
   selector: (state: AppState) => Slice,
   isSame: (before: Slice, next: Slice) => boolean = Object.is,
 ): Slice {
   const last = useRef<{ state: AppState; selector: typeof selector; slice: Slice }>(null);
-  return useStore(useApp().raftarium.store, (state) => {
+  return useStore(useShownStore(), (state) => {
     const before = last.current;
     // Reuse the last result, because React calls the selector several times for each change.
     if (before?.state === state && before.selector === selector) return before.slice;

@@ -6,7 +6,7 @@ import type {
 } from '../../../teaching/annotations/annotation-types.js';
 import type { Entry, Log } from '../../../core/raft/log.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
-import { useApp, useWords } from '../../ui/app-context.js';
+import { useApp, useShownStore, useWords } from '../../ui/app-context.js';
 import { usePointedName, type PointedName } from '../../ui/use-pointed-name.js';
 import { useLogEm } from './use-log-em.js';
 import { createEntryAppearanceLookup } from './entry-appearance.js';
@@ -45,7 +45,7 @@ export function LogEntries(props: Props) {
   const words = useWords().votesAndLogAnnotations;
   const em = useLogEm();
   const { id } = server;
-  const { moment, runDescription } = raftarium.store.getState();
+  const { moment, runDescription } = useShownStore().getState();
   const isLesson = runDescription?.lesson !== undefined;
   const appearanceOf =
     log === server.node.log

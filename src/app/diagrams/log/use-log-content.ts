@@ -4,7 +4,13 @@ import type { RunPoint } from '../../../core/history/run-point.js';
 import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { departureFromScript } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { useApp, useAppState, useWorldIgnoringTimers, useWords } from '../../ui/app-context.js';
+import {
+  useApp,
+  useAppState,
+  useWorldIgnoringTimers,
+  useShownStore,
+  useWords,
+} from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { cellLabelsAt, type CellLabel } from './cell-labels.js';
 import { entryLabelOf } from './entry-appearance.js';
@@ -29,7 +35,7 @@ export function useLogContent(): Required<Omit<LogPanelContent, 'mentioned' | 'o
       scripted: script ? listScriptedLabels(run, script.branch, script.ends, labelsAt) : [],
     };
   }, [run, script, words, isLesson]);
-  const { moment } = raftarium.store.getState();
+  const { moment } = useShownStore().getState();
   const deleted = recentlyDeletedRange(moment);
   return {
     servers,

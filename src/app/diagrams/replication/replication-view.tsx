@@ -1,11 +1,13 @@
 import { PanelRight } from 'lucide-react';
 import { memo, useLayoutEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
 import { repairTrailOf } from '../../../teaching/replication/repair-trail.js';
 import { showsTermsAlone } from '../../store/modes/authored-picture.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import {
+  FollowsArrivals,
   useApp,
   useAppState,
   useIsRecorded,
@@ -61,7 +63,9 @@ export function ReplicationView({ isPicture = false }: { readonly isPicture?: bo
       <div className="replication-room" ref={room} />
       {!isPicture && <ViewControls />}
       <LogScaleContext value={layout.scale}>
-        {isServerView ? <LogPanel /> : <LayeredLogs message={message} />}
+        <FollowsArrivals value>
+          {isServerView ? <LogPanel /> : <LayeredLogs message={message} />}
+        </FollowsArrivals>
       </LogScaleContext>
       {!isServerView && !isPicture && <StageScreenReaderLists groups={[]} />}
     </section>
@@ -104,7 +108,9 @@ function useStripMessage(): FollowedMessage | null {
     (now) => now,
     (before, now) => MESSAGE_FIELDS.every((field) => before[field] === now[field]),
   );
-  return useMemo(() => find(state), [find, state]);
+  // While a step is animated, the strip keeps its message and follows what happens to it.
+  const drawn = useStore(raftarium.drawnStore, ({ moment }) => moment);
+  return useMemo(() => find(state, drawn), [find, state, drawn]);
 }
 
 const LayeredLogs = memo(function LayeredLogs({

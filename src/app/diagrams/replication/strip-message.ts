@@ -11,15 +11,15 @@ import { subjectMessagesOf } from '../subject/message-subject.js';
 
 /**
  * Returns a function that gives the strip's message for a state, or null if the text is about no message. While the run
- * moves on with the same message, only the new events are replayed.
+ * moves on with the same message, only the new events are replayed. During a step's animation, `moment` is ahead of the state.
  */
 export function createStripMessageFinder(
   sourceOf: () => RunSource,
-): (state: AppState) => FollowedMessage | null {
+): (state: AppState, moment?: Moment) => FollowedMessage | null {
   let last: { readonly state: AppState; readonly source: RunSource } | undefined;
   let follow: (moment: Moment) => FollowedMessage;
-  return (state) => {
-    const { moment, branch } = state;
+  return (state, moment = state.moment) => {
+    const { branch } = state;
     const [exchange] = subjectMessagesOf(state);
     if (exchange === undefined) return null;
     const source = sourceOf();

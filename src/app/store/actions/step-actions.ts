@@ -7,7 +7,11 @@ import type { ViewActions } from './view-actions.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
 import type { StepSize } from '../state/preferences.js';
-import { planStepAnimation } from '../state/step-animation.js';
+import {
+  planStepAnimation,
+  ROUND_ANIMATION_MS,
+  STEP_ANIMATION_MS,
+} from '../state/step-animation.js';
 import { activeStops, stopAtSameMoment } from '../playback/scenario-stops.js';
 import {
   explainedAsStep,
@@ -72,7 +76,8 @@ export function createStepActions(
     else advanceTo(target);
     stepOrigins.set(controller.playhead, origin);
     forgetRepeatedStepBefore(origin);
-    if (!tryAnimateFrom(origin)) controller.pause();
+    const maxMs = stepSizeOf(get()) === 'round' ? ROUND_ANIMATION_MS : STEP_ANIMATION_MS;
+    if (!tryAnimateFrom(origin, maxMs)) controller.pause();
   }
 
   /** Of the steps inside a fold, only the first and the latest are retraced. Going back would otherwise visit every round again. */
@@ -124,13 +129,13 @@ export function createStepActions(
   }
 
   /** Animates the way from `origin` to the playhead. Returns false if there is nothing to show, or if motion is not wanted. */
-  function tryAnimateFrom(origin: Playhead): boolean {
+  function tryAnimateFrom(origin: Playhead, maxMs = STEP_ANIMATION_MS): boolean {
     if (canAnimate?.() !== true) return false;
     const { playhead, branch, past } = controller;
     // Half a second of everything in a fold would only flicker.
     if (isEarlier(origin, playhead) ? playhead.skipped : (origin.skipped ?? playhead.skipped))
       return false;
-    const step = planStepAnimation(origin, playhead, axisOf(branch), past.peek);
+    const step = planStepAnimation(origin, playhead, axisOf(branch), past.peek, maxMs);
     if (step === null) return false;
     isAnimationHeld = false;
     controller.animateStep(step, FIRST_FRAME_MS);

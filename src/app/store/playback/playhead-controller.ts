@@ -14,15 +14,12 @@ import {
   type Playhead,
 } from '../state/playhead.js';
 import { createRunState } from '../state/run-state.js';
-import {
-  animatedPlayhead,
-  STEP_ANIMATION_MS,
-  type StepAnimation,
-} from '../state/step-animation.js';
+import { animatedPlayhead, type StepAnimation } from '../state/step-animation.js';
 import { currentStop, nextStop, playheadPositionAmongStops } from './scenario-stops.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
+import { createDrawnStore, type DrawnStore } from './drawn-store.js';
 import { foldsOf } from './folds.js';
 import { isAtRest } from '../../../core/history/quiet-future.js';
 import { isAtNews } from '../../../core/history/activity.js';
@@ -51,6 +48,7 @@ type Wait =
  */
 export class PlayheadController {
   readonly store: StoreApi<AppState>;
+  readonly drawnStore: DrawnStore;
   /** The page's own run with all its branches. */
   run: Run;
   /** The visible run, or the real processes shown instead of it. */
@@ -89,6 +87,10 @@ export class PlayheadController {
     this.source = run;
     this.branch = branch;
     this.#playhead = { moment, time: moment.world.time };
+    this.drawnStore = createDrawnStore(store, () => ({
+      moment: this.visiblePlayhead.moment,
+      branch: this.latestBranch,
+    }));
   }
 
   get playhead(): Playhead {
@@ -125,8 +127,10 @@ export class PlayheadController {
 
   /** Draws a step as it looks after some real ms, or publishes its result if the animation is over. */
   animateStep(step: StepAnimation, elapsedMs: number): void {
-    if (elapsedMs >= STEP_ANIMATION_MS) this.publish();
-    else this.#wait = { kind: 'step', drawn: animatedPlayhead(step, elapsedMs), step, elapsedMs };
+    if (elapsedMs >= step.durationMs) return this.publish();
+    const [earlier, drawn] = [this.visiblePlayhead, animatedPlayhead(step, elapsedMs)];
+    this.#wait = { kind: 'step', drawn, step, elapsedMs };
+    if (drawn.moment !== earlier.moment) this.drawnStore.refresh();
   }
 
   /** Lets real time pass at a stop or in a step's animation. `Infinity` skips the rest. */

@@ -6,7 +6,7 @@ import type { Origin } from '../../../../src/core/simulation/world.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { hasChangedCell, variableRowsOf } from '../../../../src/teaching/explain/variable-table.js';
 import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
-import { STEP_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
+import { ROUND_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
 import { findLeader } from '../../../../src/core/simulation/world.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
@@ -175,10 +175,10 @@ describe('An animated step', () => {
     page.stepOver(1);
     const { time, moment } = page.playhead();
     expect(page.visiblePlayhead().time).toBeGreaterThan(0);
-    page.advanceStepAnimation(STEP_ANIMATION_MS / 2);
+    page.advanceStepAnimation(ROUND_ANIMATION_MS / 2);
     expect(page.visiblePlayhead().time / time).toBeCloseTo(0.5, 1);
     expect(page.store.getState().moment.world.events).toBe(0);
-    page.advanceStepAnimation(STEP_ANIMATION_MS / 2);
+    page.advanceStepAnimation(ROUND_ANIMATION_MS / 2);
     expect(page.store.getState().moment).toBe(moment);
     expect(page.visiblePlayhead()).toBe(page.playhead());
   });
@@ -203,7 +203,7 @@ describe('An animated step', () => {
           const page = createRaftarium({ seed: 1 }, preferences);
           page.animateStepsWhile(() => isAnimated);
           for (const call of sequence) call(page);
-          page.advanceStepAnimation(STEP_ANIMATION_MS);
+          page.advanceStepAnimation(ROUND_ANIMATION_MS);
           const state = page.store.getState();
           return [
             positionOf(page),

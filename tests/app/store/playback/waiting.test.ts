@@ -3,7 +3,7 @@ import { openScenario } from '../../../../src/app/features/course/scenarios/open
 import { nextStop } from '../../../../src/app/store/playback/scenario-stops.js';
 import { stopReadingTimeMs } from '../../../../src/app/store/playback/stop-reading-time.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
-import { STEP_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
+import { ROUND_ANIMATION_MS } from '../../../../src/app/store/state/step-animation.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 
@@ -136,10 +136,10 @@ describe('A step’s animation', () => {
 
   it('takes its full time after an interrupted one', () => {
     const page = inStepAnimation();
-    page.advanceStepAnimation(STEP_ANIMATION_MS / 2);
+    page.advanceStepAnimation(ROUND_ANIMATION_MS / 2);
     page.stepOver(1);
     expect(drawUntil(page, () => page.visiblePlayhead() === page.playhead())).toBe(
-      STEP_ANIMATION_MS,
+      ROUND_ANIMATION_MS,
     );
   });
 
