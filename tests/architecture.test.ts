@@ -133,8 +133,8 @@ const IMPORT =
 function importsOf(file: string): readonly Import[] {
   return [...readFileSync(file, 'utf8').matchAll(IMPORT)].flatMap(({ 0: text, groups }) => {
     const path = normalize(join(dirname(file), groups?.['path'] ?? '')).replaceAll(sep, '/');
-    // Vite imports such a file as text, not as code.
-    if (path.endsWith('?raw')) return [];
+    // Vite imports such a file as text or as a data URL, not as code.
+    if (/\?(raw|inline)$/.test(path)) return [];
     const target = [path, path.replace(/\.js$/, '.ts'), path.replace(/\.js$/, '.tsx')].find(
       (candidate) => existsSync(candidate),
     );

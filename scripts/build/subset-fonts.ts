@@ -8,7 +8,7 @@ const characterRange = (from: number, to: number) =>
   String.fromCodePoint(...Array.from({ length: to - from + 1 }, (_, i) => from + i));
 
 /** Characters shown in these fonts: western letters, dashes, quotation marks, the ellipsis and the minus sign. */
-const USED_CHARACTERS = `${characterRange(0x20, 0x7e)}${characterRange(0xa0, 0xff)}${characterRange(0x2010, 0x2026)}−`;
+export const USED_CHARACTERS = `${characterRange(0x20, 0x7e)}${characterRange(0xa0, 0xff)}${characterRange(0x2010, 0x2026)}−`;
 
 /** Lightest and boldest weight in the style sheets. */
 const USED_WEIGHTS = { min: 400, max: 700 };
@@ -45,6 +45,8 @@ export const subsetFontsPlugin: Plugin = {
   async generateBundle(_, bundle) {
     for (const file of Object.values(bundle)) {
       if (file.type !== 'asset' || !file.fileName.endsWith('.woff2')) continue;
+      // The symbol fonts are already subsets.
+      if (file.fileName.includes('symbols-')) continue;
       file.source = await subsetFontCached(Buffer.from(file.source));
     }
   },

@@ -81,7 +81,14 @@ export async function screenshotOffscreenPicture(
         sheet.replaceSync(Array.from(cssRules, ({ cssText }) => cssText).join('\n'));
         return sheet;
       });
-      if (markup !== undefined) shown.body.innerHTML = markup;
+      if (markup !== undefined) {
+        // The page's security policy blocks a style element, but allows the same rules in a constructed sheet.
+        const [style = '', rules = ''] = /<style>(.*?)<\/style>/.exec(markup) ?? [];
+        const embedded = new CSSStyleSheet();
+        embedded.replaceSync(rules);
+        shown.adoptedStyleSheets.push(embedded);
+        shown.body.innerHTML = markup.replace(style, '');
+      }
       // Layout starts the download of the fonts.
       shown.body.getBoundingClientRect();
       await shown.fonts.ready;

@@ -17,12 +17,15 @@ export function formatSvg(
     height,
     title,
     idPrefix = '',
+    fontRules,
   }: {
     readonly width: number;
     readonly height: number;
     readonly title: string;
     /** Keeps the IDs unique if several pictures share a document. */
     readonly idPrefix?: string;
+    /** The `@font-face` rules for a picture that is shown outside the page. */
+    readonly fontRules?: string;
   },
 ): string {
   const clips = new Map(
@@ -41,6 +44,7 @@ export function formatSvg(
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
     `<title>${escapeXml(title)}</title>`,
+    ...(fontRules === undefined ? [] : [`<style>${fontRules}</style>`]),
     ...(clipPaths.length > 0 ? [`<defs>${clipPaths.join('')}</defs>`] : []),
     ...body,
     '</svg>\n',
@@ -106,8 +110,8 @@ const COMMON_LATIN_FONTS: Readonly<Record<string, readonly string[]>> = {
 function withCommonLatinFonts(family: string): string {
   const [own, ...fallbacks] = family.split(/,\s*/);
   const common = COMMON_LATIN_FONTS[fallbacks.at(-1) ?? ''] ?? [];
-  const accented = fallbacks.filter((name) => name.includes('Accented'));
-  return [...new Set([own, ...accented, ...common, ...fallbacks])].join(', ');
+  const supplements = fallbacks.filter((name) => /Symbols|Accented/.test(name));
+  return [...new Set([own, ...supplements, ...common, ...fallbacks])].join(', ');
 }
 
 type Attributes = Readonly<Record<string, string | number | null>>;

@@ -12,6 +12,7 @@ import type { FrameCallback, FrameLoop } from '../../../ui/frame-loop.js';
 import { DiagramLayersContext, type DiagramLayers } from '../../../diagrams/diagram-layers.js';
 import type { ClipFrame } from './clip-timing.js';
 import { paintOnCanvas } from './paint-canvas.js';
+import { loadSymbolFonts } from './symbol-fonts.js';
 import { loadLogQuestions } from '../../explore/log-questions/lazy.js';
 import { loadCapabilities } from '../../controls/capabilities/lazy.js';
 import { loadComparison } from '../../course/comparison/lazy.js';
@@ -105,6 +106,7 @@ export async function openOffscreenPage(
     </AppProvider>,
   );
   await waitUntilDrawn();
+  await loadSymbolFonts(frameDocument);
   await frameDocument.fonts.ready;
   await waitUntilSettled(frameDocument.body);
   const measurer = frameDocument

@@ -1,6 +1,7 @@
 import type { Raftarium } from '../../../store/store.js';
 import { openOffscreenPage, PICTURE_SIZE_PX, type PictureOptions } from './offscreen-page.js';
 import { formatSvg } from './format-svg.js';
+import { SYMBOL_FONT_RULES } from './symbol-fonts.js';
 
 /** The run at its playhead as an SVG or PNG file, with the size of a projector. */
 export async function renderPictureFile(
@@ -16,9 +17,12 @@ export async function renderPictureFile(
       draw(drawables);
       return await toPng(canvas);
     }
-    return new Blob([formatSvg(drawables, { ...PICTURE_SIZE_PX, title: document.title })], {
-      type: 'image/svg+xml',
+    const svg = formatSvg(drawables, {
+      ...PICTURE_SIZE_PX,
+      title: document.title,
+      fontRules: SYMBOL_FONT_RULES,
     });
+    return new Blob([svg], { type: 'image/svg+xml' });
   } finally {
     page.close();
   }

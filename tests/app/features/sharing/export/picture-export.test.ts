@@ -11,6 +11,7 @@ import type {
 } from '../../../../../src/app/features/sharing/export/drawable.js';
 import { parseCssPaintColor } from '../../../../../src/app/features/sharing/export/capture-styles.js';
 import { formatSvg } from '../../../../../src/app/features/sharing/export/format-svg.js';
+import { SYMBOL_FONT_RULES } from '../../../../../src/app/features/sharing/export/symbol-fonts.js';
 import { paintOnCanvas } from '../../../../../src/app/features/sharing/export/paint-canvas.js';
 
 const ink = { color: '#14171b', opacity: 1 };
@@ -63,6 +64,13 @@ describe('SVG export', () => {
     expect(formatSvg([{ ...textLine, runs }], page)).toMatch(
       /"Inter, Arial, .*'PingFang SC', sans-serif"/,
     );
+  });
+
+  test('embeds the symbol fonts, and names them before any installed font', () => {
+    const runs = [{ ...textRun, family: "Inter, 'Symbols Sans', 'PingFang SC', sans-serif" }];
+    const svg = formatSvg([{ ...textLine, runs }], { ...page, fontRules: SYMBOL_FONT_RULES });
+    expect(svg).toContain(`"Inter, 'Symbols Sans', Arial, `);
+    expect(svg).toMatch(/<style>@font-face\{font-family:'Symbols Sans';[^}]*url\(data:font\/woff2/);
   });
 
   test('reads the mixed colour that fills a chip', () => {
