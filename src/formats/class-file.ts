@@ -24,6 +24,7 @@ import { checkRunFileVersion } from '../core/history/run-file-json.js';
 import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
+import { fileVersionOfScenarioName } from '../teaching/scenarios/file-versions.js';
 import { INTRODUCTION_NAME, LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
 import type { DoubleTitle, LoadWarnings } from '../teaching/scenarios/load-warnings.js';
 import { parseScenario } from '../teaching/scenarios/scenario-document.js';
@@ -73,6 +74,7 @@ const listDoubleTitles = (items: readonly ClassItem[]): readonly DoubleTitle[] =
 
 function fileVersionOfItem(item: ClassItem): number {
   if ('lesson' in item && item.lesson === INTRODUCTION_NAME) return INTRODUCTION_VERSION;
+  if ('scenario' in item) return fileVersionOfScenarioName(item.scenario);
   return 'run' in item ? ONE_TITLE_VERSION : CLASS_FILE_VERSION;
 }
 

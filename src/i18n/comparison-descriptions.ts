@@ -13,6 +13,8 @@ export interface ScenarioDescription {
   readonly products?: string;
   /** Phrases that the search should find, separated by commas. They are not displayed. */
   readonly keywords?: string;
+  /** Another title under which the search finds the scenario. */
+  readonly alias?: string;
 }
 
 /** The texts for one of a comparison's two runs: its short name, its result as a headline, and the reason. */

@@ -149,3 +149,12 @@ it('The link to a run opens after punctuation or line wraps were added', async (
   for (const damage of MAIL_DAMAGE)
     expect(await decodeRunLink(damage(link))).toEqual(parseScenario(RUN));
 });
+
+it.each([
+  ['split-vote', 12],
+  ['two-votes-saved', 14],
+  ['split-after-crash', 15],
+] as const)('A class with the scenario %s is saved as version %i', (scenario, raftarium) => {
+  const file = formatClassFile({ name: 'A', items: [{ scenario }] });
+  expect(JSON.parse(file)).toMatchObject({ raftarium });
+});

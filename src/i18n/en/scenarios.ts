@@ -95,6 +95,13 @@ export const enScenarios = {
       watch:
         'They must all hold the same data. In Raft, one is in charge. Each waits for a random time. Who will lead?',
     },
+    'split-after-crash': {
+      title: 'Split vote after a crash',
+      about: 'Five servers lose their leader, and two want to take over.',
+      watch: 'S1 leads five servers, and is about to crash. Who takes over?',
+      alias: 'Split vote',
+      keywords: 'tie',
+    },
     'split-vote': {
       title: 'Split vote',
       about: 'Four servers, and two want to lead.',

@@ -7,6 +7,8 @@ export interface SearchItemTexts {
   readonly text: string;
   /** The title of the scenario that a stop belongs to. */
   readonly within?: string;
+  /** Another title under which the item is found. It is not displayed. */
+  readonly alias?: string | undefined;
   /** `keywords` and `details` are searched, but not displayed. */
   readonly keywords?: string;
   readonly details?: string;
@@ -19,7 +21,7 @@ export function searchableTextsOf(
 ): SearchableTexts {
   const texts = LANGUAGES.map(textsIn);
   return {
-    titles: texts.map(({ title }) => title),
+    titles: texts.flatMap(({ title, alias }) => (alias === undefined ? [title] : [title, alias])),
     keywords: texts.flatMap(({ keywords = '' }) => keywords.split(', ')),
     body: texts.flatMap(({ text, details }) => [text, details]).join(' '),
     weight,

@@ -74,6 +74,13 @@ export const zhScenarios: ScenarioWords = {
       watch:
         '它们要保存相同的数据。在 Raft 中，由一台说了算。每台各自随机等待一段时间。哪一台会成为领导者？',
     },
+    'split-after-crash': {
+      title: '宕机后的选票分裂',
+      about: '五台服务器失去领导者，两台都想接任。',
+      watch: 'S1 是五台服务器的领导者，马上就要宕机。谁来接任？',
+      alias: '选票分裂',
+      keywords: '平票',
+    },
     'split-vote': {
       title: '选票分裂',
       about: '四台服务器，两台都想当领导者。',

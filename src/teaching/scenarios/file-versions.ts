@@ -213,14 +213,17 @@ const VERSION_13_SCENARIO_NAMES: readonly ScenarioName[] = ['entry-by-entry'];
 
 const VERSION_14_SCENARIO_NAMES: readonly ScenarioName[] = ['two-votes-saved'];
 
+const VERSION_15_SCENARIO_NAMES: readonly ScenarioName[] = ['split-after-crash'];
+
 /** Returns the first file version that includes a scenario. Older releases reject files with unknown scenario names. */
-function fileVersionOfScenarioName(name: ScenarioName | null): number {
+export function fileVersionOfScenarioName(name: ScenarioName | null): number {
   if (name === null || VERSION_1_SCENARIO_NAMES.includes(name)) return 1;
   if (VERSION_2_SCENARIO_NAMES.includes(name)) return 2;
   if (VERSION_3_SCENARIO_NAMES.includes(name)) return 3;
   if (VERSION_4_SCENARIO_NAMES.includes(name)) return 4;
   if (VERSION_13_SCENARIO_NAMES.includes(name)) return 13;
   if (VERSION_14_SCENARIO_NAMES.includes(name)) return 14;
+  if (VERSION_15_SCENARIO_NAMES.includes(name)) return 15;
   return VERSION_10_SCENARIO_NAMES.includes(name) ? 10 : 11;
 }
 

@@ -55,6 +55,7 @@ import retry from './library/retry.json';
 import singleNode from './library/single-node.json';
 import slowFollower from './library/slow-follower.json';
 import slowNetwork from './library/slow-network.json';
+import splitAfterCrash from './library/split-after-crash.json';
 import splitVote from './library/split-vote.json';
 import staleCandidate from './library/stale-candidate.json';
 import storm from './library/storm.json';
@@ -69,6 +70,7 @@ import wipedVoter from './library/wiped-voter.json';
 /** The library's files, which users can also open by hand. */
 const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'first-election': firstElection,
+  'split-after-crash': splitAfterCrash,
   'split-vote': splitVote,
   'two-candidates': twoCandidates,
   'stale-candidate': staleCandidate,

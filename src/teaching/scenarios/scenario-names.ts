@@ -27,7 +27,14 @@ export type ComparisonScenarioName = `${CapabilityComparisonSide}-${CapabilityNa
 
 /** All scenarios by topic, in the order in which to watch them. */
 export const SCENARIOS_BY_TOPIC = {
-  elections: ['first-election', 'leader-crash', 'split-vote', 'two-candidates', 'stale-candidate'],
+  elections: [
+    'first-election',
+    'leader-crash',
+    'split-after-crash',
+    'split-vote',
+    'two-candidates',
+    'stale-candidate',
+  ],
   log: [
     'replication',
     'slow-follower',

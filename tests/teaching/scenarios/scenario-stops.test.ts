@@ -43,6 +43,6 @@ it('A file that names a scenario is saved in the earliest version that always in
   });
   const count = (version: number) => versions.filter((one) => one === version).length;
   // The count of a released version never changes: a further name needs a new version (`file-versions.ts`).
-  expect([1, 2, 3, 4, 10, 11, 13, 14].map(count)).toEqual([46, 35, 1, 4, 6, 3, 1, 1]);
-  expect(versions).toHaveLength(97);
+  expect([1, 2, 3, 4, 10, 11, 13, 14, 15].map(count)).toEqual([46, 35, 1, 4, 6, 3, 1, 1, 1]);
+  expect(versions).toHaveLength(98);
 });

@@ -146,6 +146,21 @@ it(
   },
 );
 
+it('Split vote after a crash takes at most eight steps from the crash to the new leader', () => {
+  const page = scenarioAt('split-after-crash', 200);
+  const world = () => page.playhead().moment.world;
+  const votes = () => world().servers.map(({ node }) => node.candidacy?.granted.length ?? 0);
+  expect(world().event.facts).toContainEqual(expect.objectContaining({ node: 'S1' }));
+  expect(findLeader(world())).toBeFalsy();
+  const votesByStep: (readonly number[])[] = [];
+  while (!findLeader(world())) {
+    page.stepOver(1);
+    votesByStep.push(votes());
+  }
+  expect(votesByStep).toContainEqual([0, 2, 2, 0, 0]);
+  expect(votesByStep.length).toBeLessThanOrEqual(8);
+});
+
 it.each(['split-vote', 'leader-crash', 'figure-8'] as const)(
   'Steps through %s visit every stop, in both directions',
   { tags: 'slow' },

@@ -89,9 +89,16 @@ function scenarioEntries(scenario: NonChallengeScenarioName): readonly SearchEnt
     runDescription,
     place: { scenario, stop: 0 },
     textsIn(language) {
-      const { title, about, watch, keywords = '' }: ScenarioDescription = descriptionIn(language);
+      const {
+        title,
+        about,
+        watch,
+        alias,
+        keywords = '',
+      }: ScenarioDescription = descriptionIn(language);
       return {
         title,
+        alias,
         text: about,
         keywords,
         details: joinIn(language, [watch, end?.title, end?.why]),

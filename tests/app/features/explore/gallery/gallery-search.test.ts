@@ -54,6 +54,14 @@ const COMMON = [
 ] as const;
 
 describe('The search', () => {
+  it.each(['split vote', 'Split Vote', '选票分裂'])(
+    'finds the split vote among five servers first for “%s”',
+    (query) => {
+      expect(runDescriptions(query, 1)).toEqual(['scenario/split-after-crash']);
+      expect(runDescriptions(query)).toContain('scenario/split-vote');
+    },
+  );
+
   it.each([
     'can a restarted server vote twice?',
     'does a server remember its vote after a restart?',
