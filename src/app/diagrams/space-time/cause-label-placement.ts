@@ -17,7 +17,7 @@ const GAPS = [0.7, 1.2, 1.8, 2.4, 3.2, 4];
 /**
  * Places the framed label of the message that caused the current step. The label goes beside the message's line,
  * between two lanes, and as near to the receiver as possible. If no position is free, the label covers a lane rather
- * than the message's line or a box in `keepClear`.
+ * than a message's line or a box in `keepClear`.
  */
 export function placeCauseLabel(
   text: string,
@@ -47,8 +47,9 @@ export function placeCauseLabel(
   );
   const faultsOf = (box: Box): number =>
     Number(!collisions.isFree(box)) +
-    2 * Number(lineIntersectsBox(line, box)) +
-    4 * Number(keepClear.some((other) => boxesCollide(box, other)));
+    2 * Number(!collisions.isClearOfLines(box)) +
+    4 * Number(lineIntersectsBox(line, box)) +
+    8 * Number(keepClear.some((other) => boxesCollide(box, other)));
   const best = least(places, faultsOf) ?? null;
   if (best !== null) collisions.addBox(best);
   return best;

@@ -35,8 +35,9 @@ export function useStepMessageHighlights(): StepMessageHighlights {
       isEventOfSubject:
         step.round && subject
           ? ({ event, kind }) =>
-              (kind === 'defeat' && subject.failure !== null) ||
-              subject.events.some(({ after }) => after.events === event)
+              kind === 'defeat'
+                ? subject.failure !== null
+                : subject.events.some(({ after }) => after.events === event)
           : undefined,
     };
   }, [vocabulary, step, ofSubject, subject, words]);
