@@ -129,7 +129,7 @@ export function eventHeadlinePhrases(event: EventSummary): readonly Phrase[] {
   const phrases = eventPhrases.replacement(event) ?? [
     ...own.slice(0, 1),
     ...eventPhrases.firstReasons(event),
-    ...own.slice(1),
+    ...(eventPhrases.ownReasons(event) ?? own.slice(1)),
     ...eventPhrases.lastReasons(event),
   ];
   return withForcedTimer(event, phrases);

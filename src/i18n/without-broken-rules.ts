@@ -52,6 +52,7 @@ const LINES_BY_RULE = {
   'cannot-depose': ['adopts-ignored-term'],
   'logs-agree': LOG_CHECK,
   'mismatch-rule': LOG_CHECK,
+  'needs-snapshot': LOG_CHECK,
   'retry-rule': ['success', 'next-index', 'after-hint'],
   'leader-resends': [...REPLIES, 'next-index', 'after-hint'],
   'nothing-new': ['append', 'conflict'],

@@ -150,6 +150,11 @@ export const eventPhrases = {
     ...causePhrases(event),
     ...restraintPhrases(event.restraints),
   ],
+  /** Returns the reasons that replace those of the main fact, or null to keep them. */
+  ownReasons: ({ mainFact, needsSnapshot }: EventSummary) =>
+    mainFact.kind === 'append-refused' && needsSnapshot
+      ? [phrase('needs-snapshot', mainFact)]
+      : null,
   lastReasons({
     mainFact,
     facts,

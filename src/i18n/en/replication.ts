@@ -23,6 +23,8 @@ export const enReplication = {
   range,
   checkedTerm: (term: number) => `term ${term}?`,
   noEntries: 'no entries',
+  /** Follows `noEntries`, and says why prevLogIndex is not just before nextIndex. */
+  nextInSnapshot: (nextIndex: number) => `: the next one, ${nextIndex}, is in the snapshot`,
   snapshot: (to: Shown) => `snapshot of ${range(1, to)}`,
   /** These replace the paper's names in a lesson that has not taught them. */
   plain: {

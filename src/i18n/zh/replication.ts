@@ -12,6 +12,7 @@ export const zhReplication: ReplicationWords = {
   range: (from, to) => `条目 ${from === to ? to : `${from}–${to}`}`,
   checkedTerm: (term) => `任期 ${term}？`,
   noEntries: '不带条目',
+  nextInSnapshot: (nextIndex) => `：该发的条目 ${nextIndex} 已在快照里`,
   snapshot: (to) => `条目 ${to} 及之前的快照`,
   plain: { request: '请求', index: '索引', term: '任期', nextIndex: '起点', matchIndex: '匹配' },
   accepts: '接受',

@@ -9,6 +9,7 @@ import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
 import { findLastFact } from './recent-facts.js';
 import { findRestraints, type Restraint } from './restraints.js';
+import { isRejectedInSnapshot } from './snapshot-repair.js';
 import type { DiskLoss } from '../../core/server/raft-server.js';
 
 /** An event's main fact, and what the rest of the event and the run add to it. */
@@ -20,6 +21,8 @@ export interface EventSummary extends EventDetails {
   /** The cluster's leftover entries after a follower has accepted a request. */
   readonly leftovers: LeftoverEntries | null;
   readonly restraints: readonly Restraint[];
+  /** True if a follower rejects a request, and the leader has no earlier entry to try because of its snapshot. */
+  readonly needsSnapshot: boolean;
   /** A server that cannot forward a request, because it knows of no leader. */
   readonly withoutLeader: NodeId | null;
   /** True if the event is a forced timer that moves its server's own clock forward. */
@@ -56,6 +59,7 @@ export function summarizeEvent(
     isWithheldCommitted: isWithheldCommitted(mainFact, moment),
     leftovers: isLatest && mainFact.kind === 'append-accepted' ? findLeftoverEntries(moment) : null,
     restraints: isLatest ? findRestraints(moment.world) : [],
+    needsSnapshot: isLatest && isRejectedInSnapshot(mainFact, moment.world),
     withoutLeader: knowsNoLeader ? refusal.node : null,
     setTimerMs: isLatest ? findSetTimerMs(mainFact, moment) : null,
     restart: isLatest ? findRestart(mainFact, moment) : null,

@@ -28,7 +28,11 @@ const { moment, highlight } = scenarioAt('figure-8', 685).store.getState();
 const { servers } = moment.world;
 const span = { left: 0, width: 400 };
 const geometry = {
-  logs: servers.map(({ id, node }) => ({ node: id, length: node.log.length })),
+  logs: servers.map(({ id, node }) => ({
+    node: id,
+    start: node.log.start,
+    length: node.log.length,
+  })),
   rows: layOutRows(300, 14, servers.length),
   columns: layOutPanelColumns({ servers }, { width: span.width, em: 14, maxLines: 2 }),
   spans: { term: span, vote: span, cells: span, row: span },

@@ -67,6 +67,14 @@ export const snapshotClaims: readonly Claim[] = [
     ({ is }, { node, follower, nextIndex }) =>
       is(node).leadership?.nextIndex[follower] === nextIndex && nextIndex <= is(node).log.start,
   ),
+  claim('needs-snapshot', (scene, { node, leader }) => {
+    const request = scene.received('/append_entries', 'request')?.request;
+    return (
+      request?.leaderId === leader &&
+      request.prevLogIndex <= (scene.is(leader).log.snapshot?.lastIncludedIndex ?? -1) &&
+      termIn(scene.is(node).log, request.prevLogIndex) !== request.prevLogTerm
+    );
+  }),
   claim(
     'sent-snapshot',
     (scene, { node, leader }) =>

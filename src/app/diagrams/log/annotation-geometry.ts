@@ -22,8 +22,12 @@ export interface ColumnSpan {
 
 /** Everything that decides where the parts of the rows are. */
 export interface LogGeometry {
-  /** The servers, in the order of their rows, with the lengths of their logs. */
-  readonly logs: readonly { readonly node: NodeId; readonly length: number }[];
+  /** The servers, in the order of their rows, with the last indexes of their snapshots and of their logs. */
+  readonly logs: readonly {
+    readonly node: NodeId;
+    readonly start: number;
+    readonly length: number;
+  }[];
   readonly rows: RowLayout;
   readonly columns: LogColumns;
   readonly spans: Readonly<Record<'term' | 'vote' | 'cells' | 'row', ColumnSpan>>;
@@ -95,6 +99,16 @@ function boxOf({ node, column }: LogDiagramCellRef, geometry: LogGeometry): Box 
   return { x: spans.cells.left + left, width, ...vertical };
 }
 
+/** Returns the box of an outline. It surrounds a whole snapshot, because it would otherwise cut through its text. */
+function frameBoxOf(place: LogDiagramCellRef, geometry: LogGeometry): Box | null {
+  const { node, column } = place;
+  const start = geometry.logs.find((log) => log.node === node)?.start ?? 0;
+  if (typeof column !== 'number' || column < 1 || column > start) return boxOf(place, geometry);
+  const last = boxOf({ node, column: start }, geometry);
+  const { left } = geometry.spans.cells;
+  return last && { ...last, x: left, width: last.x + last.width - left };
+}
+
 const rightMiddleOf = ({ x, y, width, height }: Box): Point => ({
   x: x + width,
   y: y + height / 2,
@@ -161,13 +175,13 @@ function placeAnnotations(event: AnnotatedEvent, geometry: LogGeometry): DrawnAn
     Math.max(1, column) > (logs.find((log) => log.node === node)?.length ?? 0);
   const rows = logs.map(({ node }) => node);
   const places = annotations.map((annotation) => annotationSymbolPositions(annotation, rows));
-  const withBox = (place: CheckSymbolPosition) => {
-    const box = boxOf(place, geometry);
+  const withBox = (findBox: typeof boxOf) => (place: CheckSymbolPosition) => {
+    const box = findBox(place, geometry);
     return box === null ? [] : [{ ...place, box }];
   };
-  const placed = places.map(({ signs }) => signs.flatMap(withBox));
+  const placed = places.map(({ signs }) => signs.flatMap(withBox(boxOf)));
   const all = placed.flat();
-  const framed = places.flatMap(({ frames = [] }) => frames.flatMap(withBox));
+  const framed = places.flatMap(({ frames = [] }) => frames.flatMap(withBox(frameBoxOf)));
   const plainSpots = places.flatMap(({ spots = [] }) =>
     spots.flatMap((place) => boxOf(place, geometry) ?? []),
   );

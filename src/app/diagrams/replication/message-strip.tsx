@@ -1,5 +1,6 @@
 import { RPC_NAMES } from '../../../i18n/rpc-names.js';
 import { shortCommand } from '../../../i18n/short-command-formats.js';
+import { findNextIndexInSnapshot } from '../../../teaching/explain/snapshot-repair.js';
 import type { FollowedMessage } from '../../../teaching/replication/followed-message.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
@@ -51,7 +52,7 @@ export function MessageStrip({ message, request, attempt, geometry }: Props): Ma
           maxLines={linesInCell(height / geometry.em)}
         />
       </div>
-      <StripFields request={request} geometry={geometry} />
+      <StripFields message={message} request={request} geometry={geometry} />
       <div className="strip-result">{!hidesResult && <StripResult message={message} />}</div>
     </>
   );
@@ -67,11 +68,15 @@ function Field({ name, value }: { readonly name: string; readonly value: number 
 
 /** Names the request's parts. The two labels meet under the right edge of the checked entry, if there is room. */
 function StripFields({
+  message,
   request: { checked, entries, leaderCommit },
   geometry: { columns },
-}: Pick<Props, 'request' | 'geometry'>): Markup {
+}: Pick<Props, 'message' | 'request' | 'geometry'>): Markup {
   const words = useReplicationWords();
   const plain = usePlainNames();
+  const inSnapshot = useAppState(({ moment }) =>
+    findNextIndexInSnapshot(message.exchange, moment.world),
+  );
   const index = checked?.index ?? 0;
   const at = (offset: number) => (index < 0 ? '?' : index + offset);
   return (
@@ -94,6 +99,9 @@ function StripFields({
       {entries && (
         <span className="strip-entries">
           {entries.length === 0 ? words.noEntries : words.carries(at(1), at(entries.length))}
+          {inSnapshot !== null && (
+            <span className="strip-note">{words.nextInSnapshot(inSnapshot)}</span>
+          )}
         </span>
       )}{' '}
       {leaderCommit !== null && plain === null && (

@@ -10,6 +10,8 @@ export const enSnapshotHeadlines = {
   'sends-snapshot': '{node} sends {follower} its snapshot, up to index {lastIncludedIndex}.',
   'entry-is-gone':
     'Entry {nextIndex} is the next to send to {follower}, but {node}’s snapshot has replaced it.',
+  'needs-snapshot':
+    '{leader} has replaced that entry with a snapshot, so {node} needs the snapshot.',
   'sent-snapshot': '{leader} sent it an InstallSnapshot for this term, which only a leader does.',
   'snapshot-term-over': '{node} rejects {leader}’s snapshot: term {term} is over.',
   'ignores-snapshot':

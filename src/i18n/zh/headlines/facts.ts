@@ -59,12 +59,12 @@ export const zhFactHeadlines = {
   'says-its-term': '{node} 在应答中附上自己的任期 {currentTerm}。',
   'no-entry-there':
     '{node} 拒绝 {leader} 的 AppendEntries：它的日志在 prevLogIndex {prevLogIndex} 处没有条目',
-  'log-empty-so-earlier': '它的日志是空的，所以 {leader} 要减小 nextIndex，从更早的条目重发。',
+  'log-empty-so-earlier': '它的日志是空的，所以 {leader} 要从更早的位置开始发送。',
   'last-index-so-earlier':
-    '它的日志止于索引 {lastLogIndex}，所以 {leader} 要减小 nextIndex，从更早的条目重发。',
+    '它的日志止于索引 {lastLogIndex}，所以 {leader} 要从更早的位置开始发送。',
   'other-term-there':
     '{node} 拒绝 {leader} 的 AppendEntries：它在索引 {prevLogIndex} 的条目属于任期 {ownTerm}，而领导者的属于任期 {prevLogTerm}',
-  'so-earlier': '{leader} 要减小 nextIndex，从更早的条目重发。',
+  'so-earlier': '{leader} 要从更早的位置开始发送。',
   'deletes-entry': '{node} 删除索引 {from} 的条目',
   'deletes-entries': '{node} 删除索引 {from} 到 {to} 的条目',
   conflict: '在索引 {from} 处，它的条目属于任期 {ownTerm}，领导者的属于任期 {leaderTerm}。',

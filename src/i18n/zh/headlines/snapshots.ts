@@ -9,6 +9,7 @@ export const zhSnapshotHeadlines = {
   'compacts-alone': '每台服务器各自生成快照。',
   'sends-snapshot': '{node} 把到索引 {lastIncludedIndex} 为止的快照发给 {follower}',
   'entry-is-gone': '接下来该给 {follower} 发条目 {nextIndex}，但该条目已被 {node} 的快照取代。',
+  'needs-snapshot': '{leader} 已用快照取代了这个条目，所以 {node} 需要这份快照。',
   'sent-snapshot': '{leader} 发来了这个任期的 InstallSnapshot，只有领导者才会这样做。',
   'snapshot-term-over': '{node} 拒绝 {leader} 的快照：任期 {term} 已过时',
   'ignores-snapshot': '{node} 忽略 {leader} 发来的快照（到索引 {lastIncludedIndex} 为止）',
