@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { factPattern } from '../support/words.js';
+import { factPattern, words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 const messagePositions = (page: Page) =>
@@ -43,10 +43,22 @@ test('A step is animated unless the user skips the animation or prefers reduced 
     await expect(app.headline).toHaveText(factPattern('wins'));
   });
 
+  await test.step('In a round, the diagrams show each arrival, and the headline waits', async () => {
+    await goToFirstTimeout();
+    await app.speedButton.click();
+    await page.getByRole('radio', { name: words.page.playback.stepSizes.round }).check();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('ArrowRight');
+    await page.clock.runFor(900);
+    await expect(app.node('S2')).toContainText('term 1');
+    await expect(app.node('S1')).toContainText('term 0');
+    await expect(app.headline).toHaveText(factPattern('starts-election'));
+  });
+
   await test.step('With reduced motion, a step shows its result at once', async () => {
     await goToFirstTimeout();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toContainText('votes for');
+    await expect(app.headline).toContainText('vote for');
   });
 });

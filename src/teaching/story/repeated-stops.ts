@@ -51,7 +51,7 @@ export function areSimilarStops(earlier: DraftedStop, later: DraftedStop): boole
 }
 
 /** Returns the outcomes of a stop's event. */
-const outcomesAt = ({ moment: { outcomes, world } }: DraftedStop): readonly RunOutcome[] => [
+export const outcomesAt = ({ moment: { outcomes, world } }: DraftedStop): readonly RunOutcome[] => [
   ...outcomesSince(outcomes, world.events - 1),
 ];
 

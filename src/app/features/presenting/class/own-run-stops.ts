@@ -15,6 +15,7 @@ import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-d
 import { scenarioStartOf } from '../../../../teaching/scenarios/scenario-start.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { ScenarioOutline } from '../../../../teaching/scenarios/story-items.js';
+import { withFinalTallies } from '../../../../teaching/story/failure-stops.js';
 import {
   momentBeforeTime,
   namingEventAt,
@@ -35,10 +36,14 @@ export const needsDraft = (description: RunDescription | null, branch: Branch): 
   description?.outline === undefined ||
   departureFromScript(description.outline, branch) !== undefined;
 
-/** Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. */
+/**
+ * Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. A class drafts
+ * its stops each time it opens, so it must not ask for `waitsForTallies`, which would move the stops of saved classes.
+ */
 export function* draftStops(
   run: Run,
   document: ScenarioDocument,
+  waitsForTallies = false,
 ): Generator<number, ScenarioOutline> {
   const { id, actions, tip } = run.branches[document.view.branch] ?? run.branch(0);
   const savedEvents = document.run.branches[document.view.branch]?.events ?? 0;
@@ -66,7 +71,10 @@ export function* draftStops(
       draft.addStop(moment, 'result');
     yield moment.world.time / end.at;
   }
-  const stops = pickEvenly(draft.finish(), MAX_DRAFTED_STOPS).map((stop) => ({
+  const drafted = waitsForTallies
+    ? withFinalTallies(draft.finish(), moment, (one) => run.peek(id, one))
+    : draft.finish();
+  const stops = pickEvenly(drafted, MAX_DRAFTED_STOPS).map((stop) => ({
     at: stop.moment.world.time,
     events: stop.moment.world.events,
     explains: stop.explains,
@@ -81,7 +89,7 @@ export function draftStopsFrom(page: Raftarium, events: number): Promise<Scenari
   const { run, view, picture } = toRunDocument(page);
   const { time } = page.run().at(page.branch().id, events).world;
   const document = { run, view: { ...view, events, time }, ...(picture && { picture }) };
-  return loadWithProgress(page, draftStops(page.run(), document));
+  return loadWithProgress(page, draftStops(page.run(), document, true));
 }
 
 /** Returns the linked moment, or the run's start if the `saved` run has no news after the linked moment. */
