@@ -41,6 +41,8 @@ const FILE_BY_SYMBOL: ReadonlyMap<string, string> = new Map(
     }),
 );
 
+const subset = (font: Buffer, text: string) => subsetFont(font, text, { targetFormat: 'sfnt' });
+
 /** Returns the page's symbols that the built page can draw with a font. An installed font supplies none. */
 async function symbolsSuppliedBy(family: string): Promise<readonly string[]> {
   const rules = readFileSync(`${STYLES}/fonts.css`, 'utf8').split('@font-face');
@@ -54,7 +56,6 @@ async function symbolsSuppliedBy(family: string): Promise<readonly string[]> {
     const isInRange = code >= Number.parseInt(from, 16) && code <= Number.parseInt(to, 16);
     return isInRange && (!isPackage || USED_CHARACTERS.includes(symbol));
   });
-  const subset = (font: Buffer, text: string) => subsetFont(font, text, { targetFormat: 'sfnt' });
   const file = readFileSync(`${isPackage ? 'node_modules' : STYLES}/${url}`);
   const font = await subset(file, offered.join(''));
   // A font lacks a symbol if its subset for that symbol is as empty as the one for a character that no font has.
