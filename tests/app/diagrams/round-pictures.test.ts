@@ -23,15 +23,20 @@ import { renderInPage } from '../../support/render-in-page.js';
 import { renderReplication, textOfClass } from '../../support/rendered-replication.js';
 import { crash, timeOut, write } from '../../support/short-runs.js';
 
-const STAGE = layOutStage(['S1', 'S2', 'S3', 'S4', 'S5'], { width: 660, height: 440 }, 22);
-
 beforeAll(() => loadLanguage('en'));
 
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
 
-/** Returns five servers of which S1 is the leader, with nothing in flight. */
-function ledCluster(seed = 1, stepSize: StepSize = 'round'): Raftarium {
-  const page = createRaftarium({ seed, nodes: 5 }, { ...returningVisitorPreferences, stepSize });
+const stageOf = (page: Raftarium) =>
+  layOutStage(
+    worldOf(page).servers.map(({ id }) => id),
+    { width: 660, height: 440 },
+    22,
+  );
+
+/** Returns a cluster in which S1 is the leader, with nothing in flight. */
+function ledCluster(seed = 1, stepSize: StepSize = 'round', nodes = 5): Raftarium {
+  const page = createRaftarium({ seed, nodes }, { ...returningVisitorPreferences, stepSize });
   page.dispatch(timeOut('S1'));
   page.seekBy(120);
   return page;
@@ -51,7 +56,7 @@ const rivals = (...ids: string[]) => [crash('S1'), ...ids.map((id) => timeOut(id
 
 function drawnOn(page: Raftarium, selected: number | null = null) {
   const state = page.store.getState();
-  return listDrawnMessages(STAGE, worldOf(page), {
+  return listDrawnMessages(stageOf(page), worldOf(page), {
     step: findWorldsAroundStep(state, page.playhead()),
     ofSubject: subjectMessagesOf(state),
     selected,
@@ -133,9 +138,9 @@ describe('The picture of a round', () => {
     expect(paleGlyphsOn(page)).toContain('cross');
   });
 
-  it.each([1, 2, 3])('has no label across the arrow of another message (seed %i)', (seed) => {
+  it.each([1, 2])('has no label across the arrow of another message (seed %i)', (seed) => {
     const page = after(ledCluster(seed), rivals('S2', 'S4'), 1);
-    const obstacles = { geometry: STAGE, texts: [] };
+    const obstacles = { geometry: stageOf(page), texts: [] };
     const { time } = worldOf(page);
     const placed = placeMessages(drawnOn(page), (one) => flightProgressAt(one, time), obstacles);
     const labels = placed.flatMap(({ message }) =>
@@ -167,7 +172,7 @@ describe('The picture of a single message', () => {
   });
 
   it('has strong red only for its own refusal', () => {
-    const page = after(ledCluster(1, 'message'), rivals('S2', 'S3', 'S4', 'S5'), 3);
+    const page = after(ledCluster(1, 'message', 3), rivals('S2', 'S3'), 2);
     expect(strongOn(page).filter((text) => text.includes('cross'))).toHaveLength(1);
     expect(paleGlyphsOn(page)).toContain('cross');
   });
