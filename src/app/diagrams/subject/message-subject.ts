@@ -69,7 +69,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
   const { kind, events: described } = headlineSourceOf(state);
   // An introduction is about the whole run.
-  if (kind === 'description') return [];
+  if (kind === 'description' || isAtStopAboutSplit(state)) return [];
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.
   if (highlight === null)
@@ -106,6 +106,11 @@ function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean 
     about === undefined || 'event' in about ? [] : 'on' in about ? [about.on] : about.servers;
   return ({ from, to }) => servers.includes(to) || servers.every((id) => id === from);
 }
+
+/** True at a generated stop that announces a split vote. Its tallies show that, and the last refusal does not. */
+export const isAtStopAboutSplit = (state: AppState): boolean =>
+  currentStop(state)?.explains === 'event' &&
+  state.span?.subject?.failure?.kind === 'split-election';
 
 /** The text about a violation names two conflicting actions, and not the message that revealed the conflict. */
 export function isAboutViolation(state: AppState): boolean {

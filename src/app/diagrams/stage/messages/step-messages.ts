@@ -22,6 +22,7 @@ import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
+import { isAtStopAboutSplit } from '../../subject/message-subject.js';
 import { findRoundMessages, type RoundMessages } from '../../subject/round-messages.js';
 import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
@@ -55,6 +56,7 @@ export function findWorldsAroundStep(
   const { span, isAtStop } = state;
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
+  if (isAtStopAboutSplit(state)) return null;
   const round = !isAtStop && span?.subject?.events.at(-1) === event ? span : null;
   const { after } = round?.events.at(-1) ?? event;
   const isAtEvent =

@@ -1,5 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../../src/app/diagrams/headline/current-headline.js';
+import { findWorldsAroundStep } from '../../../../../src/app/diagrams/stage/messages/step-messages.js';
+import { subjectMessagesOf } from '../../../../../src/app/diagrams/subject/message-subject.js';
 import { commandsToTimeOutAll } from '../../../../../src/app/features/controls/actions/time-out-all.js';
 import { createScratchPage } from '../../../../../src/app/features/sharing/export/scratch-page.js';
 import { currentRunPart } from '../../../../../src/app/features/sharing/hand-out/current-run-part.js';
@@ -57,6 +59,15 @@ describe('A failed election', () => {
     const printed = createScratchPage(page);
     await currentRunPart('Run').open(printed);
     expect(timesOfStops(printed, title)).toEqual([page.playhead().time]);
+  });
+
+  it('is printed without a highlighted message if the vote is split', async () => {
+    const printed = createScratchPage(stepUntil(pageInSplit(), /^Split vote/));
+    await currentRunPart('Run').open(printed);
+    const state = statesAtStops(printed).find((one) => textAtStop(one).title.startsWith('Split'))!;
+    const { moment } = state;
+    expect(subjectMessagesOf(state)).toEqual([]);
+    expect(findWorldsAroundStep(state, { moment, time: moment.world.time })).toBeNull();
   });
 
   it('keeps its earlier stop in a class, which may have been saved with it', async () => {
