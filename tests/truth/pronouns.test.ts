@@ -1,12 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
+import { spanHeadline } from '../../src/app/diagrams/headline/span-headline.js';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
 import type { Headline } from '../../src/i18n/phrases.js';
 import { zh } from '../../src/i18n/zh/words.js';
+import { replaySpan } from '../../src/teaching/spans/span-events.js';
+import { summarizeSpan } from '../../src/teaching/spans/summarize-span.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
 import { openAsItem, statesAtStops } from '../support/drafted-class.js';
 import { improvise } from '../support/improvisations.js';
@@ -63,8 +66,8 @@ describe('The headline of an event that completes a split vote', () => {
   );
 
   it.each<readonly [string, number, readonly StagedMove[]]>([
-    ['votes and refusals', 4, [...TIE, byHand('S2 → S3')]],
-    ['refusals by candidates', 2, [timeOut('S1'), timeOut('S2'), ...REFUSALS.slice(0, 2)]],
+    ['votes and refusals', 4, [...TIE, byHand('S2 → S3'), 30]],
+    ['refusals by candidates', 2, [timeOut('S1'), timeOut('S2'), ...REFUSALS.slice(0, 2), 30]],
     ['a third candidate', 5, [...TIE, ...REFUSALS, timeOut('S5'), 30]],
     ['a crash', 5, [...TIE, ...REFUSALS, crash('S5'), 30]],
     ['a freeze', 5, [...TIE, ...REFUSALS, { do: 'freeze', node: 'S5' }, 30]],
@@ -74,8 +77,11 @@ describe('The headline of an event that completes a split vote', () => {
     const run = stageRun(moves, { nodes });
     const checker = new PronounChecker();
     const last = run.branches[0]!.tip.world.events;
-    for (let moment = run.at(0, 0); moment.world.events <= last; moment = run.peek(0, moment))
-      checker.check((words) => headlineForMoment(moment, words, moment.world.event.facts));
+    const past = { at: (events: number) => run.at(0, events), peek: run.peek.bind(run, 0) };
+    for (const event of replaySpan(past, 0, run.at(0, last)))
+      checker.check((words) =>
+        spanHeadline(summarizeSpan([event]), words, { showsCommands: true }),
+      );
     expect([...checker.texts].join()).toContain('Split vote');
     expect([...checker.lost]).toEqual([]);
   });

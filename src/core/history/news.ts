@@ -160,3 +160,9 @@ function isNews(fact: Fact, votes: VoteHistory, known: Repetitions): boolean {
       return !ATTEMPTS.has(fact.kind);
   }
 }
+
+/** True for a fact that ends a round of stepping, and is then its subject. */
+export const isOutcomeFact = (fact: Fact): boolean =>
+  startsElection(fact) ||
+  (fact.kind === 'term-adopted' && fact.role === 'leader') ||
+  ['became-leader', 'committed', 'stepped-down', 'entries-deleted', 'panicked'].includes(fact.kind);

@@ -15,14 +15,18 @@ function heartbeatVerdict(fact: FactOfKind<'append-accepted'>, { before, after }
   return is && is.deadline !== was?.deadline ? [verdict, phrase('resets-timer', fact)] : [verdict];
 }
 
+const meetsNewLeader = ({ after }: AnnotatedEvent): boolean =>
+  after.event.facts.some(({ kind }) => kind === 'leader-recognised');
+
 function acceptedVerdict(
   fact: FactOfKind<'append-accepted'>,
   event: AnnotatedEvent,
   highlight: Highlight,
 ) {
   // Label an accepted heartbeat only if it is the latest event. A label for an earlier heartbeat would distract from
-  // the highlighted decision.
-  if (fact.entries === 0) return event === highlight.latest ? heartbeatVerdict(fact, event) : [];
+  // the highlighted decision, unless both servers decide to follow a new leader.
+  const isLabelled = event === highlight.latest || [event, highlight.latest].every(meetsNewLeader);
+  if (fact.entries === 0) return isLabelled ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
   const { annotations, exchange } = event;
   const { from, stored, prevLogIndex } = fact;

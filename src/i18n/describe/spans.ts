@@ -26,15 +26,15 @@ function repliersIn(facts: readonly Fact[]) {
  * change needs a sentence of its own.
  */
 export function changeClausePhrases(change: SpanChange) {
-  const { fact, facts, nodes, namesTerm, refusesSecondVotes } = change;
+  const { fact, facts, nodes, refusesSecondVotes } = change;
   const servers = nodes.length;
   if (refusesSecondVotes && fact.kind === 'vote-refused')
     return [phrase('clause-refuses-second-vote', { term: fact.term, servers })];
-  if (namesTerm && fact.kind === 'vote-granted')
-    return [phrase('clause-votes-in-term', { ...fact, servers })];
-  if (namesTerm && fact.kind === 'vote-refused')
-    return [phrase('clause-refuses-in-term', { ...fact, servers })];
   switch (fact.kind) {
+    case 'vote-granted':
+      return [phrase('clause-votes-in-term', { ...fact, servers })];
+    case 'vote-refused':
+      return [phrase('clause-refuses-in-term', { ...fact, servers })];
     case 'pre-vote-granted':
       return [phrase('clause-would-vote', fact)];
     case 'pre-vote-refused':
@@ -57,6 +57,23 @@ export function changeClausePhrases(change: SpanChange) {
   }
 }
 
+/**
+ * Lists the possible titles for votes that went to several candidates in one term. The first is the most detailed. The
+ * list is empty for any other changes.
+ */
+export function rivalVotePhrases(changes: readonly SpanChange[]) {
+  const [first, second, ...others] = changes.flatMap(({ fact, nodes }) =>
+    fact.kind === 'vote-granted' ? { ...fact, servers: nodes, count: nodes.length } : [],
+  );
+  if (first === undefined || second === undefined) return [];
+  const { term } = first;
+  const both = { term, first: phrase('vote-for', first), second: phrase('vote-for', second) };
+  return [
+    ...(others.length === 0 ? [phrase('votes-for-two', both)] : []),
+    phrase('votes-for-several', { term, nodes: changes.flatMap(({ nodes }) => nodes).toSorted() }),
+  ];
+}
+
 type Refusal = FactOfKind<'vote-refused' | 'pre-vote-refused' | 'append-refused'>;
 
 function rejectionPhrase(fact: Refusal, nodes: readonly NodeId[]) {
@@ -73,12 +90,13 @@ function rejectionPhrase(fact: Refusal, nodes: readonly NodeId[]) {
         ? null
         : phrase('all-have-newer-logs', { ...who, candidate: fact.candidate });
     case 'no-entry':
+      return phrase('all-logs-too-short', { ...who, prevLogIndex: fact.prevLogIndex });
     case 'other-term': {
-      const { prevLogIndex, prevLogTerm } = fact;
+      const { prevLogIndex, prevLogTerm, ownTerm, leader } = fact;
       // In a recording, a negative term is unknown.
-      return prevLogTerm < 0
+      return ownTerm === null || Math.min(prevLogTerm, ownTerm) < 0
         ? null
-        : phrase('all-logs-differ', { ...who, prevLogIndex, prevLogTerm });
+        : phrase('all-logs-differ', { ...who, prevLogIndex, prevLogTerm, ownTerm, leader });
     }
     default:
       return null;
@@ -105,6 +123,17 @@ export function rejectionPhrases(changes: readonly SpanChange[]) {
 }
 
 const timerOf = (world: RunEvent['after'], id: NodeId) => nodeIn(world, id)?.electionTimer;
+
+/** Says that the election timers of some voters keep running after their refusals. */
+export function runningTimerPhrases(nodes: readonly NodeId[]) {
+  const [node, ...others] = nodes;
+  if (node === undefined) return [];
+  return [
+    others.length === 0
+      ? phrase('timer-keeps-running', { node })
+      : phrase('timers-keep-running', { nodes }),
+  ];
+}
 
 /** Describes messages that changed nothing: a title, and then what became of them. */
 export function noNewsPhrases(events: readonly RunEvent[]) {
@@ -136,6 +165,9 @@ export function failurePhrases(failure: FailedElection, obstacle: Obstacle | nul
     phrase(isFinal ? 'cannot-win' : 'cannot-win-for-now', failure),
     ...(failure.refusals.length > 0 ? lossReasonPhrases(failure) : []),
     ...obstaclePhrases(obstacle),
+    ...(failure.refusals.length === 0 && obstacle === null
+      ? [phrase('lost-too-few-votes', failure)]
+      : []),
   ];
 }
 
@@ -145,6 +177,13 @@ export const revivalPhrases = (elections: readonly RevivedElection[]) =>
 const RULE_BY_KIND = {
   'vote-granted': 'voters-rule',
   'vote-counted': 'count-rule',
+  'pre-vote-granted': 'pre-vote-rule',
+  'pre-vote-counted': 'support-rule',
+  'term-adopted': 'new-term-rule',
+  'leader-recognised': 'follow-rule',
+  'entries-deleted': 'overwrite-rule',
+  'snapshot-taken': 'snapshot-rule',
+  'snapshot-installed': 'send-snapshot-rule',
   'append-accepted': 'followers-store-rule',
   'append-acknowledged': 'confirmation-rule',
   'next-index-lowered': 'retry-rule',
@@ -154,7 +193,10 @@ const RULE_BY_KIND = {
 type RuleKey = (typeof RULE_BY_KIND)[keyof typeof RULE_BY_KIND];
 
 /** Gives the rule of Raft that several servers have followed in a change. */
-export function changeRulePhrases({ fact }: SpanChange) {
+export function changeRulePhrases({ fact, refusesSecondVotes }: SpanChange) {
+  if (refusesSecondVotes) return [phrase('vote-rule')];
+  if (fact.kind === 'next-index-lowered' && fact.snapshot !== undefined)
+    return [phrase('send-snapshot-rule')];
   const rules: Partial<Record<Fact['kind'], RuleKey>> = RULE_BY_KIND;
   const key = rules[fact.kind];
   return key === undefined ? [] : [phrase(key)];

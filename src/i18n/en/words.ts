@@ -222,8 +222,14 @@ export const en = {
     at: (ms: string, sentences: readonly string[]) => `${ms} ms: ${sentences.join(' ')}`,
     broken: (what: string, why: string) => `${what}. ${why}`,
     /** Extends `title`, a sentence about one node, to the other nodes that did the same. */
-    several: (title: string, others: readonly string[]) =>
-      `${title} The same goes for ${[others.slice(0, -1).join(', '), others.at(-1)].filter(Boolean).join(' and ')}.`,
+    several: (title: string, others: string) => `${title} The same goes for ${others}.`,
+    /** Says the same in a sentence of its own. */
+    sameFor: (others: string) => `The same goes for ${others}.`,
+    /** Begins a sentence about the changes that did not fit into the title. */
+    also: (node: string) => `${node} also`,
+    /** Names the servers that the title only counts. */
+    theyAre: (servers: string) => `They are ${servers}.`,
+    servers: (count: number) => `${count} ${count === 1 ? 'server' : 'servers'}`,
     /** Lists what a server does in one event. */
     changes: (node: string, clauses: readonly string[]) =>
       `${node} ${new Intl.ListFormat('en').format(clauses)}.`,

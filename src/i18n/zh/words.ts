@@ -1,3 +1,4 @@
+import { tidySpaces } from './grammar.js';
 import { formatMs } from '../format-ms.js';
 import type { Words } from '../en/words.js';
 import { formatDurationRange } from '../short-command-formats.js';
@@ -210,9 +211,15 @@ export const zh: Words = {
     label: '正在发生的事',
     at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
     broken: (what, why) => `${what}。${why}`,
-    several: (title, others) => `${title}，${others.join('、')} 也一样`,
+    several: (title, others) => `${title}，${others} 也一样`,
+    sameFor: (others) => `${others} 也一样。`,
+    also: (node) => `此外，${node}`,
+    theyAre: (servers) => `它们是 ${servers}。`,
+    servers: (count) => `${count} 台服务器`,
     changes: (node, clauses) =>
-      `${node} ${clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `并${clause}` : clause)).join('，')}`,
+      tidySpaces(
+        `${node} ${clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `并${clause}` : clause)).join('，')}`,
+      ),
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
     showCauses: '查看原因',

@@ -186,8 +186,8 @@ export function highlightOfEvents(
   latest: AnnotatedEvent,
   events: readonly AnnotatedEvent[] = [latest],
   struckOutEntries: readonly DeletionAnnotation[] = [],
+  highlightedServers: readonly NodeId[] = [...new Set(events.flatMap(spottedServersOf))],
 ): Highlight {
-  const highlightedServers = [...new Set(events.flatMap(spottedServersOf))];
   return {
     latest,
     events,

@@ -84,7 +84,7 @@ function findRestart(fact: Fact, moment: Moment): Restart | null {
   return { node: id, term, votedFor, loses };
 }
 
-function keepsElectionTimer(fact: Fact, moment: Moment): boolean {
+export function keepsElectionTimer(fact: Fact, moment: Moment): boolean {
   if (fact.kind !== 'vote-refused' || moment.isObserved || !followsCorrectRules(moment))
     return false;
   const { candidacy, electionTimer } = findServer(moment.world, fact.node)!.node;

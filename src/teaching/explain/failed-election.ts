@@ -75,6 +75,10 @@ function awaitsReplies(world: World, failure: FailedElection, moment: Moment): b
   );
 }
 
+/** True if a failed election's tallies are final. Until then, no step announces the failure. */
+export const isSettled = (failure: FailedElection, moment: Moment): boolean =>
+  !awaitsReplies(moment.world, failure, moment);
+
 /** Returns the failed election whose last awaited message has arrived, or was lost, between a world and a moment. */
 export function findSettledFailure(before: World, moment: Moment): FailedElection | null {
   if (!before.exchanges.some(({ path }) => path === '/request_vote')) return null;
@@ -84,7 +88,7 @@ export function findSettledFailure(before: World, moment: Moment): FailedElectio
       failure !== null &&
       (failure.kind === 'lost-election' || findCurrentSplit(moment)?.term === failure.term) &&
       awaitsReplies(before, failure, moment) &&
-      !awaitsReplies(moment.world, failure, moment)
+      isSettled(failure, moment)
     )
       return failure;
   }

@@ -6,7 +6,7 @@ import { annotateEvent } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import type { PastMoments } from '../spans/span-events.js';
-import { hasLogChanged } from '../spans/summarize-span.js';
+import { hasLogChanged } from '../spans/span-changes.js';
 
 export interface FollowedMessage {
   /** The exchange as it was last seen. */

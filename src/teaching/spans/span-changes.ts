@@ -1,10 +1,9 @@
 import { factPriority, isTriggerFact } from '../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
-import { isRefusedVote } from '../../core/history/news.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import type { NodeId } from '../../core/raft/node.js';
+import { isOutcomeFact, isRefusedVote } from '../../core/history/news.js';
+import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 
 /** Something that one or more servers did in a span, such as voting for the same candidate. */
@@ -18,8 +17,6 @@ export interface SpanChange {
   readonly events: readonly RunEvent[];
   /** How important it is, on the scale of `factPriority`. */
   readonly rank: number;
-  /** True if the span has votes from several terms, so that a sentence about a vote must name its term. */
-  readonly namesTerm: boolean;
   /** True if it joins the refusals of several candidates by servers that had already voted. */
   readonly refusesSecondVotes: boolean;
 }
@@ -27,8 +24,11 @@ export interface SpanChange {
 /** A change below this rank, such as a leader's bookkeeping, is left out if the span has a more important one. */
 const MAJOR_RANK = 5;
 
-/** Refusals that decide an election matter more than the votes and the step-down that it also caused. */
-const DECIDING_REFUSAL_RANK = 12;
+/** A candidate that gives up matters more than a refusal to vote twice, and less than anything that changes a log. */
+const CONCESSION_RANK = MAJOR_RANK + 0.25;
+
+/** This is added to the rank of an outcome, which matters more than any decision. */
+const OUTCOME_RANK = 20;
 
 /** A fact and its event. If the fact joins the ranges of several events, `since` is the first of them. */
 interface ReportedFact {
@@ -39,26 +39,25 @@ interface ReportedFact {
 
 /**
  * Returns a fact's importance among the facts of other events, or 0 if it is no news. It differs from `factPriority`,
- * which ranks the facts of one event: a change of state matters more than a rejection or a reply to a client.
+ * which ranks the facts of one event. Outcomes come first, then rejections, and then votes and stored entries. A refusal
+ * to vote twice or in an old term and a reply to a client come after these, because they only follow from earlier decisions.
  */
 function rankOf(fact: Fact): number {
+  if (isOutcomeFact(fact)) return OUTCOME_RANK + factPriority(fact);
   switch (fact.kind) {
-    case 'entries-deleted':
-      return 8;
     case 'vote-granted':
       return fact.votedFor === fact.candidate ? 2 : factPriority(fact);
     case 'vote-refused':
-    case 'pre-vote-refused':
-    case 'append-refused':
-    case 'commit-withheld':
-    case 'snapshot-refused':
+      return fact.reason === 'already-voted' || fact.reason === 'stale-term'
+        ? MAJOR_RANK
+        : factPriority(fact);
     case 'snapshot-ignored':
     case 'client-answered':
       return MAJOR_RANK;
     case 'term-adopted':
-      return { follower: 2, candidate: MAJOR_RANK, leader: 11 }[fact.role];
+      return fact.role === 'candidate' ? CONCESSION_RANK : 2;
     case 'leader-recognised':
-      return fact.rule === 'candidates-3' ? MAJOR_RANK : 2;
+      return fact.rule === 'candidates-3' ? CONCESSION_RANK : 2;
     case 'vote-counted':
     case 'pre-vote-counted':
       return 3;
@@ -70,21 +69,6 @@ function rankOf(fact: Fact): number {
     default:
       return isTriggerFact(fact) || hasFactPurpose(fact, 'passes') ? 0 : factPriority(fact);
   }
-}
-
-/** True for a refusal in an election that was lost or split in these events, if nobody has won or moved on. */
-function decidesElection(fact: Fact, events: readonly RunEvent[]): boolean {
-  const [first, last] = [events[0], events.at(-1)];
-  if (!isRefusedVote(fact) || first === undefined || last === undefined) return false;
-  const { candidate, term } = fact;
-  if (findServer(last.after, candidate)?.node.candidacy?.term !== term) return false;
-  const outcomes = [...outcomesSince(last.moment.outcomes, first.before.events)];
-  if (outcomes.some(({ kind }) => kind === 'won-election')) return false;
-  return outcomes.some((outcome) =>
-    outcome.kind === 'lost-election'
-      ? outcome.candidate === candidate && outcome.term === term && outcome.refusals.length > 0
-      : outcome.kind === 'split-election' && outcome.term === term,
-  );
 }
 
 /** True if an event adds anything to the summary of a span. */
@@ -129,6 +113,8 @@ function sharedValuesOf(fact: Fact): readonly unknown[] {
       return [fact.node, fact.matchIndex];
     case 'next-index-lowered':
       return [fact.node, fact.nextIndex];
+    case 'commit-withheld':
+      return [fact.node, fact.index];
     case 'client-answered':
       return [fact.node];
     case 'message-dropped':
@@ -152,10 +138,17 @@ function joinRanges(earlier: Fact, later: Fact): Fact | null {
     : null;
 }
 
+/** True if a follower enters a term in order to answer a candidate. The sentence about its answer names that term. */
+const isImpliedByVote = (fact: Fact, facts: readonly Fact[]): boolean =>
+  fact.kind === 'term-adopted' &&
+  fact.role === 'follower' &&
+  facts.some(({ kind }) => kind === 'vote-granted' || kind === 'vote-refused');
+
 function listNews(events: readonly RunEvent[]): readonly ReportedFact[] {
   const news: ReportedFact[] = [];
   for (const event of events) {
-    for (const fact of event.after.event.facts.filter((one) => rankOf(one) > 0)) {
+    const { facts } = event.after.event;
+    for (const fact of facts.filter((one) => rankOf(one) > 0 && !isImpliedByVote(one, facts))) {
       const i = news.findIndex((earlier) => joinRanges(earlier.fact, fact) !== null);
       const [earlier] = i < 0 ? [] : news.splice(i, 1);
       const joined = earlier && joinRanges(earlier.fact, fact);
@@ -168,22 +161,33 @@ function listNews(events: readonly RunEvent[]): readonly ReportedFact[] {
 const isSecondVote = (fact: Fact): fact is FactOfKind<'vote-refused'> =>
   fact.kind === 'vote-refused' && fact.reason === 'already-voted';
 
+/** True if a server's log ends differently in two worlds. A snapshot alone changes nothing. */
+export function hasLogChanged(id: NodeId, before: World, after: World): boolean {
+  const [a, b] = [before, after].map((world) => findServer(world, id)?.node.log);
+  return a?.length !== b?.length || (a && lastLogTerm(a)) !== (b && lastLogTerm(b));
+}
+
+/** True if a server's log has changed since its rejection, so that the picture can no longer show the reason. */
+const isOutdatedRejection = (
+  fact: Fact,
+  { after }: RunEvent,
+  events: readonly RunEvent[],
+): boolean =>
+  (fact.kind === 'append-refused' || isRefusedVote(fact)) &&
+  hasLogChanged(fact.node, after, events.at(-1)?.after ?? after);
+
 /** Lists what the servers did in some events, in the order in which it happened. Routine events add nothing. */
 export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChange[] {
   const changes = new Map<string, SpanChange>();
   const news = listNews(events);
-  const voteTerms = new Set(
-    news.flatMap(({ fact }) =>
-      fact.kind === 'vote-granted' || fact.kind === 'vote-refused' ? fact.term : [],
-    ),
-  );
   const secondVotes = news.map(({ fact }) => fact).filter(isSecondVote);
   for (const { fact, event, since } of news) {
     const refusesSecondVotes =
       isSecondVote(fact) &&
       secondVotes.some(({ term, candidate }) => term === fact.term && candidate !== fact.candidate);
     const shared = refusesSecondVotes ? [fact.term] : sharedValuesOf(fact);
-    const key = JSON.stringify([fact.kind, rankOf(fact), ...shared]);
+    const rank = isOutdatedRejection(fact, event, events) ? MAJOR_RANK : rankOf(fact);
+    const key = JSON.stringify([fact.kind, rank, ...shared]);
     const { facts = [], nodes = [], events: earlier = [] } = changes.get(key) ?? {};
     const node = 'node' in fact ? (fact.node ?? []) : [];
     changes.set(key, {
@@ -191,14 +195,20 @@ export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChang
       facts: [...facts, fact],
       nodes: [...new Set(nodes.concat(node))].toSorted(),
       events: [...new Set([...earlier, since, event])],
-      rank:
-        !refusesSecondVotes && decidesElection(fact, events) ? DECIDING_REFUSAL_RANK : rankOf(fact),
-      namesTerm: voteTerms.size > 1,
+      rank,
       refusesSecondVotes,
     });
   }
-  const all = [...changes.values()];
-  if (all.every(({ rank }) => rank < MAJOR_RANK)) return all;
-  // A retry stays, because the follower's next rejection would otherwise answer a request that nobody has mentioned.
-  return all.filter(({ rank, fact }) => rank >= MAJOR_RANK || fact.kind === 'next-index-lowered');
+  return [...changes.values()];
 }
+
+export const isMajorChange = ({ rank }: SpanChange): boolean => rank >= MAJOR_RANK;
+
+/**
+ * True for a change that is not worth a sentence beside more important news. A new term always is. So is a retry,
+ * because the follower's next rejection would otherwise answer a request that nobody has mentioned.
+ */
+export const isBookkeeping = (change: SpanChange): boolean =>
+  !isMajorChange(change) &&
+  change.fact.kind !== 'term-adopted' &&
+  change.fact.kind !== 'next-index-lowered';

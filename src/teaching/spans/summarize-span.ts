@@ -1,14 +1,13 @@
 /*
  * Every move through a run covers a span of events: a step, one delivery, Deliver all, or a jump. `summarizeSpan`
- * decides what matters in a span. The headline, the highlight with its verdicts, the announcement and the captions of
- * pictures all show its result, so they cannot disagree.
+ * chooses the span's one subject. The headline, the first sentence of its explanation, the highlight with its verdicts,
+ * the emphasised messages, the announcement and the captions of pictures all take it from there, so they cannot disagree.
  */
-import { isRefusedVote } from '../../core/history/news.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
 import { isAtViolation } from '../../core/history/moment.js';
+import { isRefusedVote } from '../../core/history/news.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
-import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
 import {
   candidatesOf,
@@ -16,141 +15,134 @@ import {
   type FailedElection,
 } from '../explain/failed-election.js';
 import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
-import { hasMajorNews, listSpanChanges, type SpanChange } from './span-changes.js';
-import { findServer, type World } from '../../core/simulation/world.js';
-import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
+import { isBookkeeping, isMajorChange, listSpanChanges, type SpanChange } from './span-changes.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */
   readonly events: readonly RunEvent[];
   /** What the span is about, or null if several messages brought no news. */
   readonly subject: SpanSubject | null;
-  /** What the servers did, in the order in which it happened. The list is empty if the main event says it all. */
-  readonly changes: readonly SpanChange[];
+  /** What the servers did apart from the subject, in the order in which it happened. */
+  readonly otherChanges: readonly SpanChange[];
   readonly obstacle: Obstacle | null;
-  /** The one server that answered a sender differently from the others, and what those did. */
-  readonly dissent: Dissent | null;
 }
 
+/** A span's outcome if it has one, or else the decision that matters most, with every server that made it. */
 export interface SpanSubject {
-  /** The events that belong to the subject. The main event is the last. */
+  /** The events that belong to the subject, oldest first. The last one is the main event. */
   readonly events: readonly RunEvent[];
-  /** The failed election whose tallies became final in the span. */
+  /**
+   * The decision, if it was made in several events. Votes have one change for each candidate. The list is empty if the
+   * subject is a single event or a failed election.
+   */
+  readonly changes: readonly SpanChange[];
+  /** The failed election whose tallies became final in the span, if that is the subject. */
   readonly failure: FailedElection | null;
-}
-
-export interface Dissent {
-  readonly exception: SpanChange;
-  readonly others: SpanChange;
 }
 
 /** Summarizes consecutive events of a run. */
 export function summarizeSpan(events: readonly RunEvent[]): SpanSummary {
-  const failure = findFailureIn(events);
-  const chosen =
-    failure === null || events.some(hasMajorNews) ? events : eventsOfFailure(failure, events);
-  const changes = chosen.length > 1 ? listSpanChanges(chosen) : [];
-  const only = findOnlyEvent(chosen, changes);
-  const mainEvents = only === undefined ? (mainChangeOf(changes)?.events ?? []) : [only];
-  const relevant = mainEvents.length > 0 ? mainEvents : events;
+  const changes = listSpanChanges(events);
+  const subject = chooseSubject(events, changes);
   const end = events.at(-1)?.after;
   return {
     events,
-    subject: mainEvents.length === 0 ? null : { events: mainEvents, failure },
-    changes: only === undefined ? changes : [],
+    subject,
+    otherChanges: subject === null ? [] : listOtherChanges(subject, events, changes),
     obstacle:
-      end && failure?.kind === 'lost-election'
-        ? findMinorityOf(end, failure.candidate)
-        : findLatestObstacle(relevant),
-    dissent: only === undefined ? findDissent(changes) : null,
+      end && subject?.failure?.kind === 'lost-election'
+        ? findMinorityOf(end, subject.failure.candidate)
+        : findLatestObstacle(subject?.events ?? events),
   };
 }
 
-/** Keeps the events in which a request from a failed election's candidate, or its reply, arrived or was lost. */
-const eventsOfFailure = (
-  failure: FailedElection,
+function chooseSubject(
   events: readonly RunEvent[],
-): readonly RunEvent[] =>
-  events.filter(({ before, after }) =>
-    candidatesOf(failure).includes(findExchangeOfEvent(before, after)?.from ?? ''),
-  );
-
-function findFailureIn(events: readonly RunEvent[]): FailedElection | null {
-  const [first, last] = [events[0], events.at(-1)];
-  if (first === undefined || last === undefined || events.some(isViolation)) return null;
-  if (exchangeIdOfEvent(last.after.event) === null) return null;
-  return findSettledFailure(first.before, last.moment);
-}
-
-/** Returns the server whose request a change answers, or null if the change is no answer. */
-function askerOf({ fact, refusesSecondVotes }: SpanChange): NodeId | null {
-  if (refusesSecondVotes) return null;
-  if (fact.kind === 'append-accepted' || fact.kind === 'append-refused') return fact.leader;
-  const isVote = fact.kind === 'vote-granted' || fact.kind === 'pre-vote-granted';
-  return isVote || isRefusedVote(fact) ? fact.candidate : null;
-}
-
-const isRefusal = (
-  fact: Fact,
-): fact is FactOfKind<'append-refused' | 'vote-refused' | 'pre-vote-refused'> =>
-  fact.kind === 'append-refused' || isRefusedVote(fact);
-
-/** Finds a single server that disagrees with the main change, or is the main change. Of two, the refusal stands out. */
-function findDissent(changes: readonly SpanChange[]): Dissent | null {
+  changes: readonly SpanChange[],
+): SpanSubject | null {
+  const violation = events.find(({ moment }) => isAtViolation(moment));
+  if (violation !== undefined) return subjectOfEvent(violation);
+  // A win implies that the rivals have lost.
+  const hasWinner = changes.some(({ fact }) => fact.kind === 'became-leader');
+  const failed = hasWinner ? null : findFailedElection(events);
+  if (failed !== null) return failed;
+  const misbehaviour = events.find(isNewMisbehaviour);
+  if (misbehaviour !== undefined) return subjectOfEvent(misbehaviour);
   const main = mainChangeOf(changes);
-  const asker = main && askerOf(main);
-  const answers = changes.filter((change) => asker != null && askerOf(change) === asker);
-  const [exception, others] = answers.toSorted(
-    (a, b) =>
-      a.nodes.length - b.nodes.length || Number(isRefusal(b.fact)) - Number(isRefusal(a.fact)),
-  );
-  if (answers.length !== 2 || exception?.nodes.length !== 1 || others === undefined) return null;
-  return exception.nodes.some((id) => others.nodes.includes(id)) ? null : { exception, others };
+  if (main === undefined) return subjectOfRoutine(events);
+  const decision = changes.filter((change) => change === main || areRivalVotes(change, main));
+  const own = events.filter((event) => decision.some((change) => change.events.includes(event)));
+  return { events: own, changes: own.length > 1 ? decision : [], failure: null };
 }
 
-/** Lists the events that get marks on the logs: the refusals whose logs are still as they were, and the main events. */
-export function markedEventsOf(span: SpanSummary): readonly RunEvent[] {
-  const { events, subject, changes, dissent } = span;
-  const mainEvents = subject?.events ?? [];
-  const end = events.at(-1)?.after;
-  if (end === undefined || changes.length === 0) return mainEvents;
-  const refusals = events.filter(
-    ({ fact, after }) => isRefusal(fact) && !hasLogChanged(fact.node, after, end),
-  );
-  const answers = dissent === null ? [] : [...dissent.exception.events, ...dissent.others.events];
-  const others = new Set([...refusals, ...answers]);
-  return [...[...others].filter((event) => !mainEvents.includes(event)), ...mainEvents];
-}
-
-/** True if a server's log ends differently in two worlds. A snapshot alone changes nothing. */
-export function hasLogChanged(id: NodeId, before: World, after: World): boolean {
-  const [a, b] = [before, after].map((world) => findServer(world, id)?.node.log);
-  return a?.length !== b?.length || (a && lastLogTerm(a)) !== (b && lastLogTerm(b));
-}
-
-/** Returns the change with the highest rank. Of equal changes, it prefers one that more servers made, or a later one. */
-export const mainChangeOf = (changes: readonly SpanChange[]): SpanChange | undefined =>
-  changes.toSorted((a, b) => a.rank - b.rank || a.nodes.length - b.nodes.length).at(-1);
-
-const isViolation = ({ moment }: RunEvent): boolean => isAtViolation(moment);
+const subjectOfEvent = (event: RunEvent): SpanSubject => ({
+  events: [event],
+  changes: [],
+  failure: null,
+});
 
 /** True if an edited rule changed the event for the first time, or a bug crashed a server. */
 const isNewMisbehaviour = ({ moment, fact }: RunEvent): boolean =>
   moment.deviations.current?.isRepeat === false || fact.kind === 'panicked';
 
-/** Returns the event that can stand for the whole span, if there is one. */
-function findOnlyEvent(
-  events: readonly RunEvent[],
-  changes: readonly SpanChange[],
-): RunEvent | undefined {
-  const urgent = events.find(isViolation) ?? events.find(isNewMisbehaviour);
-  if (urgent !== undefined) return urgent;
-  const [first, ...others] = new Set(changes.flatMap((change) => change.events));
-  if (first !== undefined) return others.length === 0 ? first : undefined;
+const lastEventOf = ({ events }: SpanChange): number =>
+  Math.max(...events.map(({ after }) => after.events));
+
+/** Returns the change with the highest rank. Of equal changes, it prefers one that was made more often, or a later one. */
+const mainChangeOf = (changes: readonly SpanChange[]): SpanChange | undefined =>
+  changes
+    .toSorted(
+      (a, b) =>
+        a.rank - b.rank || a.facts.length - b.facts.length || lastEventOf(a) - lastEventOf(b),
+    )
+    .at(-1);
+
+const areRivalVotes = ({ fact: a, rank }: SpanChange, { fact: b, ...other }: SpanChange): boolean =>
+  a.kind === 'vote-granted' && b.kind === a.kind && a.term === b.term && rank === other.rank;
+
+/** Returns the subject of events without news, if they concern one message or an edited rule has changed one. */
+function subjectOfRoutine(events: readonly RunEvent[]): SpanSubject | null {
   // A message to a crashed server takes two events, because its sender gets an error.
   const messages = new Set(events.map(({ after }) => exchangeIdOfEvent(after.event)));
-  if (messages.size > 1) return events.findLast(({ moment }) => moment.deviations.current !== null);
-  return events.toSorted((a, b) => factPriority(a.fact) - factPriority(b.fact)).at(-1);
+  const event =
+    messages.size > 1
+      ? events.findLast(({ moment }) => moment.deviations.current !== null)
+      : events.toSorted((a, b) => factPriority(a.fact) - factPriority(b.fact)).at(-1);
+  return event === undefined ? null : subjectOfEvent(event);
+}
+
+/**
+ * Finds the election whose failure became final in some events. Its own events are those in which a candidate counted a
+ * reply. A lost election also has the refusals that caused it, whereas no single refusal causes a split.
+ */
+function findFailedElection(events: readonly RunEvent[]): SpanSubject | null {
+  const [first, last] = [events[0], events.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  if (exchangeIdOfEvent(last.after.event) === null) return null;
+  const failure = findSettledFailure(first.before, last.moment);
+  if (failure === null) return null;
+  const ofCandidates = events.filter(({ before, after }) =>
+    candidatesOf(failure).includes(findExchangeOfEvent(before, after)?.from ?? ''),
+  );
+  const own = ofCandidates.filter(
+    ({ fact }) =>
+      fact.kind === 'vote-counted' || (failure.kind === 'lost-election' && isRefusedVote(fact)),
+  );
+  return { events: own.length > 0 ? own : [ofCandidates.at(-1) ?? last], changes: [], failure };
+}
+
+function listOtherChanges(
+  subject: SpanSubject,
+  events: readonly RunEvent[],
+  changes: readonly SpanChange[],
+): readonly SpanChange[] {
+  // The headline of a single event says everything that happened in that event.
+  const others =
+    subject.changes.length === 0 && subject.failure === null
+      ? listSpanChanges(events.filter((event) => !subject.events.includes(event)))
+      : changes.filter((change) => !subject.changes.includes(change));
+  const hasMajorNews = subject.failure !== null || changes.some(isMajorChange);
+  return hasMajorNews ? others.filter((change) => !isBookkeeping(change)) : others;
 }
 
 function findLatestObstacle(events: readonly RunEvent[]): Obstacle | null {

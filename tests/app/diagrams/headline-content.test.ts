@@ -10,6 +10,8 @@ import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-c
 import { isSignificantEvent } from '../../../src/app/store/playback/step-events.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
+import { crash, timeOut } from '../../support/short-runs.js';
+import { byHand, stageRun } from '../../support/staged-run.js';
 import { factPattern, outcomePattern } from '../../support/words.js';
 
 /** The headline for users who step through every event. */
@@ -36,7 +38,7 @@ describe('The headline', () => {
       moment = run.next(0, moment);
     expect(everyEventAt(moment)).toMatchObject({
       title: 'S3 commits entry 1.',
-      why: `After S1’s reply, it counts 2 of 3 servers that have entry 1. ${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
+      why: `After S1’s reply, S3 counts 2 of 3 servers that have entry 1. ${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
     });
   });
 
@@ -77,20 +79,17 @@ describe('The headline', () => {
     expect(reply.feed.slice(reply.feed.length - 1).map(({ at }) => at)).toEqual([294, 318]);
   });
 
-  it('reports a split vote together with the vote that decides it', () => {
-    const agenda = ['S1', 'S2'].map((node) => ({
-      at: 100,
-      command: { do: 'time-out', node } as const,
-    }));
-    const run = new Run({ seed: 3, nodes: 4, agenda });
-    let [moment, headline] = [run.at(0, 0), headlineForMoment(run.at(0, 0), en)];
-    while (!outcomePattern('split', { term: 1 }).test(headline.why ?? '')) {
-      moment = run.next(0, moment);
-      headline = headlineForMoment(moment, en);
-      if (moment.world.time > 250) break;
-    }
-    const decidingTitles = [factPattern('clause-votes'), factPattern('denies-vote')];
-    expect(decidingTitles.some((title) => title.test(headline.title))).toBe(true);
+  it('reports a split vote with the crash that decides it, if no reply is under way', () => {
+    const moves = [
+      timeOut('S1'),
+      timeOut('S2'),
+      byHand('S1 → S3', 'drop'),
+      byHand('S2 → S3', 'drop'),
+      40,
+      crash('S3'),
+    ];
+    const moment = stageRun(moves).branch(0).tip;
+    expect(headlineForMoment(moment, en).why).toMatch(outcomePattern('split-without', { term: 1 }));
   });
 
   it.each([
@@ -109,6 +108,8 @@ describe('The headline', () => {
     const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
     const { title } = formatFactHeadline(words.facts, fact);
     const headline = headlineForMoment(tip, words);
-    expect(headline.title).toBe(words.headline.several(title, ['S3', 'S4']));
+    expect(headline.title).toBe(
+      words.headline.several(title, words.facts.grammar.list(['S3', 'S4'])),
+    );
   });
 });

@@ -72,7 +72,7 @@ function titlesOfRounds(page: Raftarium, command: SimulationCommand): readonly s
 describe('After Deliver all', () => {
   it('the title says what each round of an election did', () => {
     expect(titlesOfRounds(openByHand(3), timeOut('S1'))).toEqual([
-      'S2 and S3 vote for S1.',
+      'S2 and S3 vote for S1 in term 1.',
       'S1 leads term 1 with 2 of 3 votes.',
       'S2 and S3 follow S1 in term 1.',
       'These messages bring no news.',
@@ -111,8 +111,8 @@ describe('After Deliver all', () => {
     page.dispatch(beat('S3'));
     deliverAll(page);
     const { title, why } = headlineOf(page);
-    expect(title).toBe('S1 sees term 2 and steps down.');
-    expect(why).toMatch(/S1 and S2 delete their entry 1/);
+    expect(title).toBe('S1 steps down, deletes its entry 1, and stores entry 1 from S3.');
+    expect(why).toMatch(/S2 sees term 2, deletes its entry 1/);
     expect(why).toMatch(/S1 tells the client that its entry was overwritten/);
   });
 
@@ -261,7 +261,7 @@ describe('While the clock stands still', () => {
   });
 });
 
-it('After Deliver all, the title names the only vote, and the refusals that decided the election', () => {
+it('After Deliver all, a leader’s step-down is the subject, and the other answers follow', () => {
   const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
   startManualMode(page);
   settle(
@@ -275,5 +275,7 @@ it('After Deliver all, the title names the only vote, and the refusals that deci
   );
   page.dispatch(timeOut('S2'));
   deliverAll(page);
-  expect(headlineOf(page).title).toBe('S3 votes for S2. S1, S4 and S5 refuse to vote for S2.');
+  const { title, why } = headlineOf(page);
+  expect(title).toBe('S1 sees term 2, steps down, and refuses to vote for S2.');
+  expect(why).toMatch(/S3 votes for S2 in term 2\. S4 and S5 refuse to vote for S2 in term 2\./);
 });

@@ -34,8 +34,10 @@ describe.each([
   it('is shown as split in the headline and tallies when stepping', () => {
     const page = fiveServersAfter([fault, ...TWO_VOTES_EACH]);
     page.stepOver(1);
+    expect(currentHeadline(page.store.getState(), en).why).not.toMatch(sentence);
+    page.stepOver(1);
     const state = page.store.getState();
-    expect(currentHeadline(state, en).why).toMatch(sentence);
+    expect(currentHeadline(state, en).title).toMatch(sentence);
     expect(
       state.highlight?.latest.annotations.filter(({ kind }) => kind === 'tally'),
     ).toMatchObject([{ result: 'split' }, { result: 'split' }]);

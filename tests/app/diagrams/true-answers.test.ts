@@ -101,10 +101,10 @@ const repair = (...rounds: string[]) =>
   );
 
 describe('While a leader repairs two logs by hand,', () => {
-  it('a rejection keeps its reason and its verdict, although another server accepts', () => {
+  it('a rejection is the subject, although another server accepts', () => {
     const page = repair('all', 'all', 'all');
-    expect(textOf(page)).toMatch(/S3 .*entry 4 from term 2/);
-    expect(verdictsOf(page).toSorted()).toEqual(['S2 stored', 'S3 entry-differs']);
+    expect(textOf(page)).toMatch(/^S3 rejects .* entry 4 is from term 1, .* S2 stores entry 5/);
+    expect(verdictsOf(page).toSorted()).toEqual(['S3 entry-differs']);
   });
 
   it('Inspect shows a message’s own result, once it has arrived', () => {

@@ -3,6 +3,9 @@ import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-c
 import { explainUnwonTerm } from '../../../src/app/diagrams/log/vote-outcomes.js';
 import { findTermVotes } from '../../../src/core/history/vote-history.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
+import { spanHeadline } from '../../../src/app/diagrams/headline/span-headline.js';
+import { replaySpan } from '../../../src/teaching/spans/span-events.js';
+import { summarizeSpan } from '../../../src/teaching/spans/summarize-span.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { crash, isolate, playMoves, restart, timeOut, write } from '../../support/short-runs.js';
 import {
@@ -112,12 +115,12 @@ describe('A heartbeat', () => {
 
 it('explains a split vote once, and without counts', () => {
   const moves = [isolate('S1', 'S2'), timeOut('S5'), timeOut('S4'), byHand('S4 → S3')];
-  const texts = [
-    [],
-    [byHand('S4 → S5')],
-    [byHand('S4 → S5'), byHand('S5 → S4')],
-    [byHand('S4 → S5'), byHand('S5 → S4'), byHand('S5 → S3')],
-  ].map((more) => textAfter([...moves, ...more], { nodes: 5 }));
+  const run = stageRun([...moves, byHand('S4 → S5'), byHand('S5 → S4'), 60], { nodes: 5 });
+  const past = { at: (events: number) => run.at(0, events), peek: run.peek.bind(run, 0) };
+  const texts = replaySpan(past, 0, run.branch(0).tip).map((event) => {
+    const { title, why } = spanHeadline(summarizeSpan([event]), en, { showsCommands: true });
+    return `${title} ${why}`;
+  });
   expect(texts.filter((text) => text.includes('Split vote'))).toHaveLength(1);
   expect(texts.join(' ')).not.toContain(' got ');
 });

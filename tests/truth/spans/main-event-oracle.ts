@@ -3,14 +3,16 @@ import { visibleHighlight } from '../../../src/app/store/playback/visible-highli
 import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
+import type { Headline } from '../../../src/i18n/phrases.js';
 import { splitSentences } from '../claims.js';
 import type { Move } from './random-moves.js';
 import {
   CHANGES,
   changesIn,
   hasMajority,
+  isOutcome,
+  isRejection,
   mostImportant,
-  reachedBy,
   type StateChange,
 } from './state-changes.js';
 
@@ -19,12 +21,31 @@ const RECENT_MS = 10;
 
 /** True if a sentence names the server before the words for its change. A fault's sentence names it last. */
 export const names = (text: string, { name, server }: StateChange): boolean =>
-  splitSentences(text).some((sentence) => {
-    const at = sentence.search(CHANGES[name].words);
-    return (
-      at >= 0 && (name === 'changes its status' ? sentence : sentence.slice(0, at)).includes(server)
-    );
-  });
+  splitSentences(text)
+    .flatMap((sentence) => sentence.split(', while '))
+    .some((sentence) => {
+      const at = sentence.search(CHANGES[name].words);
+      return (
+        at >= 0 &&
+        (name === 'changes its status' ? sentence : sentence.slice(0, at)).includes(server)
+      );
+    });
+
+export const FAILED_ELECTION = /^Split vote|cannot win term/;
+
+/** Puts the names back into a title that only counts its servers. The count must be right. */
+export function withNames({ title, why = '' }: Headline): Headline {
+  const [sentence, servers = ''] = /^They are ([^.]*)\. ?/.exec(why) ?? [];
+  if (sentence === undefined) return { title, why };
+  const count = servers.match(/S\d/g)!.length;
+  return { title: title.replace(`${count} servers`, servers), why: why.slice(sentence.length) };
+}
+
+/** A title that leaves out who voted for whom is completed by the sentences after it. */
+export const subjectTextOf = ({ title, why = '' }: Headline): string =>
+  /different candidates/.test(title)
+    ? /^([^.]*(?<!to )votes? for S\d in term \d+\. ?)*/.exec(why)![0]
+    : title;
 
 const timersAside = ({ servers }: World): string =>
   JSON.stringify(
@@ -55,7 +76,7 @@ function latestChanges(
   const latest = all.filter(
     ({ after }) => after === all.at(-1)?.after && time - after.time < RECENT_MS,
   );
-  if (latest.every(({ name }) => name === 'rejects')) return [];
+  if (latest.every(isRejection)) return [];
   // A vote that was repeated since then is the later news, although it changes no state.
   if (worlds.some((world) => world.events > latest[0]!.after.events && repeatsVote(world)))
     return [];
@@ -68,31 +89,12 @@ function latestChanges(
     : latest;
 }
 
-/** True if a title is about refusing a candidate that, because of the refusals, can no longer get a majority. */
-const namesHopelessCandidate = (title: string, world: World): boolean =>
-  [...title.matchAll(/refuses? to vote for (S\d)/g)].some(([, id]) => isHopeless(id!, world));
-
-function isHopeless(candidate: string, world: World): boolean {
-  const candidacy = world.servers.find(({ id }) => id === candidate)?.node.candidacy;
-  if (candidacy == null) return false;
-  const refusing = world.exchanges
-    .filter(({ from, reply }) => from === candidate && Object(reply?.body).voteGranted === false)
-    .filter(({ request }) => 'term' in request && request.term === candidacy.term)
-    .map(({ to }) => to);
-  const willing = world.servers.filter(
-    ({ id, node }) =>
-      reachedBy(world, candidate).includes(id) &&
-      node.currentTerm <= candidacy.term &&
-      ![...refusing, ...candidacy.refused].includes(id),
-  );
-  return 2 * willing.length <= world.servers.length;
-}
-
 /** Lists the ways in which the page fails to explain a move. A true sentence about something unimportant is a failure. */
 export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const state = page.store.getState();
-  const { title, why = '' } = currentHeadline(state, en);
+  const { title, why = '' } = withNames(currentHeadline(state, en));
   const text = `${title} ${why}`;
+  const subjectText = subjectTextOf({ title, why });
   const [first, last] = [worlds[0]!, worlds.at(-1)!];
   const highlighted = visibleHighlight(state)?.latest;
   const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
@@ -101,14 +103,23 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const failures: string[] = [];
   const expect = (holds: boolean, failure: string) => holds || failures.push(`${failure}: ${text}`);
 
-  // A leader's decision not to commit matters as much as a rejection, but no state shows it.
-  const isTie =
-    /does not mark/.test(title) && changes.every(({ name }) => CHANGES[name].tier === 5);
-  if (changes.length > 0 && !isTie) {
-    const main = namesHopelessCandidate(title, last)
-      ? changes.filter(({ name }) => name === 'rejects')
-      : mostImportant(changes);
-    const named = main.filter((change) => names(title, change));
+  // A leader's decision not to commit comes before every other decision, but no state shows it.
+  const isHeldBack = /does not mark/.test(title) && !changes.some(isOutcome);
+  // A failed election is an outcome. `rounds.test.ts` checks that it has really failed.
+  const isFailure =
+    FAILED_ELECTION.test(title) && !changes.some(({ name }) => name === 'is elected');
+  if (changes.length > 0 && !isHeldBack && !isFailure) {
+    // The picture cannot show the reason for a rejection if that log has changed since.
+    const current = changes.filter(
+      (one) =>
+        !isRejection(one) ||
+        !changes.some(
+          ({ name, server, after }) =>
+            name === 'stores' && server === one.server && after.events > one.after.events,
+        ),
+    );
+    const main = mostImportant(current);
+    const named = main.filter((change) => names(subjectText, change));
     expect(named.length > 0, `The title does not say that ${main[0]!.server} ${main[0]!.name}`);
     expect(
       shown.some((one) =>
@@ -124,9 +135,9 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
       shown.some((change) => names(text, change)),
       'The headline is not about the highlighted event',
     );
-  for (const { node, tone } of visibleVerdicts(state))
+  for (const { node } of visibleVerdicts(state))
     expect(
-      (tone === 'refusal' ? text : title).includes(node),
+      (isFailure ? text : subjectText).includes(node),
       `The note is about ${node}, but the title is not`,
     );
 

@@ -4,6 +4,8 @@ import { currentHeadline } from '../../../src/app/diagrams/headline/current-head
 import type { StepSize } from '../../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import { CAPABILITY_NAMES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
+import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
@@ -11,7 +13,8 @@ import { runCount } from '../../support/sample-size.js';
 import { SEED } from '../../support/seed.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { createRandom } from '../runs.js';
-import { names } from './main-event-oracle.js';
+import { names, withNames } from './main-event-oracle.js';
+import { findSubjectFailures } from './subject-oracle.js';
 import { changesIn, reachedBy } from './state-changes.js';
 
 const MOVES_PER_RUN = 70;
@@ -19,11 +22,28 @@ const MOVES_PER_RUN = 70;
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;
 
 function textOf(page: Raftarium): string {
-  const { title, why = '' } = currentHeadline(page.store.getState(), en);
+  const { title, why = '' } = withNames(currentHeadline(page.store.getState(), en));
   return `${title} ${why}`;
 }
 
-function act(page: Raftarium, { integerBelow, pick }: ReturnType<typeof createRandom>): void {
+type Random = ReturnType<typeof createRandom>;
+
+/** Delays, drops or duplicates a message. Returns false if none is in flight. */
+function disturbMessage(page: Raftarium, { integerBelow, pick }: Random): boolean {
+  const messages = worldOf(page).exchanges.filter(isInFlight);
+  if (messages.length === 0) return false;
+  const { id: exchange } = pick(messages);
+  page.dispatch(
+    pick([
+      { do: 'drop', exchange },
+      { do: 'duplicate', exchange },
+      { do: 'delay', exchange, by: 10 + integerBelow(60) },
+    ] as const),
+  );
+  return true;
+}
+
+function act(page: Raftarium, { integerBelow, pick }: Random): void {
   const { servers, cuts } = worldOf(page);
   const { id: node, status } = pick(servers);
   const roll = integerBelow(12);
@@ -83,25 +103,48 @@ function findOmissions(text: string, worlds: readonly World[]): readonly string[
   });
 }
 
-function checkRun(seed: number, stepSize: StepSize) {
+interface Conditions {
+  readonly capabilities?: readonly CapabilityName[];
+  readonly disturbsMessages?: boolean;
+}
+
+/** A split that has already been announced needs no headline. An action in between can make it news again. */
+function findRepeatedSplit(text: string, textsSinceAction: readonly string[]): readonly string[] {
+  const [split] = /^Split vote in term \d+/.exec(text) ?? [];
+  const isKnown = split !== undefined && textsSinceAction.some((one) => one.includes(`${split}:`));
+  return isKnown ? ['The split was announced before'] : [];
+}
+
+function checkRun(
+  seed: number,
+  stepSize: StepSize,
+  { capabilities = [], disturbsMessages }: Conditions = {},
+) {
   const random = createRandom(seed);
   const page = createRaftarium(
-    { seed, nodes: 3 + (seed % 5) },
+    { seed, nodes: 3 + (seed % 5), capabilities },
     { ...returningVisitorPreferences, stepSize, skipQuiet: false },
   );
   const [failures, texts] = [[] as string[], [] as string[]];
+  let lastAction = 0;
   for (let move = 0; move < MOVES_PER_RUN; move++) {
     const moments = [page.playhead().moment];
     const isAction = random.integerBelow(3) === 0;
-    const preview = isAction ? null : currentHeadline(page.previewNextStep(), en).title;
-    if (isAction) act(page, random);
-    else page.stepOver(1);
+    const preview = isAction ? null : withNames(currentHeadline(page.previewNextStep(), en)).title;
+    if (isAction) lastAction = move;
+    if (!isAction) page.stepOver(1);
+    else if (!(disturbsMessages && random.integerBelow(2) === 0 && disturbMessage(page, random)))
+      act(page, random);
     while (moments.at(-1)!.world.events < worldOf(page).events)
       moments.push(page.run().peek(page.branch().id, moments.at(-1)!));
-    const text = textOf(page);
+    const [text, state] = [textOf(page), page.store.getState()];
     const worlds = moments.map(({ world }) => world);
     const found = [
       ...(isAction ? [] : findOmissions(text, worlds)),
+      ...(isAction || state.span === null
+        ? []
+        : findSubjectFailures(currentHeadline(state, en), state, worlds)),
+      ...(state.span === null ? [] : findRepeatedSplit(text, texts.slice(lastAction))),
       ...findFalseOutlooks(text, page.playhead().moment),
       ...(preview === null || text.startsWith(preview) ? [] : [`Next was “${preview}”`]),
     ];
@@ -110,6 +153,16 @@ function checkRun(seed: number, stepSize: StepSize) {
   }
   return { failures, texts };
 }
+
+const CONDITIONS: readonly (Conditions & { name: string })[] = [
+  { name: 'delayed, dropped and duplicated messages', disturbsMessages: true },
+  { name: 'CheckQuorum', capabilities: ['check-quorum'] },
+  { name: 'pre-vote and a no-op', capabilities: ['pre-vote', 'no-op'], disturbsMessages: true },
+  {
+    name: 'all capabilities',
+    capabilities: CAPABILITY_NAMES.filter((name) => name !== 'single-server'),
+  },
+];
 
 describe.each(['round', 'message'] as const)('A step of one %s', (stepSize) => {
   it('names every decision in a run with five servers', () => {
@@ -124,5 +177,12 @@ describe.each(['round', 'message'] as const)('A step of one %s', (stepSize) => {
     const all = runs.flatMap(({ texts }) => texts).join('\n');
     for (const claim of [/^Split vote/m, /cannot win term \d+\./, /for now/, /may still win/])
       expect(all).toMatch(claim);
+  });
+
+  it.for(CONDITIONS)('keeps to its subject with $name', { tags: 'slow' }, (conditions) => {
+    const runs = Array.from({ length: runCount(stepSize === 'round' ? 8 : 3, 100) }, (_, i) =>
+      checkRun(SEED * 10_000 + i, stepSize, conditions),
+    );
+    expect(runs.flatMap(({ failures }) => failures).slice(0, 14)).toEqual([]);
   });
 });

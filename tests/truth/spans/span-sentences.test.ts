@@ -11,6 +11,7 @@ import {
   changeRulePhrases,
   noNewsPhrases,
   rejectionPhrases,
+  rivalVotePhrases,
 } from '../../../src/i18n/describe/spans.js';
 import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
@@ -30,7 +31,8 @@ type Numbers = Record<
   | 'nextIndex'
   | 'count'
   | 'prevLogIndex'
-  | 'prevLogTerm',
+  | 'prevLogTerm'
+  | 'ownTerm',
   number
 >;
 type Values = Names &
@@ -188,6 +190,16 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
       server.states().some(({ leadership }) => leadership?.nextIndex[id] === nextIndex),
     ),
 
+  'votes-for-two': (server, { term }) =>
+    server.states().some((node) => node.currentTerm === term && node.votedFor !== null),
+  'vote-for': (server, { candidate, term }) =>
+    server.states().some((node) => node.votedFor === candidate && node.currentTerm === term),
+  'votes-for-several': (server, { nodes, term }) =>
+    server.did('votes') &&
+    new Set(
+      nodes.map((id) => server.states(id).findLast((node) => node.currentTerm === term)?.votedFor),
+    ).size > 1,
+
   'all-in-later-term': (server) =>
     server.answered(
       ({ path, request }, _, was) =>
@@ -204,10 +216,19 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
     server.answered(
       ({ request }, _, was) => 'lastLogTerm' in request && isLogBehind(request, was.log),
     ),
-  'all-logs-differ': (server, { prevLogIndex, prevLogTerm }) =>
+  'all-logs-too-short': (server, { prevLogIndex }) =>
     server.answered(
       ({ request }, _, was) =>
+        'prevLogIndex' in request &&
+        request.prevLogIndex === prevLogIndex &&
+        was.log.length < prevLogIndex,
+    ),
+  'all-logs-differ': (server, { prevLogIndex, prevLogTerm, ownTerm, leader }) =>
+    server.answered(
+      ({ from, request }, _, was) =>
         'prevLogTerm' in request &&
+        from === leader &&
+        termIn(was.log, prevLogIndex) === ownTerm &&
         request.prevLogIndex === prevLogIndex &&
         request.prevLogTerm === prevLogTerm &&
         termIn(was.log, prevLogIndex) !== prevLogTerm,
@@ -228,6 +249,11 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
         'prevLogTerm' in request &&
         request.entries.length > 0 &&
         (termIn(was.log, request.prevLogIndex) ?? 0) === request.prevLogTerm,
+    ),
+  'follow-rule': (server) =>
+    server.answered(
+      ({ path, from }) =>
+        path === '/append_entries' && server.states().some(({ leaderId }) => leaderId === from),
     ),
   'followers-learn-rule': (server) =>
     server.answered(
@@ -293,7 +319,8 @@ const used = new Set<string>();
 const failures: string[] = [];
 
 function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
-  const { events, subject, changes, obstacle } = page.store.getState().span!;
+  const { events, subject, otherChanges, obstacle } = page.store.getState().span!;
+  const changes = [...(subject?.changes ?? []), ...otherChanges];
   const check = (phrases: readonly Phrase[], id: string) => {
     for (const { text, values } of phrases.flatMap(withCauses)) {
       used.add(text);
@@ -312,6 +339,12 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
   }
   for (const reason of rejectionPhrases(changes))
     for (const id of reason.values.nodes) check([reason], id);
+  for (const title of rivalVotePhrases(subject?.changes ?? [])) {
+    if (title.text === 'votes-for-several') for (const id of title.values.nodes) check([title], id);
+    else
+      for (const part of [title.values.first, title.values.second])
+        for (const id of part.values.servers) check([title, part], id);
+  }
   if (subject === null) check(noNewsPhrases(events), 'S1');
   check(
     [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
@@ -366,7 +399,7 @@ it('Every sentence about a span is true of the servers’ states', () => {
 });
 
 it('Each sentence about a span is used in at least one run', () => {
-  // `rounds.test.ts` checks these by playing on.
-  const outlooks = ['cannot-win', 'cannot-win-for-now', 'may-still-win'];
+  // `rounds.test.ts` checks these by playing on, or by comparing the timers.
+  const outlooks = ['timers-keep-running', 'cannot-win', 'cannot-win-for-now', 'may-still-win'];
   expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual(outlooks);
 });

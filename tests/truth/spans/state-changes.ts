@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../src/core/raft/node.js';
+import { isPreCandidate, type NodeId } from '../../../src/core/raft/node.js';
 import type { RaftServer } from '../../../src/core/server/raft-server.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { termIn } from '../paper-rules.js';
@@ -11,14 +11,17 @@ export const CHANGES = {
   commits: { tier: 2, words: /commits|committed/ },
   deletes: { tier: 3, words: /delete/ },
   campaigns: { tier: 3, words: /starts? an election/ },
-  stores: { tier: 4, words: /store|appends/ },
-  votes: { tier: 4, words: /(?<!to |not )votes? for/ },
-  'learns of a commit': { tier: 4, words: /learns? that .* committed/ },
-  concedes: { tier: 5, words: /gives? up (its|their) candidacy/ },
-  rejects: { tier: 5, words: /rejects? S|refuses? to vote/ },
+  rejects: { tier: 4, words: /rejects? S|refuses? to vote for|would not vote|ignores S/ },
+  stores: { tier: 5, words: /store|appends|installs/ },
+  votes: { tier: 5, words: /(?<!to |not |would )votes? for/ },
+  'learns of a commit': { tier: 5, words: /learns? that .* committed|installs/ },
+  concedes: { tier: 6, words: /gives? up (its|their) candidacy/ },
+  'refuses a late candidate': { tier: 7, words: /refuses? to vote/ },
 } as const;
 
 export type ChangeName = keyof typeof CHANGES;
+
+type Rejection = 'rejects' | 'refuses a late candidate';
 
 export interface StateChange {
   readonly name: ChangeName;
@@ -33,7 +36,7 @@ function changesOf({ node: was, status }: RaftServer, after: RaftServer): readon
   const hasVoted =
     is.votedFor !== null && (is.votedFor !== was.votedFor || is.currentTerm !== was.currentTerm);
   const hasCommitted = is.commitIndex > was.commitIndex;
-  const happened: Record<Exclude<ChangeName, 'changes its status' | 'rejects'>, boolean> = {
+  const happened: Record<Exclude<ChangeName, 'changes its status' | Rejection>, boolean> = {
     'is elected': was.leadership === null && is.leadership !== null,
     'steps down': was.leadership !== null && is.leadership === null,
     commits: hasCommitted && is.leadership !== null,
@@ -42,17 +45,23 @@ function changesOf({ node: was, status }: RaftServer, after: RaftServer): readon
     stores: hasDeleted || is.log.length > was.log.length,
     votes: hasVoted && is.votedFor !== is.id,
     'learns of a commit': hasCommitted && is.leadership === null,
-    concedes: was.candidacy !== null && (is.candidacy ?? is.leadership) === null,
+    concedes:
+      was.candidacy !== null && !isPreCandidate(was) && (is.candidacy ?? is.leadership) === null,
   };
   return Object.entries(happened).flatMap(([name, holds]) => (holds ? (name as ChangeName) : []));
 }
 
 /** A rejection changes no state, so it is read from the reply that the server has sent. */
-const hasRejected = (before: World, after: World, server: NodeId): boolean =>
-  after.exchanges.some(({ id, to, reply }) => {
+const rejectionsBy = ({ node }: RaftServer, before: World, after: World): readonly Rejection[] =>
+  after.exchanges.flatMap(({ id, path, from, to, request, reply }) => {
     const { success, voteGranted } = Object(reply?.body) as Record<string, unknown>;
     const isNew = before.exchanges.some((earlier) => earlier.id === id && earlier.reply === null);
-    return to === server && isNew && (success === false || voteGranted === false);
+    if (to !== node.id || !isNew || (success !== false && voteGranted !== false)) return [];
+    const isLate =
+      path === '/request_vote' &&
+      (request.term < node.currentTerm ||
+        (request.term === node.currentTerm && (node.votedFor ?? from) !== from));
+    return isLate ? 'refuses a late candidate' : 'rejects';
   });
 
 /** Lists what the servers did between consecutive worlds. It never reads an event's facts. */
@@ -63,10 +72,15 @@ export const changesIn = (worlds: readonly World[]): readonly StateChange[] =>
       after.servers.flatMap((server, n) =>
         [
           ...changesOf(worlds[i]!.servers[n]!, server),
-          ...(hasRejected(worlds[i]!, after, server.id) ? ['rejects' as const] : []),
+          ...rejectionsBy(worlds[i]!.servers[n]!, worlds[i]!, after),
         ].map((name) => ({ name, server: server.id, after })),
       ),
     );
+
+export const isRejection = ({ name }: StateChange): boolean =>
+  name === 'rejects' || name === 'refuses a late candidate';
+
+export const isOutcome = ({ name }: StateChange): boolean => CHANGES[name].tier <= 3;
 
 export const mostImportant = (changes: readonly StateChange[]): readonly StateChange[] =>
   changes.filter(({ name }) =>

@@ -16,7 +16,7 @@ import { headlineForMoment } from './headline-content.js';
 import { headlineSourceOf, type HeadlineEvents, type HeadlineRemark } from './headline-source.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
-import { spanHeadline, withRuleOfSpan } from './span-headline.js';
+import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
 import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
 
@@ -75,11 +75,12 @@ function describeEvents(
   switch (events.kind) {
     case 'fold':
       return skippedHeadline(events.skipped, words);
-    case 'span': {
-      const headline = spanHeadline(events.span, words, cellsShowCommands);
+    case 'span':
       // A generated stop adds notes and rules of its own.
-      return state.isAtStop ? headline : withRuleOfSpan(headline, events.span, words);
-    }
+      return spanHeadline(events.span, words, {
+        showsCommands: cellsShowCommands,
+        givesLoneRule: !state.isAtStop,
+      });
     case 'between-events':
       return headlineForMoment(moment, words, [], cellsShowCommands);
     case 'episode':

@@ -27,7 +27,7 @@ export function nameMoment(
   );
   const { title } =
     round.length > 1
-      ? spanHeadline(summarizeSpan(round), words, true)
+      ? spanHeadline(summarizeSpan(round), words, { showsCommands: true })
       : headlineForMoment(moment, words);
   return `“${title.replace(/\.$/, '')}”`;
 }

@@ -1,9 +1,5 @@
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
-import type { Moment } from '../../../core/history/moment.js';
-import type { Fact } from '../../../core/simulation/facts.js';
-import { isRefusedVote } from '../../../core/history/news.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
-import { splitPhrases } from '../../../i18n/describe/election-outcomes.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../i18n/describe/obstacles.js';
 import {
   changeClausePhrases,
@@ -12,6 +8,8 @@ import {
   noNewsPhrases,
   rejectionPhrases,
   revivalPhrases,
+  rivalVotePhrases,
+  runningTimerPhrases,
 } from '../../../i18n/describe/spans.js';
 import { restraintPhrases } from '../../../i18n/describe/restraints.js';
 import type { Words } from '../../../i18n/en/words.js';
@@ -25,177 +23,163 @@ import {
   type Phrase,
 } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
-import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
+import type { RunEvent } from '../../../teaching/annotations/annotation-types.js';
 import { summarizeEvent } from '../../../teaching/explain/event-summary.js';
 import { findRestraints } from '../../../teaching/explain/restraints.js';
 import { listRevivedElections } from '../../../teaching/explain/revived-election.js';
-import {
-  hasMajorNews,
-  listSpanChanges,
-  type SpanChange,
-} from '../../../teaching/spans/span-changes.js';
-import { mainChangeOf, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
+import { listRefusersWithRunningTimers } from '../../../teaching/spans/running-timers.js';
+import type { SpanChange } from '../../../teaching/spans/span-changes.js';
+import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
 import { eventContextPhrases, lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
+import { isShortTitle, withShortTitle } from './short-title.js';
 
-/** Describes a span of events. If it has settled a failed election, that outcome comes before its other news. */
+interface SpanHeadlineOptions {
+  readonly showsCommands: boolean;
+  /** False if the caller explains the title itself, when the span has nothing else to say. */
+  readonly givesLoneRule?: boolean;
+}
+
+/** Describes a span. The title and the first sentences are about its subject, and the other decisions follow. */
 export function spanHeadline(
+  span: SpanSummary,
+  allWords: Words,
+  { showsCommands, givesLoneRule = true }: SpanHeadlineOptions,
+): HeadlineContent {
+  const words = withoutBrokenRules(allWords, span.events.at(-1)?.moment.deviations.lines ?? []);
+  const others = describeOtherNews(span, words);
+  const givesRule = givesLoneRule || others.length > 0;
+  const headline = withShortTitle(
+    (some) => describeSubject(span, some, showsCommands, givesRule),
+    words,
+  );
+  const why = headline.why ?? '';
+  const added = others.filter((sentence) => !why.includes(sentence));
+  return added.length === 0
+    ? headline
+    : { ...headline, why: joinSentences(words.facts, [why, ...added]) };
+}
+
+const formatAll = (phrases: readonly Phrase[], words: Words): readonly string[] =>
+  phrases.map((one) => formatPhrase(words.facts, one));
+
+function describeSubject(
   span: SpanSummary,
   words: Words,
   showsCommands: boolean,
+  givesRule: boolean,
 ): HeadlineContent {
-  const { events, obstacle } = span;
-  const failure = span.subject?.failure ?? null;
-  const format = (one: Phrase): string => formatPhrase(words.facts, one);
-  if (failure === null) {
-    const headline = describeChanges(span, words, showsCommands);
-    const revivals = events.flatMap(({ before, moment }) => listRevivedElections(before, moment));
-    if (revivals.length === 0) return headline;
-    const reasons = [headline.why || [], revivalPhrases(revivals).map(format)].flat();
-    return { ...headline, why: joinSentences(words.facts, reasons) };
-  }
-  const [title = '', ...reasons] = failurePhrases(failure, obstacle).map(format);
-  const [main, ...others] = events.some(hasMajorNews) ? listSentences(span, words) : [];
-  return {
-    title: joinTitle(words.facts, [title, ...(main?.changes ?? [])]),
-    why: joinSentences(words.facts, [...reasons, ...others.flatMap(({ changes }) => changes)]),
-  };
-}
-
-/**
- * Describes what the servers did. If one event says it all, the headline is that event's own. Otherwise the title says
- * what the most important servers did, and the second line what the others did.
- */
-function describeChanges(
-  span: SpanSummary,
-  allWords: Words,
-  showsCommands: boolean,
-): HeadlineContent {
-  const { events, subject, changes, obstacle } = span;
-  const words = withoutBrokenRules(allWords, events.at(-1)?.moment.deviations.lines ?? []);
-  const [main, mainChange] = [subject?.events.at(-1), mainChangeOf(changes)];
-  if (main === undefined)
+  const { events, subject, obstacle } = span;
+  const main = subject?.events.at(-1);
+  if (subject === null || main === undefined)
     return formatHeadline(words.facts, [...noNewsPhrases(events), ...obstaclePhrases(obstacle)]);
-  if (mainChange === undefined)
-    return headlineForMoment(
-      main.moment,
-      allWords,
-      main.after.event.facts,
-      showsCommands,
-      obstacle,
-    );
+  if (subject.failure !== null)
+    return formatHeadline(words.facts, failurePhrases(subject.failure, obstacle));
+  const { changes } = subject;
+  const [change] = changes;
+  if (change === undefined)
+    return headlineForMoment(main.moment, words, main.after.event.facts, showsCommands, obstacle);
 
-  const format = (phrases: readonly Phrase[]) =>
-    phrases.map((one) => formatPhrase(words.facts, one));
-  const [inTitle, ...others] = listSentences(span, words);
-  const { fact } = mainChange;
-  const split = findCurrentSplit((events.at(-1) ?? main).moment);
+  const { title, details } = titleOfDecision(changes, words);
+  const context = [
+    ...runningTimerPhrases(listRefusersWithRunningTimers(changes, events)),
+    ...eventContextPhrases(main.moment, main.after.event.facts),
+    ...restraintPhrases(findRestraints(main.after).slice(0, 1)),
+    ...obstaclePhrases(obstacle),
+  ];
+  const rejections = rejectionPhrases(changes);
+  const reasons =
+    rejections.length > 0
+      ? rejections
+      : reasonPhrases(change, main, givesRule || context.length > 0);
+  const { fact } = change;
   return {
-    title: joinTitle(words.facts, [...inTitle.changes, ...format(endedMajorityPhrases(obstacle))]),
+    title: joinTitle(words.facts, [...title, ...formatAll(endedMajorityPhrases(obstacle), words)]),
     why: joinSentences(words.facts, [
-      ...new Set([
-        ...inTitle.reasons,
-        ...format(commitCountPhrases(fact, main.moment)),
-        ...format(eventContextPhrases(main.moment, main.after.event.facts)),
-        ...format(events.flatMap(({ moment }) => lateWinPhrasesAt(moment))),
-        ...format(events.flatMap(({ moment }) => timerRacePhrasesAt(moment))),
-        ...format(
-          split && events.some(({ after }) => after.events === split.event)
-            ? splitPhrases(split)
-            : [],
-        ),
-        ...others.flatMap((other) => other.changes.concat(other.reasons)),
-        ...format(restraintPhrases(findRestraints(main.after).slice(0, 1))),
-        ...format(obstaclePhrases(obstacle)),
-      ]),
+      ...new Set([...details, ...formatAll([...reasons, ...context], words)]),
     ]),
     ...('rule' in fact && { section: PAPER_SECTION_BY_RULE[fact.rule] }),
   };
 }
 
-/** Says which copies a commit has counted. The other servers in its round may have stored the entry too late for that. */
-function commitCountPhrases(fact: Fact, moment: Moment): readonly Phrase[] {
+/** Says who made a decision. What does not fit into the title is in the `details`. */
+function titleOfDecision(
+  changes: readonly SpanChange[],
+  words: Words,
+): Readonly<Record<'title' | 'details', readonly string[]>> {
+  const sentences = changes.flatMap((change) => formatChanges([change], words));
+  const titles = formatAll(rivalVotePhrases(changes), words);
+  const [fullest = '', summary = fullest] = titles;
+  if (titles.length === 0) return { title: sentences.slice(0, 1), details: sentences.slice(1) };
+  return titles.length > 1 && isShortTitle(fullest)
+    ? { title: [fullest], details: [] }
+    : { title: [summary], details: sentences };
+}
+
+/** Gives Raft's rule for a change. A change without such a rule gets the first reason of its last event. */
+function reasonPhrases(
+  change: SpanChange,
+  { moment }: RunEvent,
+  givesRule: boolean,
+): readonly Phrase[] {
+  const rules = changeRulePhrases(change);
+  if (rules.length > 0) return givesRule && moment.deviations.lines.length === 0 ? rules : [];
   const { facts } = moment.world.event;
-  const own = facts.find(({ kind }) => kind === 'committed');
-  if (fact.kind !== 'committed' || own === undefined) return [];
+  const own = facts.find(({ kind }) => kind === change.fact.kind);
+  if (own === undefined || change.nodes.length > 1) return [];
   return briefPhrases(own, eventHeadlinePhrases(summarizeEvent(own, facts, moment))).slice(1, 2);
 }
 
-/** Gives Raft's rule for what several servers did, if their headline has no other explanation. */
-export function withRuleOfSpan(
-  headline: HeadlineContent,
-  { events, changes }: SpanSummary,
+/** Lists the sentences about everything that is not the subject. */
+function describeOtherNews(
+  { events, subject, otherChanges }: SpanSummary,
   words: Words,
-): HeadlineContent {
-  const main = mainChangeOf(changes);
-  const hasEditedRules = events.some(({ moment }) => moment.deviations.lines.length > 0);
-  if (headline.why || main === undefined || hasEditedRules) return headline;
-  const rules = changeRulePhrases(main).map((one) => formatPhrase(words.facts, one));
-  return { ...headline, why: joinSentences(words.facts, rules) };
-}
-
-/** The sentences that say what some servers did, and those that say why they rejected a request. */
-interface ChangeSentences {
-  readonly changes: readonly string[];
-  readonly reasons: readonly string[];
-}
-
-/** Lists the sentences for the title, and then those for the other changes. A server that decided differently leads. */
-function listSentences(
-  { events, changes, dissent }: SpanSummary,
-  words: Words,
-): readonly [ChangeSentences, ...ChangeSentences[]] {
-  const all = changes.length > 0 ? changes : listSpanChanges(events);
-  const groups = groupIntoSentences(all);
-  const main = mainChangeOf(all);
-  // The votes for rival candidates belong together.
-  const isRivalVote = ({ fact }: SpanChange): boolean =>
-    fact.kind === 'vote-granted' && main?.fact.kind === fact.kind && main.fact.term === fact.term;
-  const leading = new Set([
-    ...(dissent === null ? [main] : [dissent.exception, dissent.others]),
-    ...all.filter(isRivalVote),
+): readonly string[] {
+  const others = events.filter((event) => event !== subject?.events.at(-1));
+  const decisions = groupIntoSentences(otherChanges).flatMap((group) => [
+    ...formatChanges(group, words),
+    ...formatAll(rejectionPhrases(group), words),
   ]);
-  const inTitle = [
-    ...new Set([...leading].flatMap((one) => groups.filter((group) => one && group.includes(one)))),
+  const notes = [
+    ...runningTimerPhrases(listRefusersWithRunningTimers(otherChanges, events)),
+    ...others.flatMap(({ moment }) => [...lateWinPhrasesAt(moment), ...timerRacePhrasesAt(moment)]),
+    ...revivalPhrases(events.flatMap(({ before, moment }) => listRevivedElections(before, moment))),
   ];
-  const describe = (some: typeof groups): ChangeSentences => ({
-    changes: some.flatMap((group) => formatChanges(group, words)),
-    reasons: rejectionPhrases(some.flat()).map((one) => formatPhrase(words.facts, one)),
-  });
-  const others = groups.filter((group) => !inTitle.includes(group));
-  return [describe(inTitle), ...others.map((group) => describe([group]))];
+  return [...new Set([...decisions, ...formatAll(notes, words)])];
 }
 
 const sharesEvent = (a: SpanChange, b: SpanChange): boolean =>
-  a !== b && a.events.some((event) => b.events.includes(event));
+  a.events.some((event) => b.events.includes(event));
 
-/**
- * Puts the changes of the same servers into one sentence, if they can be written as clauses. A refused vote that changed
- * nothing else gets a sentence of its own.
- */
+/** Puts changes into one sentence if the same servers made them in the same events, and they can be written as clauses. */
 function groupIntoSentences(changes: readonly SpanChange[]): readonly (readonly SpanChange[])[] {
-  const sentences = new Map<string | SpanChange, readonly SpanChange[]>();
+  const groups: SpanChange[][] = [];
+  const canJoin = (a: SpanChange, b: SpanChange): boolean =>
+    a.nodes.join() === b.nodes.join() &&
+    sharesEvent(a, b) &&
+    [a, b].every((change) => changeClausePhrases(change).length > 0);
   for (const change of changes) {
-    const isAside =
-      isRefusedVote(change.fact) && !changes.some((other) => sharesEvent(change, other));
-    const key = changeClausePhrases(change).length > 0 && !isAside ? change.nodes.join() : change;
-    sentences.set(key, [...(sentences.get(key) ?? []), change]);
+    const group = groups.find((one) => one.some((other) => canJoin(other, change)));
+    if (group === undefined) groups.push([change]);
+    else group.push(change);
   }
-  return [...sentences.values()];
+  return groups;
 }
 
 function formatChanges(changes: readonly SpanChange[], words: Words): readonly string[] {
   const [first] = changes;
   if (first === undefined) return [];
-  const format = (one: Phrase) => formatPhrase(words.facts, one);
   const { fact, facts, nodes } = first;
-  const clauses = [...new Set(changes.flatMap<Phrase>(changeClausePhrases).map(format))];
-  if (clauses.length > 0) return [words.headline.changes(words.facts.grammar.list(nodes), clauses)];
-  if (fact.kind === 'client-answered') return replyPhrases(facts).map(format);
+  const { list } = words.facts.grammar;
+  const clauses = [...new Set(formatAll(changes.flatMap<Phrase>(changeClausePhrases), words))];
+  if (clauses.length > 0) return [words.headline.changes(list(nodes), clauses)];
+  if (fact.kind === 'client-answered') return formatAll(replyPhrases(facts), words);
   if (fact.kind === 'message-dropped' && fact.by === 'you' && facts.length > 1)
-    return [format(phrase('repeated-message-dropped', { count: facts.length }))];
-  const [title = ''] = briefPhrases(fact, factHeadlinePhrases(fact)).map(format);
+    return formatAll([phrase('repeated-message-dropped', { count: facts.length })], words);
+  const [title = ''] = formatAll(briefPhrases(fact, factHeadlinePhrases(fact)), words);
   const others = nodes.filter((node) => !('node' in fact && fact.node === node));
-  return [others.length === 0 ? title : words.headline.several(title, others)];
+  if (others.length === 0) return [title];
+  const joined = words.headline.several(title, list(others));
+  return isShortTitle(joined) ? [joined] : [title, words.headline.sameFor(list(others))];
 }

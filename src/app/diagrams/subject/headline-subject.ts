@@ -34,7 +34,7 @@ export function headlineSubjectOf(state: AppState): TextSubject {
   const subjectEvents = span.subject?.events ?? [];
   const facts = [
     ...subjectEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),
-    ...span.changes.flatMap((change) => change.facts),
+    ...span.otherChanges.flatMap((change) => change.facts),
   ];
   return {
     discussed: facts.flatMap(discussedIndexOf),

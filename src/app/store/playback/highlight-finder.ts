@@ -26,12 +26,8 @@ import {
   findRecentSpan,
   replaySpan,
 } from '../../../teaching/spans/span-events.js';
-import { hasMajorNews } from '../../../teaching/spans/span-changes.js';
-import {
-  markedEventsOf,
-  summarizeSpan,
-  type SpanSummary,
-} from '../../../teaching/spans/summarize-span.js';
+import { candidatesOf } from '../../../teaching/explain/failed-election.js';
+import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type {
   Highlight,
   AnnotatedEvent,
@@ -106,19 +102,19 @@ function sinceOtherNews(recent: RecentEvents, time: number, keptFrom = Infinity)
 }
 
 function highlightOfSpan(
-  span: SpanSummary,
+  { subject }: SpanSummary,
   struckOutEntries: readonly DeletionAnnotation[],
 ): Highlight | null {
-  const latest = span.subject?.events.at(-1);
-  if (latest === undefined) return null;
-  const highlight = highlightOfEvents(latest, markedEventsOf(span), struckOutEntries);
-  const { events } = span;
-  const failure = span.subject?.failure ?? null;
-  if (failure === null || events.some(hasMajorNews)) return highlight;
-  // The headline is about the candidates, and not about the server that got the last reply.
-  if (failure.kind === 'lost-election')
-    return { ...highlight, highlightedServers: [failure.candidate] };
-  return { ...highlight, highlightedServers: [] };
+  const latest = subject?.events.at(-1);
+  if (subject === null || latest === undefined) return null;
+  const { events, failure } = subject;
+  // A failed election is about its candidates, and not about the servers that answered last.
+  return highlightOfEvents(
+    latest,
+    events,
+    struckOutEntries,
+    failure ? candidatesOf(failure) : undefined,
+  );
 }
 
 /**

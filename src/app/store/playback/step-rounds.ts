@@ -6,9 +6,8 @@
  * Rounds are counted from the latest point that no round can cross, so they depend only on the run.
  */
 import type { Moment } from '../../../core/history/moment.js';
-import { startsElection } from '../../../core/history/news.js';
+import { isOutcomeFact } from '../../../core/history/news.js';
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
-import type { Fact } from '../../../core/simulation/facts.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { BranchHistory } from '../state/playhead.js';
 import { isExceptionalEvent, settlesElection, type EventTest } from './step-events.js';
@@ -29,11 +28,6 @@ export interface RoundSource extends BranchHistory {
 
 /** The numbers of past events in which to look for a boundary. Only a network that never empties needs the last. */
 const LOOKBACKS = [16, 64, 512];
-
-const isOutcomeFact = (fact: Fact): boolean =>
-  startsElection(fact) ||
-  (fact.kind === 'term-adopted' && fact.role === 'leader') ||
-  ['became-leader', 'committed', 'stepped-down', 'entries-deleted', 'panicked'].includes(fact.kind);
 
 /** True if every round ends at a moment or earlier, wherever it began. */
 function isBoundary(moment: Moment, { hasStopAfter }: RoundSource): boolean {

@@ -27,13 +27,12 @@ export const enEventHeadlines = {
   'knows-leader-now': '{node} now knows that {leader} is the leader of term {term}.',
 
   // Replication
-  'heartbeat-due': 'Its heartbeat timer ran out at {at} ms.',
+  'heartbeat-due': '{node}’s heartbeat timer ran out at {at} ms.',
   'clock-skips':
     'Each forced timer moves {node}’s own clock forward, and {node} counts that time as waiting.',
   'heartbeats-with-range': '{node} sends heartbeats, with {range} for {followers}.',
   'heartbeats-with-entries': '{node} sends heartbeats, with entries for {followers}.',
-  'heartbeats-with-commit':
-    '{node} sends heartbeats to tell {followers} that it has committed entry {index}.',
+  'heartbeats-with-commit': '{node}’s heartbeats tell {followers} that entry {index} is committed.',
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
   'keeps-surplus':
     '{node} keeps its extra {range}, because the message contains no conflicting entry.',
@@ -53,10 +52,10 @@ export const enEventHeadlines = {
   'write-removes-surplus':
     'Heartbeats do not remove {count|it|them}, but {leader}’s next write will.',
   'counts-copy':
-    '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count} of the {needed} it needs.',
+    '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count}, but it needs {needed}.',
   'waits-for-majority': 'A leader waits for a majority before it commits an entry.',
   'counts-extra-copy':
     '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count} {count|copy|copies}.',
   'copy-after-commit': '{node} had already marked this entry as committed.',
-  'deciding-copy': 'After {follower}’s reply, it counts {share} that have entry {to}.',
+  'deciding-copy': 'After {follower}’s reply, {node} counts {share} that have entry {to}.',
 } as const;

@@ -34,7 +34,7 @@ export const enLeadershipHeadlines = {
   'leader-is-active': '{node} opposes an election while a leader may still be active.',
   'counts-support': '{voter} would vote for {node}: that makes {votes} of the {needed} it needs.',
   'hears-no-support':
-    '{voter} would not vote for {node}, which still has {votes} of the {needed} pre-votes it needs.',
+    '{voter} would not vote for {node}, which has {votes} of the {needed} pre-votes needed.',
   'asks-for-support-again': '{node} asks {from} again for a pre-vote for term {term}.',
   'no-longer-asks': '{node} no longer needs {from}’s reply to its pre-vote.',
   'answer-is-no-vote': 'A pre-vote reply never counts as a vote.',

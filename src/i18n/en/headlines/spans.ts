@@ -3,14 +3,19 @@ export const enSpanHeadlines = {
   // Clauses, which follow the names of one or more servers
   'clause-votes-in-term': '{servers|votes|vote} for {candidate} in term {term}',
   'clause-refuses-in-term': '{servers|refuses|refuse} to vote for {candidate} in term {term}',
-  'clause-refuses-second-vote': '{servers|refuses|refuse} to vote a second time in term {term}',
+  'clause-refuses-second-vote': '{servers|refuses|refuse} to vote twice in term {term}',
   'clause-would-vote': 'would vote for {candidate}',
   'clause-would-not-vote': 'would not vote for {candidate}',
   'clause-follows': '{servers|follows|follow} {leader} in term {term}',
   'clause-counts-votes':
-    'hears from {repliers}, and has {votes} of the {needed} {needed|vote|votes} that it needs',
+    'hears from {repliers}, and has {votes} of {needed} needed {needed|vote|votes}',
   'clause-records-copies': 'records that {repliers} {count|has|have} entry {matchIndex}',
   'clause-goes-back': 'tries again with {repliers}, starting at entry {nextIndex}',
+
+  // Votes for rival candidates
+  'votes-for-two': 'In term {term}, {first}, while {second}.',
+  'vote-for': '{servers} {count|votes|vote} for {candidate}',
+  'votes-for-several': '{nodes} vote for different candidates in term {term}.',
 
   // Why servers rejected a request
   'all-in-later-term': '{nodes} {count|is|are} already in a later term.',
@@ -18,7 +23,11 @@ export const enSpanHeadlines = {
   'all-have-newer-logs':
     '{nodes} {count|has a|have} more up-to-date {count|log|logs} than {candidate}.',
   'all-have-leader': '{nodes} {count|assumes|assume} that there is still a leader.',
-  'all-logs-differ': '{nodes} did not have entry {prevLogIndex} from term {prevLogTerm}.',
+  'all-logs-too-short':
+    '{nodes} had no entry {prevLogIndex}, because {count|its log was|their logs were} too short.',
+  'all-logs-differ':
+    '{nodes} had an entry {prevLogIndex} from term {ownTerm}, but {leader}’s is from term {prevLogTerm}.',
+  'timers-keep-running': 'The election timers of {nodes} keep running.',
 
   // Rules that several servers have followed
   'voters-rule':
@@ -26,6 +35,7 @@ export const enSpanHeadlines = {
   'followers-store-rule':
     'A follower stores new entries only if it has the leader’s entry just before them.',
   'followers-learn-rule': 'A follower learns what is committed from the leader’s messages.',
+  'follow-rule': 'Only a leader sends AppendEntries, so a server follows the sender.',
 
   // Failed elections
   'cannot-win': '{candidate} cannot win term {term}.',

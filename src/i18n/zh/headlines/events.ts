@@ -26,7 +26,7 @@ export const zhEventHeadlines = {
   'knows-leader-now': '{node} 由此得知 {leader} 是任期 {term} 的领导者。',
 
   // Replication
-  'heartbeat-due': '它的心跳计时器在 {at} 毫秒时到期。',
+  'heartbeat-due': '{node} 的心跳计时器在 {at} 毫秒时到期。',
   'clock-skips': '计时器每提前到期一次，{node} 自己的时钟就向前跳一段，这段时间也算作等待。',
   'heartbeats-with-range': '{node} 发送心跳，并把{range} 发给 {followers}',
   'heartbeats-with-entries': '{node} 发送心跳，并把条目发给 {followers}',

@@ -67,7 +67,7 @@ export const zhFactHeadlines = {
   'so-earlier': '{leader} 要从更早的位置开始发送。',
   'deletes-entry': '{node} 删除索引 {from} 的条目',
   'deletes-entries': '{node} 删除索引 {from} 到 {to} 的条目',
-  conflict: '在索引 {from} 处，它的条目属于任期 {ownTerm}，领导者的属于任期 {leaderTerm}。',
+  conflict: '在索引 {from} 处，{node} 的条目属于任期 {ownTerm}，领导者的属于任期 {leaderTerm}。',
   'leader-log-wins': '以领导者的日志为准。',
   'accepts-heartbeat': '{node} 接受 {leader} 的心跳',
   'has-already': '{node} 已有{range}，任期也相同',

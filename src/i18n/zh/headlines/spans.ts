@@ -11,17 +11,26 @@ export const zhSpanHeadlines = {
   'clause-records-copies': '确认 {repliers} 存有条目 {matchIndex}',
   'clause-goes-back': '从条目 {nextIndex} 开始向 {repliers} 重发',
 
+  // Votes for rival candidates
+  'votes-for-two': '任期 {term}：{first}，{second}',
+  'vote-for': '{servers} 投给 {candidate}',
+  'votes-for-several': '{nodes} 在任期 {term} 投给了不同的候选人',
+
   // Why servers rejected a request
   'all-in-later-term': '{nodes} 已经进入更高的任期。',
   'all-have-voted': '{nodes} 在任期 {term} 已经投过票。',
   'all-have-newer-logs': '{nodes} 的日志比 {candidate} 的更新。',
   'all-have-leader': '{nodes} 认为领导者还在。',
-  'all-logs-differ': '{nodes} 当时没有任期 {prevLogTerm} 的条目 {prevLogIndex}。',
+  'all-logs-too-short': '{nodes} 当时的日志太短，没有条目 {prevLogIndex}。',
+  'all-logs-differ':
+    '{nodes} 当时的条目 {prevLogIndex} 属于任期 {ownTerm}，而 {leader} 的属于任期 {prevLogTerm}。',
+  'timers-keep-running': '{nodes} 的选举计时器继续计时。',
 
   // Rules that several servers have followed
   'voters-rule': '服务器在一个任期内只投一票，而且只投给日志至少和自己一样新的候选人。',
   'followers-store-rule': '只有前一个条目与领导者的一致，跟随者才会存下新条目。',
   'followers-learn-rule': '跟随者从领导者的消息中得知哪些条目已提交。',
+  'follow-rule': '只有领导者才会发送 AppendEntries，所以服务器会跟随发送者。',
 
   // Failed elections
   'cannot-win': '{candidate} 在任期 {term} 无法当选',

@@ -52,7 +52,7 @@ describe('A round', () => {
     const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
     page.dispatch(timeOut('S1'));
     expect(titlesOfSteps(page, 2)).toEqual([
-      'S2, S3, S4 and S5 vote for S1.',
+      'S2, S3, S4 and S5 vote for S1 in term 1.',
       expect.stringMatching(/^S1 (leads|becomes the leader)/),
     ]);
   });
@@ -102,7 +102,7 @@ describe('A split vote', () => {
   it('has a step of its own, with the final tallies and all countdowns', () => {
     const page = pageInSplit({ nodes: 5 });
     const [first, , third] = titlesOfSteps(page, 3);
-    expect(first).toMatch(/refuse to vote a second time in term 2/);
+    expect(first).toMatch(/refuse to vote twice in term 2/);
     expect(third).toMatch(/^Split vote in term 2/);
     expect(talliesOf(page)).toEqual(['S2', 'S3', 'S4', 'S5'].map((id) => `${id} 1:3 split`));
     expect(subjectOf(page.store.getState()).hasCountdowns).toBe(true);
@@ -143,7 +143,7 @@ describe('A candidate without a majority', () => {
     stepToRest(page);
     page.dispatchAll([crash('S1'), restart('S4'), timeOut('S4')]);
     expect(titlesOfSteps(page, 2)).toEqual([
-      'S2, S3 and S5 refuse to vote for S4.',
+      'S2, S3 and S5 refuse to vote for S4 in term 2.',
       'S4 cannot win term 2.',
     ]);
   });

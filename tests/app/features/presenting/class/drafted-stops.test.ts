@@ -137,7 +137,7 @@ describe('The drafted stops of a run', () => {
     [
       'a commit that must wait',
       [...ELECT, isolate('S1'), write(1), crash('S1'), heal, restart('S1'), timeOut('S1')],
-      /S1 does not mark x = 1 as committed, although it counts 2 of 3 copies.$/,
+      /S1 does not mark x = 1 as committed, despite 2 of 3 copies.$/,
     ],
     ['no heartbeat at the end', [...ELECT, crash('S1')], /took over.*$/],
     [
