@@ -380,7 +380,21 @@ function checkOneWayCuts(cuts: readonly SimulationCommand[]): void {
   }
 }
 
+/** Random runs rarely have votes for rival candidates in one round. */
+function checkRivals(): void {
+  const page = createRaftarium(
+    { seed: 1, nodes: 5, settings: { latency: [10, 10] } },
+    returningVisitorPreferences,
+  );
+  page.dispatch({ do: 'set-latency', from: 'S1', to: 'S5', ms: 12 });
+  for (const node of ['S1', 'S2']) page.dispatch(timeOut(node));
+  page.stepOver(1);
+  const { events } = page.store.getState().span!;
+  checkMove('Rivals', page, [events[0]!.before, ...events.map(({ after }) => after)]);
+}
+
 beforeAll(() => {
+  checkRivals();
   checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S1', 'S3')]);
   checkOneWayCuts([cutOneWay('S2', 'S1'), cutOneWay('S3', 'S1')]);
   checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S3', 'S1')]);

@@ -1,4 +1,4 @@
-import { isPreCandidate, type NodeId } from '../../../src/core/raft/node.js';
+import type { NodeId } from '../../../src/core/raft/node.js';
 import type { RaftServer } from '../../../src/core/server/raft-server.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { termIn } from '../paper-rules.js';
@@ -45,8 +45,7 @@ function changesOf({ node: was, status }: RaftServer, after: RaftServer): readon
     stores: hasDeleted || is.log.length > was.log.length,
     votes: hasVoted && is.votedFor !== is.id,
     'learns of a commit': hasCommitted && is.leadership === null,
-    concedes:
-      was.candidacy !== null && !isPreCandidate(was) && (is.candidacy ?? is.leadership) === null,
+    concedes: was.candidacy !== null && (is.candidacy ?? is.leadership) === null,
   };
   return Object.entries(happened).flatMap(([name, holds]) => (holds ? (name as ChangeName) : []));
 }

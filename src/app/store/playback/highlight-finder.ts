@@ -2,6 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { lastEventAgedByHand } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { VoteRefusal } from '../../../core/history/outcomes/outcome-types.js';
+import { findServer } from '../../../core/simulation/world.js';
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { verdictsOf } from '../../../i18n/describe/verdicts.js';
 import { enVerdicts } from '../../../i18n/en/verdicts.js';
@@ -108,13 +109,12 @@ function highlightOfSpan(
   const latest = subject?.events.at(-1);
   if (subject === null || latest === undefined) return null;
   const { events, failure } = subject;
-  // A failed election is about its candidates, and not about the servers that answered last.
-  return highlightOfEvents(
-    latest,
-    events,
-    struckOutEntries,
-    failure ? candidatesOf(failure) : undefined,
+  if (failure === null) return highlightOfEvents(latest, events, struckOutEntries);
+  // A failed election is about its remaining candidates, and not about the servers that answered last.
+  const candidates = candidatesOf(failure).filter(
+    (id) => findServer(latest.after, id)?.node.candidacy?.term === failure.term,
   );
+  return highlightOfEvents(latest, events, struckOutEntries, candidates);
 }
 
 /**

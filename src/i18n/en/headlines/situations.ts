@@ -14,7 +14,7 @@ export const enSituationHeadlines = {
     'No leader can be elected: no server is connected to {needed} of the {nodes}.',
   'waits-for-links': 'New writes cannot succeed until a majority is connected again.',
 
-  'split-without': 'Split vote in term {term}: without {absent}, no candidate can get a majority.',
+  'split-without': 'Split vote in term {term}: without {absent}, nobody can get a majority.',
   split: 'Split vote in term {term}: no candidate can get a majority.',
   'votes-each': '{candidates} got {votes} each.',
   'vote-shares': '{shares}.',
