@@ -110,6 +110,6 @@ it('A band’s label never reports a real majority as missing', () => {
 
 it('A bug’s verdict does not show the values of a check that passed', () => {
   expect(valuesUnderBugs).toContain('other-term');
-  const passed = ['term-change', 'current-term', 'entry-matches', 'resets-timer'];
+  const passed = ['term-change', 'led-term', 'current-term', 'entry-matches', 'resets-timer'];
   expect(passed.filter((key) => valuesUnderBugs.has(key))).toEqual([]);
 });

@@ -292,6 +292,10 @@ const electionClaims = [
     (scene, { to }) => to === scene.is(scene.actor).currentTerm && to > ownTerm(scene),
   ),
   claim('term-change', (scene, { from }) => from === ownTerm(scene)),
+  claim(
+    'led-term',
+    (scene, { from }) => from === ownTerm(scene) && scene.was(scene.actor).leadership !== null,
+  ),
   claim('no-majority-heard', (scene, { node }) => {
     const { heardAt = {} } = scene.was(node).leadership?.beyond ?? {};
     const [shortest] = scene.after.settings.electionTimeout;

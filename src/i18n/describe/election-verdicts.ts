@@ -82,9 +82,9 @@ export const electionVerdicts = {
   'vote-refused': voteVerdict,
   'pre-vote-granted': voteVerdict,
   'pre-vote-refused': voteVerdict,
-  'term-adopted': ({ from, to }: FactOfKind<'term-adopted'>) => [
+  'term-adopted': ({ from, to, role }: FactOfKind<'term-adopted'>) => [
     phrase('sees-higher-term', { to }),
-    ...(from > 0 ? [phrase('term-change', { from })] : []),
+    ...(from > 0 ? [phrase(role === 'leader' ? 'led-term' : 'term-change', { from })] : []),
   ],
   'leader-recognised': (fact: FactOfKind<'leader-recognised'>) => [phrase('follows', fact)],
   'stepped-down': (fact: FactOfKind<'stepped-down'>) => [

@@ -92,6 +92,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'message-term': '{sender} 发来任期 {sent}，{node} 是任期 {own}',
   'asked-earlier': '请求发于任期 {requestTerm}，现为任期 {currentTerm}',
   'election-over': '它的选举已经结束',
+  'led-term': '它原来是任期 {from} 的领导者',
   'term-change': '它原来处于任期 {from}',
   'last-terms': '末尾任期：{candidate} 是 {sent}，{node} 是 {own}',
   lengths: '{candidate} 有 {sent} 个条目，{node} 有 {own} 个',

@@ -83,8 +83,8 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
     );
   }
   if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
-  if (described.kind === 'span' && !isAtStop && described.span.subject?.events.at(-1) === latest)
-    return messagesOfSpan(described.span, latest);
+  const step = described.kind === 'span' ? findSpanOfHighlight(state) : null;
+  if (step !== null) return messagesOfSpan(step, latest);
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
   const main = !isAtStop && described.kind === 'episode' ? first : latest;
@@ -105,6 +105,14 @@ function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean 
   const servers =
     about === undefined || 'event' in about ? [] : 'on' in about ? [about.on] : about.servers;
   return ({ from, to }) => servers.includes(to) || servers.every((id) => id === from);
+}
+
+/** Returns the span whose subject is highlighted. A stop has one only if its text is generated from its events. */
+export function findSpanOfHighlight(state: AppState): SpanSummary | null {
+  const { span, isAtStop } = state;
+  if (isAtStop && currentStop(state)?.explains !== 'event') return null;
+  const main = span?.subject?.events.at(-1);
+  return main !== undefined && main === visibleHighlight(state)?.latest ? span : null;
 }
 
 /** True at a generated stop that announces a split vote. Its tallies show that, and the last refusal does not. */

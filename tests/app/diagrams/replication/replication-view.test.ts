@@ -81,7 +81,9 @@ describe('The strip', () => {
 
   it('shows a selected message only until the run moves on', () => {
     const page = pageWithWrite();
-    const { id, to } = stripOf(page).exchange;
+    const stepped = pageWithWrite();
+    stepped.stepOver(1);
+    const { id, to } = stripOf(stepped).exchange;
     const other = page
       .playhead()
       .moment.world.exchanges.findLast((one) => one.from === 'S1' && one.to !== to)!;

@@ -397,7 +397,7 @@ describe('The conclusion of the sender', () => {
     ],
     [
       'a vote',
-      [timeOut('S1'), 'S2', 20],
+      [crash('S3'), crash('S4'), crash('S5'), timeOut('S1'), 'S2', 20],
       { nodes: 5 },
       { conclusion: 'has 2 of the 3 votes it needs' },
     ],

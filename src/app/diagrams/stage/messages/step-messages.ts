@@ -22,7 +22,7 @@ import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
-import { isAtStopAboutSplit } from '../../subject/message-subject.js';
+import { findSpanOfHighlight, isAtStopAboutSplit } from '../../subject/message-subject.js';
 import { findRoundMessages, type RoundMessages } from '../../subject/round-messages.js';
 import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
@@ -53,11 +53,10 @@ export function findWorldsAroundStep(
   state: AppState,
   { moment, time, slotProgress }: Playhead,
 ): WorldsAroundStep | null {
-  const { span, isAtStop } = state;
   const event = visibleHighlight(state)?.latest;
   if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
   if (isAtStopAboutSplit(state)) return null;
-  const round = !isAtStop && span?.subject?.events.at(-1) === event ? span : null;
+  const round = findSpanOfHighlight(state);
   const { after } = round?.events.at(-1) ?? event;
   const isAtEvent =
     after.events === moment.world.events && after.time === time && slotProgress === undefined;
