@@ -1,9 +1,14 @@
 import { Suspense, useId } from 'react';
 import { LogPanel } from '../diagrams/log/log-panel.js';
+import { logScaleToFill } from '../diagrams/log/log-scale.js';
+import { LogScaleContext } from '../diagrams/log/use-log-em.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
 import { StateMachineValuesView } from '../features/panels/values/lazy.js';
 import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
+import { useElementSize } from '../ui/use-element-size.js';
+import { useRootFontSizePx } from '../ui/use-root-font-size.js';
+import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { showsReplication } from '../store/modes/authored-picture.js';
 
 const VIEWS = ['logs', 'values'] as const;
@@ -14,6 +19,8 @@ export function LogView() {
   const { raftarium } = useApp();
   const id = useId();
   const view = useAppState((state) => state.logView);
+  const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
+  const Logs = isLesson ? EnlargedLogs : LogPanel;
   if (useAppState(showsReplication)) return null;
   return (
     <div className="log-view">
@@ -26,8 +33,23 @@ export function LogView() {
       />
       <LogSheetButton />
       <FollowsArrivals value>
-        <Suspense>{view === 'logs' ? <LogPanel /> : <StateMachineValuesView />}</Suspense>
+        <Suspense>{view === 'logs' ? <Logs /> : <StateMachineValuesView />}</Suspense>
       </FollowsArrivals>
+    </div>
+  );
+}
+
+/** A lesson's logs, which grow with their room. */
+function EnlargedLogs(): Markup {
+  const [room, { width, height }] = useElementSize<HTMLDivElement>();
+  const rem = useRootFontSizePx();
+  const servers = useAppState(({ moment }) => moment.world.servers.length);
+  const scale = logScaleToFill(width / rem, height / rem, servers);
+  return (
+    <div className="enlarged-logs" ref={room} style={{ '--scale': scale }}>
+      <LogScaleContext value={scale}>
+        <LogPanel />
+      </LogScaleContext>
     </div>
   );
 }

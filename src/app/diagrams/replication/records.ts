@@ -3,8 +3,13 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, findServer, type World } from '../../../core/simulation/world.js';
 import type { Highlight } from '../../../teaching/annotations/annotation-types.js';
-import { currentLessonStep, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import {
+  areElectionsScripted,
+  currentLessonStep,
+  partsHiddenByLesson,
+} from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
+import { marksOfAllTexts } from '../subject/authored-subject.js';
 
 export const RECORD_NAMES = ['nextIndex', 'matchIndex'] as const;
 
@@ -27,6 +32,26 @@ export function visibleRecordNames(state: AppState): readonly RecordName[] {
   if (partsHiddenByLesson(state).includes('next')) return [];
   const marks = currentLessonStep(state)?.picture?.marks;
   return RECORD_NAMES.filter((name) => marks?.includes(name) ?? true);
+}
+
+/**
+ * Returns whether the box beside the logs has anything to show. If a lesson leaves it empty, it is not drawn, but its
+ * room is reserved if another step of the run has records.
+ */
+export function recordsDisplayOf(
+  state: AppState,
+  sender: NodeId | null,
+): 'shown' | 'reserved' | 'none' {
+  const { moment, selection } = state;
+  const selected = selection?.kind === 'node' ? selection.id : null;
+  const owner = findRecordOwner(moment.world, selected, sender);
+  const isEmpty =
+    owner === null
+      ? areElectionsScripted(state)
+      : owner.node.leadership !== null && visibleRecordNames(state).length === 0;
+  if (!isEmpty) return 'shown';
+  const marks = marksOfAllTexts(state).flat();
+  return RECORD_NAMES.some((name) => marks.includes(name)) ? 'reserved' : 'none';
 }
 
 export interface RecordCell {

@@ -27,12 +27,12 @@ import { StageScreenReaderLists } from '../stage/screen-reader-lists.js';
 import { LatestClient } from './latest-client.js';
 import { MessageStrip } from './message-strip.js';
 import { RecordsHeading, useRecordDescriptions, type ShownRecords } from './record-cells.js';
-import { findRecordOwner, RECORD_NAMES, visibleRecordNames } from './records.js';
+import { findRecordOwner, RECORD_NAMES, recordsDisplayOf, visibleRecordNames } from './records.js';
 import { ServerRows } from './server-rows.js';
 import { stripRequestOf } from './strip-content.js';
 import { createStripMessageFinder } from './strip-message.js';
 import { TrailLane } from './trail-lane.js';
-import { layOutView, viewCssVariables } from './view-layout.js';
+import { GROWN_WIDTH_EM, layOutView, viewCssVariables } from './view-layout.js';
 import { useReplicationWords } from './words.js';
 import './replication-view.css';
 import './server-rows.css';
@@ -50,13 +50,23 @@ export function ReplicationView({ isPicture = false }: { readonly isPicture?: bo
   const [room, { width, height }] = useElementSize<HTMLDivElement>();
   const rem = useRootFontSizePx();
   const servers = useAppState(({ moment }) => moment.world.servers.length);
-  const layout = layOutView(width / rem, height / rem, servers, message !== null || !isStill);
+  const sender = message?.exchange.from ?? null;
+  const records = useAppState((state) => recordsDisplayOf(state, sender));
+  const isLesson = useAppState(({ runDescription }) => runDescription?.lesson !== undefined);
+  const layout = layOutView(
+    width / rem,
+    height / rem,
+    servers,
+    message !== null || !isStill,
+    GROWN_WIDTH_EM[records === 'none' ? 'withoutRecords' : isLesson ? 'lesson' : 'anyRun'],
+  );
   useFallbackToCluster(layout.form.name === 'logs-alone' && !isPicture);
   return (
     <section
       className="replication"
       aria-label={names.replication}
       data-form={layout.form.name}
+      data-records={records}
       data-narrow={layout.isNarrow || undefined}
       style={viewCssVariables(layout, servers)}
     >

@@ -3,6 +3,7 @@
  * room becomes margin, and then everything grows. The result does not depend on the run, so the rows never move.
  */
 import type { CSSProperties } from 'react';
+import { limitLogScale } from '../log/log-scale.js';
 
 /** The heights of the parts other than the rows, in em. A hidden part has none. */
 interface PartHeights {
@@ -81,8 +82,10 @@ const NARROW_FORMS: readonly Form[] = [
 
 /** Below this width in rem, the view uses its narrow forms. */
 const NARROW_REM = 51;
-/** The view grows only while it keeps a projector's width in em, and rows of this height. */
-const GROWTH = { max: 1.6, minWidthEm: 58, rowEm: 3.3 } as const;
+/** The view grows only while it keeps rows of this height in em. */
+const GROWN_ROW_EM = 3.3;
+/** It also keeps this width in em. Any run needs a projector's width, but a lesson's logs are short. */
+export const GROWN_WIDTH_EM = { anyRun: 58, lesson: 51, withoutRecords: 43 } as const;
 /** The strip has a margin at its top, at its bottom and below it. These take a third of the spare height, up to a limit. */
 const MARGINS = { count: 3, share: 1 / 3, maxRem: 0.75 } as const;
 /** Higher rows would only move the logs apart. */
@@ -120,6 +123,7 @@ export function layOutView(
   height: number,
   servers: number,
   hasStrip = true,
+  grownWidthEm: number = GROWN_WIDTH_EM.anyRun,
 ): ViewLayout {
   const isNarrow = width > 0 && width < NARROW_REM;
   const form =
@@ -130,11 +134,10 @@ export function layOutView(
     form.name === 'full' ? Math.max(0, height - heightOf(form, servers, TWO_LINE_ROW_EM)) : 0;
   const margin = Math.min(MARGINS.maxRem, (spare * MARGINS.share) / MARGINS.count);
   const room = Math.min(
-    width / GROWTH.minWidthEm,
-    (height - MARGINS.count * margin) / heightOf(form, servers, GROWTH.rowEm),
+    width / grownWidthEm,
+    (height - MARGINS.count * margin) / heightOf(form, servers, GROWN_ROW_EM),
   );
-  const scale = Math.max(1, Math.min(GROWTH.max, Math.floor(room * 20) / 20));
-  return { form, isNarrow, scale, margin };
+  return { form, isNarrow, scale: limitLogScale(room), margin };
 }
 
 export function viewCssVariables(
