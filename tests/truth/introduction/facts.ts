@@ -42,23 +42,29 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
     /user writes x = [23] to S|hears about (that|the other’s) write|without asking|copies disagree/,
   ],
   [
-    (s) => s.before('S1').is === 'leader 1' && logs(s) === '1,1,1' && s.heardDone(1),
-    /The leader is S1|have stored x = 1|has told the user/,
+    (s) =>
+      s.before('S1').is === 'leader 1' &&
+      s.before('S2').log === '0' &&
+      logs(s) === '0 1,0 1,0 1' &&
+      s.heardDone(1),
+    /is the leader|like x = 0|have stored x = 1|has told the user/,
   ],
   [
-    (s) => roles(s) === 'leader 1,follower 1,down 1' && logs(s) === '1 2,1 2,1' && s.heardDone(2),
+    (s) =>
+      roles(s) === 'leader 1,follower 1,down 1' && logs(s) === '0 1 2,0 1 2,0 1' && s.heardDone(2),
     /Next, S3 crashes|S1 and S2 have x = 2|works although/,
   ],
   [
-    (s) => roles(s) === 'leader 1,down 1,down 1' && logs(s) === '1 2 3,1 2,1' && !s.heardDone(3),
+    (s) =>
+      roles(s) === 'leader 1,down 1,down 1' && logs(s) === '0 1 2 3,0 1 2,0 1' && !s.heardDone(3),
     /S2 crashes as well|S1 is still waiting/,
   ],
   [
-    (s) => s.before('S2').log === '1 2' && logs(s) === '1 2 3,1 2 3,1' && s.heardDone(3),
+    (s) => s.before('S2').log === '0 1 2' && logs(s) === '0 1 2 3,0 1 2 3,0 1' && s.heardDone(3),
     /has kept the write|keeps sending it|majority again/,
   ],
   [
-    (s) => s.before('S3').log === '1' && s.all().every(({ value }) => value === '3'),
+    (s) => s.before('S3').log === '0 1' && s.all().every(({ value }) => value === '3'),
     /missed two writes|S3 has caught up|All three servers have x = 3/,
   ],
   [(s) => roles(s) === 'down 1,follower 1,follower 1', /No more heartbeats/],
@@ -107,15 +113,15 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      logs(s) === '1 2 3,1 2 3,1 2 3 8' &&
-      String(s.after('S3').terms) === '1,1,1,4' &&
-      s.after('S3').commit === 3,
-    /kept your three writes|S3 has added x = 8|does not know yet/,
+      logs(s) === '0 1 2 3,0 1 2 3,0 1 2 3 8' &&
+      String(s.after('S3').terms) === '1,1,1,1,4' &&
+      s.after('S3').commit === 4,
+    /kept all four writes|S3 has added x = 8|does not know yet/,
   ],
   [
     (s) =>
-      s.before('S1').log + s.before('S2').log === '1 2 31 2 3' &&
-      s.after('S3').commit === 4 &&
+      s.before('S1').log + s.before('S2').log === '0 1 2 30 1 2 3' &&
+      s.after('S3').commit === 5 &&
       s.heardDone(8) &&
       s.worlds
         .at(-1)!
@@ -145,10 +151,10 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   [
     (s) =>
       s.heardDone(99) &&
-      s.after('S1').commit === 5 &&
-      s.after('S3').commit === 4 &&
-      logs(s) === '1 2 3 8 99,1 2 3 8 99,1 2 3 8 20 30',
-    /S3 is alone|can’t reach a majority|committed at index 5|different entry there/,
+      s.after('S1').commit === 6 &&
+      s.after('S3').commit === 5 &&
+      logs(s) === '0 1 2 3 8 99,0 1 2 3 8 99,0 1 2 3 8 20 30',
+    /S3 is alone|can’t reach a majority|committed at index 6|different entry there/,
   ],
   [
     (s) =>
@@ -161,7 +167,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) =>
-      logs(s) === '1 2 3 8 99,1 2 3 8 99,1 2 3 8 20 30' &&
+      logs(s) === '0 1 2 3 8 99,0 1 2 3 8 99,0 1 2 3 8 20 30' &&
       roles(s) === 'down 5,follower 5,candidate 6',
     /has the longest log|lacks x = 99|would overwrite|must not win|asking for votes in term 6/,
   ],
@@ -178,7 +184,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.before('S3').is === 'candidate 6' &&
       replies(s, 'S3') === 'S2 true' &&
       s.after('S2').is === 'leader 7' &&
-      s.after('S2').log === '1 2 3 8 99',
+      s.after('S2').log === '0 1 2 3 8 99',
     /in term 7|t5 is later|That was in term 6|shorter log has won|S2 leads term 7/,
   ],
   [
@@ -191,10 +197,10 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   [
     (s) => {
       const [{ request, isAccepted }] = s.requestsTo('S3') as [ReturnType<Scene['requestsTo']>[0]];
-      const isCheck = request['prevLogIndex'] === 5 && request['prevLogTerm'] === 5;
-      return isCheck && !isAccepted && s.after('S3').terms[4] === 4;
+      const isCheck = request['prevLogIndex'] === 6 && request['prevLogTerm'] === 5;
+      return isCheck && !isAccepted && s.after('S3').terms[5] === 4;
     },
-    /Is your entry 5 from term 5|S3 rejects the message/,
+    /Is your entry 6 from term 5|S3 rejects the message/,
   ],
   [
     (s) => {
@@ -202,7 +208,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
         ({ to }) => to === 'S3',
       )!;
       return (
-        later.request['prevLogIndex'] === 4 &&
+        later.request['prevLogIndex'] === 5 &&
         later.request['prevLogTerm'] === 4 &&
         later.isAccepted
       );
@@ -218,7 +224,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
           .filter(({ answer }) => !('index' in answer))
           .map(({ node, command }) => node + command),
       ) === 'S3SET x = 20,S3SET x = 30',
-    /also sends its entry 5|It deletes its conflicting|Neither user heard|will tell both/,
+    /also sends its entry 6|It deletes its conflicting|Neither user heard|will tell both/,
     /has replaced both|now matches/,
   ],
   [
@@ -226,14 +232,14 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.before('S1').is === 'down 5' &&
       s.before('S1').log === s.after('S2').log &&
       s.after('S1').is === 'follower 7' &&
-      s.after('S1').commit === 5,
-    /Only S1 is still down|all five entries|needs no repair|told it about term 7/,
+      s.after('S1').commit === 6,
+    /Only S1 is still down|all six entries|needs no repair|told it about term 7/,
   ],
   [
     (s) =>
       s.run.filter(({ event }) => event.kind === 'command' && event.command.do === 'kill')
         .length === 5 &&
-      s.all().every(({ log, commit }) => commit === 6 && log === doneValuesIn(s.run).join(' ')),
+      s.all().every(({ log, commit }) => commit === 7 && log === doneValuesIn(s.run).join(' ')),
     /After five crashes/,
   ],
   [
@@ -265,8 +271,8 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       holdersOf(s.figure(), 4) === '12' &&
       votersFor(s.figure(), 3) === '345' &&
       [4, 5].every((id) => votersFor(s.figure(), id).length < 3) &&
-      s.figure()[0]![2] === 3,
-    /S1 leads term 3|Entry 3 is safe|Three of five have it|only on S1 and S2|Only S1 and S2 have it|a different one/,
+      s.figure()[0]![2] === 7,
+    /S1 leads term 7|Entry 3 is safe|Three of five have it|only on S1 and S2|Only S1 and S2 have it|a different one/,
   ],
   [
     (s) => holdersOf(s.figure(), 3).includes('2') && !holdersOf(s.figure(), 4).includes('2'),

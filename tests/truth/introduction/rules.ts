@@ -191,7 +191,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         return isAccepted && startsWith(was, leader, index) && startsWith(is, leader, end);
       }),
     /sends each follower its missing entries|overwrites entries that differ|includes a check|must (both )?match/,
-    /One match proves|both hold the same write|only after entry 3|keeps (what matches|the entries that match)/,
+    /One match proves|both hold the same write|only after entry 4|keeps (what matches|the entries that match)/,
     /Entries that match the leader’s stay|first conflicting entry|stops at the first match/,
   ],
 ];

@@ -69,6 +69,18 @@ it('The right answers are those that the checked facts support', () => {
   ]);
 });
 
+it('Where a question is about entries, their indexes differ from their terms', () => {
+  const asked = played.scenes.flatMap((scene) => {
+    const { ask, figure, shows, about } = scene.step;
+    if (figure) return /entr/.test(textInFirstLanguage(ask!)) ? scene.figure() : [];
+    const isAboutIndex = shows === 'log' || (about !== undefined && 'index' in about);
+    return isAboutIndex ? scene.all().map(({ terms }) => terms) : [];
+  });
+  expect(asked.length).toBeGreaterThan(20);
+  // The first entry of a cluster is from term 1.
+  expect(asked.filter((log) => log.some((term, i) => i > 0 && term === i + 1))).toEqual([]);
+});
+
 it('The lesson takes at most 30 minutes, and no step begins with more than 35 words', () => {
   expect(estimateLessonMinutes(played.lesson)).toBeLessThanOrEqual(30);
   const says = played.scenes.map(({ step }) => textInFirstLanguage(step.say ?? ''));

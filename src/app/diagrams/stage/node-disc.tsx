@@ -7,7 +7,7 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findLeaderUnreachableFromPage } from '../../../teaching/explain/situations/unseen-leader.js';
-import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { partsHiddenByLesson, showsCrown } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useIsRecorded, useSimulationStartMs } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
@@ -127,7 +127,7 @@ export function nodeClassNames(server: RaftServer, selected: boolean): string {
 export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) {
   const write = useLatestWrite(server);
   const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
-  const hasRole = useHasRole();
+  const hasCrown = useAppState(showsCrown);
   const role = roleOrStatusOf(server);
   const leads = useIsUnseenLeader(server) || role === 'leader';
   function details(): readonly string[] {
@@ -142,7 +142,7 @@ export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) 
       details={details()}
       hasLargeDetail={!hasTerm}
       isCandidate={role === 'candidate'}
-      crown={hasRole && leads ? (crown ?? <path d={CROWN_PATH} />) : null}
+      crown={hasCrown && leads ? (crown ?? <path d={CROWN_PATH} />) : null}
     />
   );
 }
