@@ -229,6 +229,7 @@ test('A learner picks two majorities, and is told what they share', async ({ app
   await expect(page.locator('.member-result')).toContainText(
     words.members.majorities.pickFirst(3, 5),
   );
+  await expect(page.getByRole('region', { name: words.lesson.exercise })).toBeFocused();
   for (const id of ['S1', 'S2', 'S4', 'S3', 'S5']) await server(page, id).click({ force: true });
   await expect(page.locator('.member-result')).toContainText(words.members.majorities.pickSecond);
   await expect(page.locator('.stage-note').first()).toBeVisible();

@@ -11,6 +11,7 @@ import {
 import { startRunWithNewSeed } from '../features/controls/setup/start-run-with-new-seed.js';
 import { zoomTimeWindow } from '../diagrams/timeline/time-window.js';
 import { handleEscapeKey } from './escape-key.js';
+import { isShortcutHidden } from './hidden-shortcuts.js';
 import { isAwaitingQuizAnswer } from '../store/modes/is-awaiting-quiz-answer.js';
 import { loadBlackScreen } from '../features/presenting/presenter/lazy.js';
 import { loadScenarios } from '../features/course/scenarios/lazy.js';
@@ -58,6 +59,7 @@ export function shortcutActionFor(
       raftarium.seekBy(key === 'ArrowRight' ? SHIFT_ARROW_STEP_MS : -SHIFT_ARROW_STEP_MS);
   const playback = playbackActionForKey(playerOf(raftarium), key, presenting);
   if (playback !== null) return playback;
+  if (isShortcutHidden(state, lowerKey, shiftKey)) return null;
   switch (lowerKey) {
     case 'b':
     case '.':

@@ -20,6 +20,7 @@ export const enLessonUi = {
   correction: 'Correct answer: ',
   fullStop: '.',
   /** This text is only read aloud. */
+  exercise: 'Exercise. Press Tab to choose servers.',
   pressTab: 'Press Tab to choose an answer.',
   pictureLater: 'The picture now shows a later moment than the question.',
   inherited: {

@@ -24,6 +24,7 @@ export const enMessageDescriptions = {
   failure: 'no reply',
   inWords: (from: string, to: string, word: string, term: string, ms: number) =>
     `${from} to ${to}: ${word}${term === '' ? '' : `, ${term}`}, arrives in ${formatMs(ms)} ms`,
+  labelled: (from: string, to: string, label: string) => `${from} to ${to}: ${label}`,
   inWordsLost: (from: string, to: string, word: string) => `${from} to ${to}: ${word}, lost`,
 };
 

@@ -154,6 +154,7 @@ export const en = {
       connected: (count: string) => `${count} connected:`,
       majority: 'a majority',
       noMajority: 'no majority',
+      of: (ids: readonly string[]) => `Side with ${ids.join(', ')}`,
       inWords: (ids: readonly string[], count: string, verdict: string) =>
         `Side with ${ids.join(', ')}. ${count} ${verdict}`,
     },
@@ -167,8 +168,10 @@ export const en = {
     groupInWords: (title: string, ids: readonly string[]) => `${title}: ${ids.join(', ')}`,
     groups: 'Groups of servers',
     frozen: 'frozen',
-    nodeLabel: (id: string, role: string, term: number | null, timer: string) =>
-      `${id}, ${role}${term === null ? '' : `, term ${term}`}${timer === '' ? '' : `, ${timer}`}`,
+    nodeLabel: (id: string, role: string, term: number | null, ...details: readonly string[]) =>
+      [id, role, term === null ? '' : `term ${term}`, ...details].filter(Boolean).join(', '),
+    withQuestionMark: (write: string) => `${write} with a question mark`,
+    inPicture: (facts: string) => `In the picture: ${facts}`,
     electionLeft: (ms: string) => `election in ${ms} ms`,
     heartbeatLeft: (ms: string) => `heartbeat in ${ms} ms`,
     leaseLeft: (ms: string) => `lease ends in ${ms} ms`,
@@ -305,7 +308,7 @@ export const en = {
     contentsUnknown: 'The file does not say what is in the logs.',
     cutOff: 'cut off',
     row: (id: string, role: string, entries: number, terms: readonly string[], isCutOff: boolean) =>
-      `${id}, ${role}${isCutOff ? ', cut off' : ''}: ${entries === 0 ? 'no entries' : `${entries} ${entries === 1 ? 'entry' : 'entries'}; ${terms.join(', ')}`}`,
+      `${id}${role && `, ${role}`}${isCutOff ? ', cut off' : ''}: ${entries === 0 ? 'no entries' : `${entries} ${entries === 1 ? 'entry' : 'entries'}; ${terms.join(', ')}`}`,
     termOfEntries: (from: number, to: number, term: number | null) =>
       `${from === to ? `entry ${from}` : `entries ${from} to ${to}`} from ${term === null ? 'an unknown term' : `term ${term}`}`,
     committedUpTo: (index: number) =>
@@ -314,6 +317,7 @@ export const en = {
     cellOf: (node: string, cell: string) => `${node}, ${cell}`,
     cell: (index: number, command: string, term: number, state: string) =>
       `index ${index}: ${command}, term ${term}, ${state}`,
+    looks: { committed: 'solid', stored: 'dashed' },
     states: {
       committed: 'known to be committed',
       stored: 'stored',

@@ -18,6 +18,7 @@ export const zhLessonUi: LessonWords = {
   verdicts: { right: '答对了。', wrong: '不对。' },
   correction: '正确答案：',
   fullStop: '。',
+  exercise: '练习。按 Tab 键选择服务器。',
   pressTab: '按 Tab 键选择答案。',
   pictureLater: '图中现在显示的是提问之后的时刻。',
   inherited: {

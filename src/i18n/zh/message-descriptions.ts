@@ -16,5 +16,6 @@ export const zhMessageDescriptions: MessageDescriptionWords = {
   failure: '没有应答',
   inWords: (from, to, word, term, ms) =>
     `${from} 到 ${to}：${word}${term === '' ? '' : `，${term}`}，${formatMs(ms)} 毫秒后到达`,
+  labelled: (from, to, label) => `${from} 到 ${to}：${label}`,
   inWordsLost: (from, to, word) => `${from} 到 ${to}：${word}，已丢失`,
 };

@@ -151,6 +151,7 @@ export const zh: Words = {
       connected: (count) => `${count}能通信：`,
       majority: '已过半数',
       noMajority: '未过半数',
+      of: (ids) => `${ids.join('、')} 所在的一侧`,
       inWords: (ids, count, verdict) => `${ids.join('、')} 所在的一侧。${count}${verdict}`,
     },
     majorityOf: (leader) => `${leader} 的多数派`,
@@ -163,8 +164,10 @@ export const zh: Words = {
     groupInWords: (title, ids) => `${title}：${ids.join('、')}`,
     groups: '服务器的分组',
     frozen: '已冻结',
-    nodeLabel: (id, role, term, timer) =>
-      `${id}，${role}${term === null ? '' : `，任期 ${term}`}${timer === '' ? '' : `，${timer}`}`,
+    nodeLabel: (id, role, term, ...details) =>
+      [id, role, term === null ? '' : `任期 ${term}`, ...details].filter(Boolean).join('，'),
+    withQuestionMark: (write) => `${write}，带问号`,
+    inPicture: (facts) => `图中：${facts}`,
     electionLeft: (ms) => `选举计时器剩余 ${ms} 毫秒`,
     heartbeatLeft: (ms) => `心跳计时器剩余 ${ms} 毫秒`,
     leaseLeft: (ms) => `租约剩余 ${ms} 毫秒`,
@@ -290,12 +293,13 @@ export const zh: Words = {
     contentsUnknown: '文件中没有日志内容。',
     cutOff: '被隔离',
     row: (id, role, entries, terms, isCutOff) =>
-      `${id}，${role}${isCutOff ? '，被隔离' : ''}：${entries === 0 ? '没有条目' : `${entries} 个条目；${terms.join('，')}`}`,
+      `${id}${role && `，${role}`}${isCutOff ? '，被隔离' : ''}：${entries === 0 ? '没有条目' : `${entries} 个条目；${terms.join('，')}`}`,
     termOfEntries: (from, to, term) =>
       `条目 ${from === to ? from : `${from} 到 ${to}`} ${term === null ? '的任期未知' : `来自任期 ${term}`}`,
     committedUpTo: (index) => (index === 0 ? '还不知道有条目已提交' : `已提交到索引 ${index}`),
     cellOf: (node, cell) => `${node}，${cell}`,
     cell: (index, command, term, state) => `索引 ${index}：${command}，任期 ${term}，${state}`,
+    looks: { committed: '实心', stored: '虚线' },
     states: {
       committed: '知道已提交',
       stored: '已存储',

@@ -19,8 +19,9 @@ import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
-import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
-import { describeMessageInFlight } from '../message-text/message-descriptions.js';
+import { formatMs } from '../../ui/formatting.js';
+import { describeMessage } from '../stage/messages/message-text.js';
+import { describeServer, discContentOf } from '../stage/server-description.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
@@ -86,15 +87,19 @@ export function describeUndoOrRedo(
 
 /** Describes what the user has just selected, or returns null if nothing new is selected. */
 export function describeSelectionChange(
-  { selection, tool, moment: { world } }: AppState,
+  now: AppState,
   before: AppState,
   words: ScreenReaderWords,
 ): string | null {
+  const { selection, tool } = now;
+  const { world } = now.moment;
   if (selection === before.selection) return null;
   switch (selection?.kind) {
     case 'node': {
       const server = findServer(world, selection.id);
-      return server === undefined ? null : nodeAriaLabel(server, words);
+      return server === undefined
+        ? null
+        : describeServer(server, discContentOf(server, now), words);
     }
     case 'link': {
       const { from, to } = selection;
@@ -110,7 +115,7 @@ export function describeSelectionChange(
       // Do not announce the message in Predict mode, because the question to the user already names the message.
       return isSame || predictionStateOf(tool) !== undefined
         ? null
-        : describeMessageInFlight(exchange, world.time, words);
+        : describeMessage(exchange, now, words);
     }
     default:
       return null;

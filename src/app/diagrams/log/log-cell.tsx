@@ -3,7 +3,8 @@ import { shortCommand } from '../../../i18n/short-command-formats.js';
 import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 import type { Entry } from '../../../core/raft/node.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
-import { useApp, useWords } from '../../ui/app-context.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { termColorClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -54,11 +55,13 @@ export function LogCell({ node, entry, index, state, room, columns, appearance }
   const { command } = shownEntryOf(entry, index, useInitialDisks());
   const text = appearance?.text ?? shortCommand(command);
   const { className, lines } = layOutCellInColumn(text, entry.term, index, room, columns);
+  const hidesCommit = useAppState((app) => partsHiddenByLesson(app).includes('commit'));
+  const states = hidesCommit ? { ...words.log.states, ...words.log.looks } : words.log.states;
   const label = words.log.cell(
     index,
     appearance?.description ?? command,
     entry.term,
-    words.log.states[state],
+    states[state],
   );
   const pressProps = buttonPressProps(() => {
     if (raftarium.store.getState().tool?.onEntryPress?.(node, index)) return;

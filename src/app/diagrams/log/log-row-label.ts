@@ -14,13 +14,22 @@ interface TermRange extends IndexRange {
 
 /** The accessible name of a server's row: its role, the number of its entries, and their terms. */
 export function logRowLabel(server: RaftServer, isCutOff: boolean, words: Words): string {
-  const { log } = server.node;
+  return logInWords(server.id, server.node.log, words, roleNameOf(server, words), isCutOff);
+}
+
+/** Describes a log by the number of its entries and their terms, after the name of its server. */
+export function logInWords(
+  name: string,
+  log: Log,
+  words: Words,
+  role = '',
+  isCutOff = false,
+): string {
   // A recorded run can contain entries whose term is unknown. That term is negative.
   const terms = newestTermRanges(log).map(({ from, to, term }) =>
     words.log.termOfEntries(from, to, term < 0 ? null : term),
   );
-  const role = roleNameOf(server, words);
-  return words.log.row(server.id, role, log.length - log.start, terms, isCutOff);
+  return words.log.row(name, role, log.length - log.start, terms, isCutOff);
 }
 
 function newestTermRanges(log: Log): readonly TermRange[] {

@@ -7,18 +7,18 @@ import {
   type RaftServer,
 } from '../../../core/server/raft-server.js';
 import { findLeaderUnreachableFromPage } from '../../../teaching/explain/situations/unseen-leader.js';
-import { partsHiddenByLesson, showsCrown } from '../../store/modes/lesson-view.js';
 import { useApp, useAppState, useIsRecorded, useSimulationStartMs } from '../../ui/app-context.js';
 import { arePropsEqualIgnoringTimers } from '../../store/util/equal-ignoring-timers.js';
 import { buttonPressProps } from '../../ui/button-press-props.js';
 import { CROWN_PATH } from '../../ui/icons.js';
-import { nodeAriaLabel, roleNameOf, termColorClass } from '../../ui/formatting.js';
+import { roleNameOf, termColorClass } from '../../ui/formatting.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
 import { PlayheadSvgSpan } from '../../ui/playhead-text.js';
 import { SMALL_TEXT_EM } from '../../ui/text-width.js';
+import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { DiscDrawing } from './disc-drawing.js';
 import type { Box, LabelBox, StageGeometry, NodePlacement } from './geometry.js';
-import { latestWriteLabel } from './latest-write.js';
+import { describeServer, discContentOf, type DiscContent } from './server-description.js';
 import {
   svgTextFitAttributes,
   layOutCaption,
@@ -69,11 +69,7 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
   } = props;
   const { raftarium } = useApp();
   const roleName = useIsUnseenLeader(server) ? words.roles.leader : props.roleName;
-  const hasRole = useHasRole();
-  const write = useLatestWrite(server);
-  const label = hasRole
-    ? nodeAriaLabel(server, words, ariaDetails, roleName)
-    : [server.id, server.status === 'down' && words.roles.down, write].filter(Boolean).join(', ');
+  const label = describeServer(server, useDiscContent(server), words, ariaDetails, roleName);
   return (
     <g
       className={`${nodeClassNames(server, selected)} ${className}`}
@@ -103,13 +99,8 @@ export const SelectableNode = memo(function SelectableNode(props: Props) {
   );
 }, arePropsEqualIgnoringTimers);
 
-const useHasRole = (): boolean =>
-  useAppState((state) => !partsHiddenByLesson(state).includes('elections'));
-
-const useLatestWrite = ({ node }: RaftServer): string =>
-  useAppState((state) =>
-    partsHiddenByLesson(state).includes('log') ? latestWriteLabel(node, state.moment) : '',
-  );
+const useDiscContent = (server: RaftServer): DiscContent =>
+  useDeepEqualSlice((state) => discContentOf(server, state));
 
 const useIsUnseenLeader = (server: RaftServer): boolean =>
   useAppState(
@@ -125,9 +116,7 @@ export function nodeClassNames(server: RaftServer, selected: boolean): string {
 
 /** Draws a server's disc. Its shape shows the role, and its colour shows the term. */
 export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) {
-  const write = useLatestWrite(server);
-  const hasTerm = useAppState((state) => !partsHiddenByLesson(state).includes('terms'));
-  const hasCrown = useAppState(showsCrown);
+  const { hasCrown, hasTerm, write } = useDiscContent(server);
   const role = roleOrStatusOf(server);
   const leads = useIsUnseenLeader(server) || role === 'leader';
   function details(): readonly string[] {

@@ -4,13 +4,15 @@ import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { leaderQuorumContact } from '../../../teaching/explain/members/leader-quorum-contact.js';
 import { useApp, useWords, useScreenReaderState } from '../../ui/app-context.js';
-import { formatMs, nodeAriaLabel } from '../../ui/formatting.js';
+import { formatMs } from '../../ui/formatting.js';
 import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
-import { areElectionsScripted } from '../../store/modes/lesson-view.js';
+import { areElectionsScripted, partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
+import { subjectOf } from '../subject/subject.js';
+import { describeServer, discContentOf } from './server-description.js';
 import type { ServerGroup } from './server-groups.js';
 import { formatTallyLine } from './labels/tally-variants.js';
-import { visibleClients } from './clients/use-visible-clients.js';
+import { drawnClients, visibleClients } from './clients/use-visible-clients.js';
 import { clientLetter, describeClientStatus, clientResultValue } from './clients/client-labels.js';
 import { MessageList } from './messages/message-list.js';
 import { isConnectionError } from './messages/messages-in-flight.js';
@@ -24,12 +26,14 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
   const { world } = appState.moment;
   // A run can be paused between two events.
   const { time } = useApp().raftarium.playhead();
-  const clients = visibleClients(appState);
-  const tallies = visibleTallies(
-    world,
-    visibleHighlight(appState),
-    appState.viewpoint === null ? appState.moment : null,
-  );
+  const hidden = partsHiddenByLesson(appState);
+  const clients = hidden.includes('details')
+    ? drawnClients(appState, subjectOf(appState))
+    : visibleClients(appState);
+  const moment = appState.viewpoint === null ? appState.moment : null;
+  const tallies = hidden.includes('elections')
+    ? []
+    : visibleTallies(world, visibleHighlight(appState), moment);
   const flying = world.exchanges.filter((one) => isInFlight(one) && !isConnectionError(one));
   return (
     <div className="in-words">
@@ -37,8 +41,9 @@ export function StageScreenReaderLists({ groups }: { readonly groups: readonly S
       <ul>
         {world.servers.map((server) => (
           <li key={server.id}>
-            {nodeAriaLabel(
+            {describeServer(
               server,
+              discContentOf(server, appState),
               words,
               describeCountdown(server, world, words, areElectionsScripted(appState), time),
             )}

@@ -7,6 +7,7 @@ import { buildViolationProof } from '../../../teaching/explain/violations/violat
 import { findNetworkSides } from '../../../teaching/annotations/network-sides.js';
 import { plannedPartitionGroupsOf, type AppState } from '../../store/state/app-state.js';
 import { hasOpenLessonQuestion } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
@@ -39,6 +40,7 @@ export function useServerGroups(
 function useTintedGroups(world: World, voterSets: readonly ServerGroup[]): readonly ServerGroup[] {
   const words = useWords();
   const hidesNotes = useAppState(hidesSideNotes);
+  const hidesElections = useAppState((state) => partsHiddenByLesson(state).includes('elections'));
   const planned = useAppState(({ tool }) => plannedPartitionGroupsOf(tool));
   const isCountDoubtful = useAppState(({ moment }) => mayMiscountVotes(moment.deviations.lines));
   const proof = useDeepEqualSlice(({ moment }) => {
@@ -57,9 +59,13 @@ function useTintedGroups(world: World, voterSets: readonly ServerGroup[]): reado
     }));
   }
   if (voterSets.length > 0) return voterSets;
-  if (proof?.kind === 'majorities') return voterGroupsOfRivalLeaders(proof, isCountDoubtful, words);
-  const groups = serverGroupsOfPartition(findNetworkSides(world), words);
-  return hidesNotes ? groups.map((group) => ({ ...group, forms: [] })) : groups;
+  const hasRivals = proof?.kind === 'majorities';
+  const groups = hasRivals
+    ? voterGroupsOfRivalLeaders(proof, isCountDoubtful, words)
+    : serverGroupsOfPartition(findNetworkSides(world), words);
+  return hidesElections || (hidesNotes && !hasRivals)
+    ? groups.map((group) => ({ ...group, forms: [], description: words.stage.side.of(group.ids) }))
+    : groups;
 }
 
 /**

@@ -119,7 +119,7 @@ export function useStageLabels(
 }
 
 /** Returns the competing timers, unless a lesson or a server's view hides the election timers. */
-function shownCompetingTimers(state: AppState): readonly NodeId[] {
+export function shownCompetingTimers(state: AppState): readonly NodeId[] {
   const areHidden =
     state.viewpoint !== null ||
     areElectionsScripted(state) ||

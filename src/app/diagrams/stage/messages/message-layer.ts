@@ -1,7 +1,5 @@
 import { select } from 'd3';
 import { shallow } from 'zustand/vanilla/shallow';
-import { consistencyCheckPhrase } from '../../../../i18n/describe/message-labels.js';
-import { formatPhrase } from '../../../../i18n/phrases.js';
 import type { Moment } from '../../../../core/history/moment.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
@@ -12,7 +10,6 @@ import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
 import { drawnScaleOf, isSameMessage, type StageMessage } from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
-import type { LabelVocabulary } from './label-vocabulary.js';
 import { MAX_CANDIDATES, rankMessagesToLabel } from './message-label-choice.js';
 import { drawLabel, drawStillLabel, type DrawnLabel } from './message-label-drawing.js';
 import {
@@ -29,15 +26,11 @@ import {
   queuedMessageLaneFraction,
   type PlacedStageMessage,
 } from './message-placement.js';
+import { drawnLabelOf, type MessageWording } from './message-text.js';
 import { isQueued } from './queued-messages.js';
 import { drawCauseHighlight } from './cause-highlight.js';
 import { placeStillLabels, type MessageText } from './still-label-placement.js';
-import {
-  findStepTriggerMessage,
-  formatCauseLabel,
-  formatMessageLabel,
-  listStepArrivals,
-} from './step-messages.js';
+import { findStepTriggerMessage, formatCauseLabel, listStepArrivals } from './step-messages.js';
 
 interface DrawnMessage {
   readonly flight: StageMessage;
@@ -47,16 +40,15 @@ interface DrawnMessage {
 }
 
 /** Everything besides the playhead that the picture depends on. */
-export interface MessageLayerState extends Required<MessageFilter> {
+export interface MessageLayerState extends Required<MessageFilter>, MessageWording {
   /** True while causes are numbered on the servers' rings. */
   readonly showsCauses?: boolean;
   /** Boxes that messages and their label keep clear of. */
   readonly texts: readonly Box[];
   /** False if messages move too fast for anyone to read a label. */
   readonly labelsMovingMessages: boolean;
-  /** The ID of the exchange whose request a lesson quotes, or null. */
-  readonly quoted: number | null;
-  readonly vocabulary: LabelVocabulary;
+  /** True if a message's accessible name is its label, and not its HTTP form. */
+  readonly namesByLabel: boolean;
 }
 
 export interface MessageLayerOptions {
@@ -114,6 +106,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     const tabIndex = minFlightMs === 0 ? '0' : '-1';
     for (const { element, trail, flight } of drawn) {
       for (const group of [element, trail]) select(group).attr('data-part', flight.part);
+      select(element).attr('aria-label', accessibleNameOf(flight, world, view, words));
       const isSelected = flight.exchange.id === selected;
       element.classList.toggle('selected', isSelected);
       if (isSelected || isHighlighted(flight)) bringToFront(element);
@@ -125,19 +118,13 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
   function labelTextsOf(
     messages: readonly StageMessage[],
     world: World,
-    { ofSubject, quoted, vocabulary }: MessageLayerState,
+    view: MessageLayerState,
   ): readonly MessageText[] {
     const known = messages.filter(({ from }) => !isUnknown(from.id));
-    return rankMessagesToLabel(known, world, ofSubject).map((message) => {
-      const { exchange } = message;
-      const text =
-        exchange.id === quoted &&
-        exchange.phase === 'request' &&
-        exchange.path === '/append_entries'
-          ? formatPhrase(words.messageLabels, consistencyCheckPhrase(exchange))
-          : formatMessageLabel(exchange, world, words, vocabulary);
-      return { message, text };
-    });
+    return rankMessagesToLabel(known, world, view.ofSubject).map((message) => ({
+      message,
+      text: drawnLabelOf(message.exchange, world, view, words),
+    }));
   }
 
   /** In a stopped picture, highlights the messages that caused the step, or their answers. It labels the main one, and one more of the subject. */
@@ -270,15 +257,27 @@ function looksSame(old: StageMessage, now: StageMessage): boolean {
   );
 }
 
+function accessibleNameOf(
+  { exchange, count, from, to }: StageMessage,
+  world: World,
+  view: MessageLayerState,
+  words: Words,
+): string {
+  const { http, meaning } = messageLabelOf(exchange, words);
+  const text = view.namesByLabel
+    ? drawnLabelOf(exchange, world, view, words)
+    : `${http}, ${meaning}`;
+  return `${from.id} → ${to.id}: ${text}${count > 1 ? ` ×${count}` : ''}`;
+}
+
 function drawMessage(
   root: SVGGElement,
   trails: SVGGElement,
   flight: StageMessage,
   options: MessageLayerOptions,
 ): DrawnMessage {
-  const { geometry, words, isUnknown, onPress } = options;
-  const { exchange, count } = flight;
-  const { http, meaning } = messageLabelOf(exchange, words);
+  const { geometry, isUnknown, onPress } = options;
+  const { exchange } = flight;
   const appendGroup = (parent: SVGGElement) =>
     select(parent)
       .append('g')
@@ -288,10 +287,6 @@ function drawMessage(
   const group = appendGroup(root)
     .attr('role', 'button')
     .attr('tabindex', -1)
-    .attr(
-      'aria-label',
-      `${flight.from.id} → ${flight.to.id}: ${http}, ${meaning}${count > 1 ? ` ×${count}` : ''}`,
-    )
     .on('click', () => onPress(exchange))
     .on('contextmenu', (event: MouseEvent) => {
       event.preventDefault();

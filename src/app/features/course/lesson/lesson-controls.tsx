@@ -54,7 +54,8 @@ export function LessonControls({
   const { progress, lesson } = current;
   return (
     <div className="lesson-controls step-controls">
-      <div key="forward" className="forward-buttons">
+      {/* An exercise gets a new button, so that the focus does not stay on the way past it. */}
+      <div key={current.step.bet === true ? progress.step : 'forward'} className="forward-buttons">
         <ForwardButton current={current} runDescription={runDescription} />
       </div>
       <div className={lesson.test ? 'quiet-buttons' : 'quiet-buttons with-motion'}>

@@ -6,6 +6,8 @@ import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import { ClientSessionTable } from './client-table.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
+import { QuestionFacts } from './question-facts.js';
+import { pictureOfStep, showsRun } from './step-picture.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import {
   SubmitResultForm,
@@ -70,12 +72,19 @@ export function LessonStepContent({
             <QuestionLogsFigure rows={step.figure} />
           </div>
         )}
+        {phase === 'awaiting-answer' && showsRun(pictureOfStep(current)) && <QuestionFacts />}
         <LessonQuestion
           current={current}
           hidesFeedback={isInDoubt}
           runDescription={runDescription}
         />
-        <Suspense>{step.bet === true && <InlineQuorumQuiz />}</Suspense>
+        {step.bet === true && (
+          <section aria-label={words.exercise} tabIndex={-1} data-open-question>
+            <Suspense>
+              <InlineQuorumQuiz />
+            </Suspense>
+          </section>
+        )}
         {step.do !== undefined && (phase === 'running' || phase === 'complete') && (
           <small className="in-words">{withNonBreakingPhrases(words.did(localize(step.do)))}</small>
         )}
