@@ -20,10 +20,12 @@ test('A screen reader hears each lesson step, its answers and the feedback, each
   await next.press('Enter');
   const question = await card.locator('.question').innerText();
   await expect(liveRegion).toContainText(question);
-  for (const answer of await card.locator('.answers button span').allInnerTexts())
+  for (const answer of await card.locator('.answers button span').allInnerTexts()) {
     await expect(liveRegion).toContainText(answer);
+    await expect(liveRegion).not.toContainText(`: ${answer}`);
+  }
+  await expect(liveRegion).toContainText(words.page.stage.inPicture('S1, Leader, term 1'));
   await expect(liveRegion).toContainText(words.lesson.pressTab);
-  await expect(liveRegion).not.toContainText(' 1: ');
   await page.keyboard.press('Tab');
   await expect(card.locator('.answers button').first()).toBeFocused();
   await page.keyboard.press('1');
