@@ -191,7 +191,8 @@ export const enFileProblems = {
     'stop-explanation': '"event" or "result"',
     'entry-detail': '"terms" or "commands"',
     'picture-view': '"cluster", "replication", "space-time" or "text"',
-    'picture-mark': '"nextIndex", "matchIndex", "commitIndex", "votes" or "countdowns"',
+    'picture-mark':
+      '"nextIndex", "matchIndex", "commitIndex", "votes", "countdowns", "check" or "majorities"',
     'page-part': 'a part of the page, such as "log",',
     'class-item': 'exactly one of "run", "logs", "lesson", "scenario" and "comparison"',
     lesson: 'the name of a lesson, such as "leader",',

@@ -165,6 +165,11 @@ export const en = {
     linkQuality: (texts: readonly string[]) => texts.join(', '),
     linkLoss: (percent: number) => `${percent}% loss`,
     countedTwice: 'Counted twice',
+    overlap: {
+      stored: (command: string) => `Stored ${command}`,
+      voted: (leader: string) => `Voted for ${leader}`,
+      both: 'in both',
+    },
     groupInWords: (title: string, ids: readonly string[]) => `${title}: ${ids.join(', ')}`,
     groups: 'Groups of servers',
     frozen: 'frozen',
@@ -304,6 +309,11 @@ export const en = {
     markOf: (mark: string, id: string) => `${mark} for ${id}`,
     empty: 'No entries yet.',
     noEntry: 'none',
+    check: {
+      question: (index: number, term: number) => `entry ${index}, from term ${term}?`,
+      match: 'match',
+      no: 'no',
+    },
     deleted: 'deleted',
     contentsUnknown: 'The file does not say what is in the logs.',
     cutOff: 'cut off',

@@ -162,7 +162,8 @@ export const zhFileProblems: FileProblemWords = {
     'stop-explanation': ' "event" 或 "result"',
     'entry-detail': ' "terms" 或 "commands"',
     'picture-view': '"cluster"、"replication"、"space-time" 或 "text"',
-    'picture-mark': ' "nextIndex"、"matchIndex"、"commitIndex"、"votes" 或 "countdowns"',
+    'picture-mark':
+      ' "nextIndex"、"matchIndex"、"commitIndex"、"votes"、"countdowns"、"check" 或 "majorities"',
     'page-part': '页面某一部分的名称，例如 "log"',
     'class-item': '"run"、"logs"、"lesson"、"scenario" 和 "comparison" 中的恰好一个',
     lesson: '课程的名称，例如 "leader"',

@@ -161,6 +161,11 @@ export const zh: Words = {
     linkQuality: (texts) => texts.join('，'),
     linkLoss: (percent) => `丢包 ${percent}%`,
     countedTwice: '被计了两次',
+    overlap: {
+      stored: (command) => `存有 ${command}`,
+      voted: (leader) => `投给了 ${leader}`,
+      both: '两边都在',
+    },
     groupInWords: (title, ids) => `${title}：${ids.join('、')}`,
     groups: '服务器的分组',
     frozen: '已冻结',
@@ -289,6 +294,11 @@ export const zh: Words = {
     markOf: (mark, id) => `${id} 的${mark}`,
     empty: '还没有条目。',
     noEntry: '无',
+    check: {
+      question: (index, term) => `条目 ${index} 来自任期 ${term} 吗？`,
+      match: '相同',
+      no: '不是',
+    },
     deleted: '已删除',
     contentsUnknown: '文件中没有日志内容。',
     cutOff: '被隔离',

@@ -99,6 +99,14 @@ const DESCRIPTION_VERSIONS: readonly {
         .flatMap(({ steps }) => steps)
         .some(({ chapter, nextLabel, scored }) => (chapter ?? nextLabel ?? scored) !== undefined),
   },
+  {
+    // The marks for a leader's check, and for two majorities
+    version: 15,
+    isNeededBy: (description) =>
+      picturesOf(description).some(({ marks = [] }) =>
+        marks.some((mark) => mark === 'check' || mark === 'majorities'),
+      ),
+  },
 ];
 
 const picturesOf = ({ lesson, stops = [], end, picture }: Description): readonly PictureNeeds[] =>

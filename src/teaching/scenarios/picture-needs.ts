@@ -3,7 +3,15 @@ import type { NodeId } from '../../core/raft/node.js';
 export const DIAGRAMS = ['cluster', 'logs'] as const;
 export const STOP_VIEWS = ['cluster', 'replication', 'space-time', 'text'] as const;
 export const ENTRY_DETAILS = ['terms', 'commands'] as const;
-export const MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'votes', 'countdowns'] as const;
+export const MARKS = [
+  'nextIndex',
+  'matchIndex',
+  'commitIndex',
+  'votes',
+  'countdowns',
+  'check',
+  'majorities',
+] as const;
 
 export type DiagramName = (typeof DIAGRAMS)[number];
 

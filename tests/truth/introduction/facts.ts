@@ -10,6 +10,9 @@ const isCutOff = ({ worlds }: Scene, id: string): boolean =>
 const replies = (scene: Scene, id: string): string =>
   String(scene.requestsTo(id).map(({ from, isAccepted }) => `${from} ${isAccepted}`));
 
+const failedWrites = ({ worlds }: Scene): string =>
+  String(answersIn(worlds).flatMap(({ command, answer }) => ('index' in answer ? [] : command)));
+
 /** The servers that would vote for the one at a position of a figure, as in "1345". */
 const votersFor = (figure: readonly number[][], candidate: number): string =>
   figure.flatMap((log, i) => (isOlder(figure[candidate - 1]!, log) ? [] : i + 1)).join('');
@@ -191,8 +194,10 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
     (s) =>
       ['S1', 'S2'].every(
         (id) => s.after(id).log.endsWith('99') && isOlder(s.after('S3').terms, s.after(id).terms),
-      ) && majoritiesOf(3).every((group) => group & 0b011),
-    /namely S1 and S2|itself and S2|S1 has x = 99 as well|includes S1 or S2/,
+      ) &&
+      String(s.all().map(({ vote }) => vote)) === 'S1,S2,S2' &&
+      majoritiesOf(3).every((group) => group & 0b011),
+    /stored it: S1 and S2|from itself and S3|S1 has x = 99 as well|includes S1 or S2/,
   ],
   [
     (s) => {
@@ -224,9 +229,19 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
           .filter(({ answer }) => !('index' in answer))
           .map(({ node, command }) => node + command),
       ) === 'S3SET x = 20,S3SET x = 30',
-    /also sends its entry 6|It deletes its conflicting|Neither user heard|will tell both/,
+    /also sends its entry 6|It deletes its conflicting|Neither user heard/,
     /has replaced both|now matches/,
   ],
+  [(s) => failedWrites(s) === 'SET x = 20', /user of x = 20 hears/],
+  [
+    (s) =>
+      !failedWrites(s).includes('30') &&
+      s.run
+        .find((world) => viewOf(world, 'S3').commit === 7)!
+        .event.facts.some((fact) => 'command' in fact && fact.command === 'SET x = 30'),
+    /user of x = 30 must wait/,
+  ],
+  [(s) => failedWrites(s) === 'SET x = 30', /user of x = 30 now hears/],
   [
     (s) =>
       s.before('S1').is === 'down 5' &&

@@ -12,7 +12,7 @@ import { playIntroduction, type Scene } from './story.js';
 /** Instructions, notes on the drawing, and statements about things that no run of the lesson shows. */
 const WITHOUT_CLAIM = [
   /^(So )?[Ll]et’s |^Try to |^Send one|^You want to|sound as dangerous|^Here are new logs|may time out first/,
-  /Yellow marks|colour changes|shaded band|These logs show only|make up your score/,
+  /Yellow marks|colour changes|shaded band|column “commit”|These logs show only|make up your score/,
   /Kubernetes|would need an election|could get two leaders/,
 ];
 

@@ -24,6 +24,18 @@ export interface ServerGroup {
   readonly description: string;
 }
 
+/** Returns a group whose band has only a name beside it. */
+export const namedServerGroup = (
+  name: string,
+  ids: readonly NodeId[],
+  tone: ServerGroup['tone'],
+): ServerGroup => ({
+  ids,
+  tone,
+  forms: [measureNoteLayout([strongLine(name)])],
+  description: `${name}: ${ids.join(', ')}`,
+});
+
 export function serverGroupsOfPartition(
   sides: readonly NetworkSide[],
   { stage }: Words,

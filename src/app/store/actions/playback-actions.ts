@@ -111,6 +111,7 @@ export function createPlaybackActions(
     const isSafe = controller.recordMoment(moment, before);
     const isExplained = stop?.title !== undefined && stops.endsAtStop;
     if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
+    if (get().tool?.endsWith?.(moment)) return { moment };
     if (question === 'after') return { moment, interruptedBy: 'question' };
     const reason = stops.isPlayedByProgram ? null : findPauseForPeople(moment, attempt);
     if (reason !== null) return { moment, interruptedBy: reason };
@@ -161,6 +162,7 @@ export function createPlaybackActions(
         moments,
         (before) => playEvent(before, stop, questionAt, isOutOfTime),
         (before) => isLastMomentBefore(stop, before) || questionAt(before) === 'before',
+        get().tool?.endsWith,
       );
       controller.playhead = playhead;
       const { moment, time, highlightProgress } = playhead;

@@ -6,7 +6,7 @@ import {
   type DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
 import { lessonGoalOf, type AppState } from '../state/app-state.js';
-import { partsHiddenByLesson } from '../modes/lesson-view.js';
+import { currentLessonStep, partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
@@ -41,14 +41,15 @@ export const pausesToExplainEditedRule = (
 
 /**
  * Returns the real duration in ms of a highlight animation that takes `fullMs` at the default speed. It is halved if a
- * lesson hides the logs, as there is less to draw.
+ * lesson hides the logs, as there is less to draw. It is doubled in a step that follows a leader's check.
  */
 export function animationPauseMs(state: AppState, event: AnnotatedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
   if (fullMs > 0 && pausesToExplainEditedRule(state, event))
     return DEVIATION_MS * animationTimeScaleAt(state.speed);
   const hidesLogs = partsHiddenByLesson(state).includes('log');
-  return (hidesLogs ? fullMs / 2 : fullMs) * animationTimeScaleAt(state.speed);
+  const followsCheck = currentLessonStep(state)?.picture?.marks?.includes('check');
+  return fullMs * (hidesLogs ? 0.5 : followsCheck ? 2 : 1) * animationTimeScaleAt(state.speed);
 }
 
 /**

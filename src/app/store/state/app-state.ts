@@ -144,6 +144,8 @@ interface ToolHandlers {
    * Decides whether playback pauses for a question about the next event. `moment` is the state just before that event.
    */
   readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
+  /** Returns whether playback animates a moment's event before it makes the pause that `stopAt` asks for. */
+  readonly endsWith?: (moment: Moment) => boolean;
   /** Returns what to highlight at a moment, instead of that moment's event. */
   readonly highlightTargetAt?: (moment: Moment) => HighlightTarget | undefined;
   /** The action of a number key; null for the default action. */

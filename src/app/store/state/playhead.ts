@@ -102,7 +102,8 @@ export interface PlayedEvent {
 
 /**
  * Moves the playhead by some real time. `playEvent` is called for every event that becomes due. `stopsAfter` says that
- * `playEvent` will not play the next event, so that its message does not start to travel either.
+ * `playEvent` will not play the next event, so that its message does not start to travel either. `endsWith`
+ * says that playback pauses as soon as an event has been animated.
  */
 export function advancePlayhead(
   from: Playhead,
@@ -111,6 +112,7 @@ export function advancePlayhead(
   moments: MomentSource,
   playEvent = (moment: Moment): PlayedEvent => ({ moment: moments.next(moment) }),
   stopsAfter: (moment: Moment) => boolean = () => false,
+  endsWith: (moment: Moment) => boolean = () => false,
 ): Playhead & PlayedEvent {
   const { speed, highlightMs, outcomeMs, axis } = speeds;
   let { moment, time, highlightProgress, slotProgress = 0 } = from;
@@ -123,6 +125,7 @@ export function advancePlayhead(
       const leftMs = (1 - highlightProgress) * durationMs;
       if (remainingMs < leftMs)
         return { moment, time, highlightProgress: highlightProgress + remainingMs / durationMs };
+      if (endsWith(moment)) return { moment, time, interruptedBy: 'question' };
       remainingMs -= leftMs + (outcomeMs?.(moment) ?? 0);
       if (remainingMs < 0) return { moment, time, readingMs: -remainingMs };
       highlightProgress = undefined;

@@ -59,14 +59,27 @@ export function drawnClients(
   return [...latestRequestsAt(moment, missing), ...usual];
 }
 
-/** A server's clients: first the newest, then those that wait, and then those that have their replies. */
+const wasOverwritten = ({ end }: TrackedClientRequest, since: number): boolean =>
+  typeof end?.answer === 'object' &&
+  'error' in end.answer &&
+  end.answer.error === 'overwritten' &&
+  end.at > since;
+
+/**
+ * A server's clients: first the newest, or one that has heard since then that its write is lost. Those that wait follow,
+ * and then those that have their replies.
+ */
 export function clientQueueAt(
   all: readonly TrackedClientRequest[],
   id: NodeId,
 ): readonly TrackedClientRequest[] {
-  const [newest, ...others] = all.filter(({ node }) => node === id).toReversed();
+  const clients = all.filter(({ node }) => node === id).toReversed();
+  const [newest] = clients;
+  if (newest === undefined) return [];
+  const first = clients.find((client) => wasOverwritten(client, newest.askedAt)) ?? newest;
+  const others = clients.filter((client) => client !== first);
   return [
-    ...(newest === undefined ? [] : [newest]),
+    first,
     ...others.filter(({ end }) => end === null),
     ...others.filter(({ end }) => end !== null),
   ];

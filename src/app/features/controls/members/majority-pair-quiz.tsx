@@ -1,8 +1,7 @@
 import { tallyVoterSet } from '../../../../core/raft/quorum.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import { ClusterDiagram } from '../../../diagrams/stage/cluster-diagram.js';
-import { measureNoteLayout, strongLine } from '../../../diagrams/stage/labels/note-forms.js';
-import type { ServerGroup } from '../../../diagrams/stage/server-groups.js';
+import { namedServerGroup } from '../../../diagrams/stage/server-groups.js';
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useMembershipChangeWords } from './hooks.js';
@@ -60,12 +59,9 @@ export function MajorityPairStage({ pair }: Props): Markup {
   const { raftarium } = useApp();
   const groups = (['first', 'second'] as const)
     .filter((group) => pair[group].length > 0)
-    .map((group): ServerGroup => ({
-      ids: pair[group],
-      tone: group === 'first' ? 'cool' : 'warm',
-      forms: [measureNoteLayout([strongLine(words[group])])],
-      description: `${words[group]}: ${pair[group].join(', ')}`,
-    }));
+    .map((group) =>
+      namedServerGroup(words[group], pair[group], group === 'first' ? 'cool' : 'warm'),
+    );
   return (
     <ClusterDiagram
       voterSets={groups}

@@ -72,7 +72,9 @@ export function activeLessonStep(state: AppState): ActiveLessonStep | null {
   if (located === null) return null;
   const phase = lessonStepPhase(located, progress, state);
   const isOutcomeShown =
-    phase === 'complete' || (phase === 'running' && events >= answerEventOf(lesson, located));
+    phase === 'complete' ||
+    (phase === 'running' &&
+      answerEventOf(lesson, located) <= Math.min(events, located.range.ends - 1));
   const hasPlayedOn = events > located.range.begins;
   return { ...located, lesson, progress, events, phase, isOutcomeShown, hasPlayedOn };
 }
@@ -219,10 +221,16 @@ export function goToNextStep(raftarium: Raftarium, runDescription: RunDescriptio
   const earlierAnswer = earlierTestAnswer(current, runDescription);
   if (earlierAnswer !== undefined) answerLessonQuestion(raftarium, earlierAnswer);
   if (current.phase !== 'running' && current.phase !== 'complete') return;
-  const { lesson, progress, range, isOutcomeShown } = current;
+  const { lesson, progress, isOutcomeShown } = current;
   if (isOutcomeShown && progress.step + 1 < countLessonSteps(lesson))
     void openAdjacentStep(raftarium, runDescription, progress.step, 1);
-  else seekOnBranch(raftarium, progress.path, range.ends);
+  else skipToEndOfStep(raftarium, current);
+}
+
+function skipToEndOfStep(raftarium: Raftarium, { progress, range }: ActiveLessonStep): void {
+  seekOnBranch(raftarium, progress.path, range.ends);
+  // No seek ends the animation of the last event, because the playhead is already there.
+  if (raftarium.store.getState().playing) raftarium.pause();
 }
 
 /** True if a sheet or a server's view hides the lesson, so that the learner would miss a step. */
@@ -371,6 +379,10 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         return 'before';
       return events + 1 === ends ? 'after' : null;
     },
+    endsWith(moment) {
+      const current = activeStepAtPlayhead(raftarium, moment);
+      return current?.phase === 'running' && current.events === current.range.ends;
+    },
     onAdvance(how) {
       const current = getCurrent();
       const state = raftarium.store.getState();
@@ -391,8 +403,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       else if (current.phase === 'complete')
         void openAdjacentStep(raftarium, runDescription, progress.step, 1);
       // Continuing early skips to the end of the step.
-      else if (current.phase === 'running' && playing)
-        seekOnBranch(raftarium, progress.path, current.range.ends);
+      else if (current.phase === 'running' && playing) skipToEndOfStep(raftarium, current);
       else return false;
       return true;
     },

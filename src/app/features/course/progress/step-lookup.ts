@@ -81,14 +81,16 @@ export type LessonStepPhase =
   | 'other-branch';
 
 export function lessonStepPhase(
-  { step, range: { acts, ends } }: LocatedLessonStep,
+  { step, range: { begins, acts, ends } }: LocatedLessonStep,
   { step: index, path, said }: LessonProgress,
-  { branch, moment }: Pick<AppState, 'branch' | 'moment'>,
+  { branch, moment, playing }: Pick<AppState, 'branch' | 'moment' | 'playing'>,
 ): LessonStepPhase {
   if (branch.id !== path) return 'other-branch';
   const hasQuestion = step.answers !== undefined || step.points !== undefined;
   if (hasQuestion && said[index] === undefined) return 'awaiting-answer';
   const { events } = moment.world;
   if (acts !== null && events < acts) return 'awaiting-action';
-  return events < ends ? 'running' : 'complete';
+  // The last event is animated before there is more to read.
+  const isAnimatingEnd = playing && events === ends && ends > begins;
+  return events < ends || isAnimatingEnd ? 'running' : 'complete';
 }

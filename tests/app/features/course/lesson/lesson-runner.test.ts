@@ -81,7 +81,7 @@ const worldOf = (raftarium: Raftarium) => raftarium.store.getState().moment.worl
 
 describe('A lesson', () => {
   it.each(LESSON_NAMES)(
-    'can be completed with only answers and actions, and never plays for 15 seconds without stopping: %s',
+    'can be completed with only answers and actions, and never plays for 16 seconds without stopping: %s',
     { tags: 'slow' },
     (name) => {
       const { raftarium, runDescription } = startLesson(name);
@@ -97,7 +97,7 @@ describe('A lesson', () => {
         else if (phase === 'awaiting-action') performLessonAction(raftarium);
         // A violation stops the run. Play then continues, as it does between steps.
         else raftarium.play();
-        expect(playUntilStopped(raftarium)).toBeLessThan(15_000);
+        expect(playUntilStopped(raftarium)).toBeLessThan(16_000);
       }
       expect(taken).toEqual(Array.from({ length: steps }, (_, i) => i));
     },

@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest';
+import { visibleLogCheck } from '../../../../../src/app/diagrams/log/check-question.js';
+import {
+  clientQueueAt,
+  visibleClients,
+} from '../../../../../src/app/diagrams/stage/clients/use-visible-clients.js';
+import {
+  activeLessonStep,
+  answerLessonQuestion,
+  goToNextStep,
+  openLessonStep,
+  replayLessonStep,
+} from '../../../../../src/app/features/course/lesson/lesson-runner.js';
+import { partsHiddenByLesson, showsCrown } from '../../../../../src/app/store/modes/lesson-view.js';
+import { createRaftarium } from '../../../../../src/app/store/store.js';
+import { findMajorityOverlap } from '../../../../../src/teaching/annotations/majority-overlap.js';
+import { fileVersionOfDescription } from '../../../../../src/teaching/scenarios/file-versions.js';
+import file from '../../../../../src/teaching/scenarios/lessons/30-minutes.json' with { type: 'json' };
+import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { documentOf } from '../../../../compat/stored-samples.js';
+import { returningVisitorPreferences } from '../../../../support/preferences.js';
+
+const story = documentOf(parseScenario(file)).runDescription!;
+
+/** Opens a step of the introduction, counted from 1. */
+function openStep(number: number) {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  openLessonStep(page, story, number - 1);
+  const state = page.store.getState;
+  let now = 0;
+  /** Plays until the run stops or a condition holds. Returns the real ms that this takes. */
+  function play(until = () => false): number {
+    const start = now;
+    while (state().playing && !until()) page.tick(16, (now += 16));
+    return now - start;
+  }
+  function answer(until?: () => boolean): number {
+    answerLessonQuestion(page, 0);
+    return play(until);
+  }
+  return { page, state, play, answer, step: () => activeLessonStep(state())! };
+}
+
+describe('The repair in the introduction', () => {
+  it('draws the question, and the “no” only after the answer', () => {
+    const { state, answer } = openStep(29);
+    const question = { leader: 'S2', follower: 'S3', index: 6, term: 5, refused: [] };
+    expect(visibleLogCheck(state())).toEqual({ ...question, passes: null });
+    answer();
+    expect(visibleLogCheck(state())).toEqual({ ...question, passes: false });
+  });
+
+  it('steps back to the match, and keeps the mark of the “no”', () => {
+    const { state, answer } = openStep(30);
+    expect(visibleLogCheck(state())).toMatchObject({ index: 6 });
+    answer();
+    expect(visibleLogCheck(state())).toMatchObject({
+      index: 5,
+      term: 4,
+      passes: true,
+      refused: [6],
+    });
+  });
+
+  it('animates the deletion before the feedback, and again on Replay', () => {
+    const { page, state, play, answer, step } = openStep(31);
+    const isStruck = () => state().struckOutEntries.length > 0;
+    answer(isStruck);
+    expect(step()).toMatchObject({ phase: 'running', isOutcomeShown: false });
+    expect(play()).toBeGreaterThan(3000);
+    expect(step().phase).toBe('complete');
+    replayLessonStep(page);
+    expect(isStruck()).toBe(false);
+    expect(play()).toBeGreaterThan(3000);
+  });
+
+  it('can skip that animation, and keeps the deleted entries and the user’s answer in the picture', () => {
+    const { page, state, answer, step } = openStep(31);
+    answer(() => state().struckOutEntries.length > 0);
+    goToNextStep(page, story);
+    expect(step()).toMatchObject({ phase: 'complete', progress: { step: 30 } });
+    expect(state().struckOutEntries).toMatchObject([
+      { entry: { command: 'SET x = 20' }, following: [{ command: 'SET x = 30' }] },
+    ]);
+    expect(clientQueueAt(visibleClients(state()), 'S3')).toMatchObject([
+      { command: 'SET x = 20', end: { answer: { error: 'overwritten' } } },
+      { command: 'SET x = 30', end: null },
+    ]);
+  });
+});
+
+describe('The introduction', () => {
+  it('has two majorities that share S2', () => {
+    expect(findMajorityOverlap(openStep(28).state().moment.world)).toEqual({
+      leader: 'S2',
+      command: 'SET x = 99',
+      stored: ['S1', 'S2'],
+      voted: ['S2', 'S3'],
+    });
+  });
+
+  it('shows the crown and the commit column from the steps that explain them', () => {
+    expect([3, 4, 6].map((step) => showsCrown(openStep(step).state()))).toEqual([
+      false,
+      true,
+      true,
+    ]);
+    const hidesCommit = (step: number) =>
+      partsHiddenByLesson(openStep(step).state()).includes('commit');
+    expect([19, 20].map(hidesCommit)).toEqual([true, false]);
+  });
+
+  it('sends no heartbeats while the learner reads about them', () => {
+    const { play, step } = openStep(10);
+    expect(play()).toBe(0);
+    expect(step().phase).toBe('awaiting-action');
+  });
+
+  it('needs version 15 for its marks', () => {
+    expect(fileVersionOfDescription(story)).toBe(15);
+  });
+});
