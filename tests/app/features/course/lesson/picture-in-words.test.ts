@@ -161,13 +161,13 @@ describe('A screen reader in Raft in 30 minutes', () => {
   });
 });
 
-describe('The keys in a lesson', () => {
-  const workingKeys = (page: Raftarium, keys: string): string =>
-    keys
-      .split('')
-      .filter((key) => shortcutActionFor(page, { key, shiftKey: key === 'N' }) !== null)
-      .join('');
+const workingKeys = (page: Raftarium, keys: string): string =>
+  keys
+    .split('')
+    .filter((key) => shortcutActionFor(page, { key, shiftKey: key === 'N' }) !== null)
+    .join('');
 
+describe('The keys in a lesson', () => {
   it('open no hidden tool, and still crash a server or open Help', async () => {
     const page = await openLesson();
     openStep(page, 3);
