@@ -32,7 +32,7 @@ const rowOf = (slotEm: number, maxLines: number, commandsFrom = 1) => ({
 it.each([
   [5, 2, 1, 'side-by-side x=2\nt2,in-slot y=2 t2', []],
   [5, 1, 1, 'side-by-side t2,in-slot y=2 t2', ['x=2', 'y=2']],
-  [4, 1, 1, 'marked 2,in-slot y=2 t2', ['x=2', 'y=2']],
+  [4, 1, 1, 'marked x=2 t2,in-slot y=2 t2', ['x=2', 'y=2']],
   [3, 1, Infinity, 'side-by-side 2,in-slot 2', []],
   [1.3, 1, Infinity, 'marked 2,in-slot 2', ['t2', 't2']],
 ])(

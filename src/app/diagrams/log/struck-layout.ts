@@ -80,7 +80,18 @@ export function layOutStruckOutEntries(
     const text = named ?? [command === '' ? `${entry.term}` : `t${entry.term}`].find(fits);
     const shows = named === undefined ? 'term' : 'command';
     if (!isReplaced) return { ...placed, text: text ?? `${entry.term}`, shows };
-    if (text === undefined) return { ...placed, text: `${entry.term}`, shows: 'nothing' };
+    if (text === undefined) {
+      // It has the whole slot until the new entry arrives.
+      const fitsSlot = (one: string) => widthEmOf(one) <= slotEm - ROOM_EM.gaps;
+      const whole = fitCommand(
+        command,
+        entry.term,
+        fitsSlot,
+        row.maxLines,
+        columns.rivals?.get(index),
+      );
+      return { ...placed, text: whole ?? `${entry.term}`, shows: 'nothing' };
+    }
     return { ...placed, form: 'side-by-side', text, shows, taken: freeEm * em };
   });
 }
