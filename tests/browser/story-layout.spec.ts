@@ -1,6 +1,10 @@
-import { LESSON_NAMES, QUESTION_SET_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
+import {
+  INTRODUCTION_NAME,
+  LESSON_NAMES,
+  QUESTION_SET_LOADERS,
+} from '../../src/teaching/scenarios/lesson-loaders.js';
 import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
-import { shareUnlessSoak } from '../support/sample-size.js';
+import { IS_SOAK, shareUnlessSoak } from '../support/sample-size.js';
 import { factPattern, lessonActionLabel, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { boundingBoxOf } from './support/bounding-box.js';
@@ -122,7 +126,8 @@ test('On a phone in landscape, a comparison shows both runs and Play, and Break 
   await expect(page.locator('.rules textarea').first()).toBeInViewport({ ratio: 1 });
 });
 
-// Outside a soak, each scenario and lesson is checked once in each language, and once at each size.
+// Outside a soak, each scenario is checked once in each language, and once at each size. The lessons are
+// left to the next tests.
 for (const [localeIndex, locale] of ['en', 'zh-CN'].entries()) {
   for (const [sizeIndex, viewport] of EXTREME_SIZES.entries()) {
     test.describe(`At ${viewport.width} × ${viewport.height}, in ${locale}`, () => {
@@ -137,7 +142,7 @@ for (const [localeIndex, locale] of ['en', 'zh-CN'].entries()) {
         const half = localeIndex + sizeIndex;
         const halfOf = (names: readonly string[]) => shareUnlessSoak(names, half, 2);
         const scenarios = halfOf(SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name)));
-        const lessons = halfOf(LESSON_NAMES);
+        const lessons = IS_SOAK ? LESSON_NAMES : [];
         const { places, cutOff } = await findCutOffParts(page, scenarios, [
           ...lessons,
           ...halfOf(Object.keys(QUESTION_SET_LOADERS)),
@@ -148,6 +153,32 @@ for (const [localeIndex, locale] of ['en', 'zh-CN'].entries()) {
     });
   }
 }
+
+// The last size is a laptop at 200% zoom.
+for (const [width, height, locale, largeEntries] of [
+  [1366, 768, 'en', { [INTRODUCTION_NAME]: { width: 56, term: 15 } }],
+  [390, 664, 'zh-CN', {}],
+  [683, 330, 'en', {}],
+] as const)
+  test.describe(`At ${width} × ${height}, in ${locale}`, () => {
+    test.use({
+      locale,
+      viewport: { width, height },
+      hasTouch: width < 1000,
+      contextOptions: { reducedMotion: 'reduce' },
+    });
+
+    test('every step of every lesson has readable entries, and nothing is cut off', async ({
+      app,
+      page,
+    }) => {
+      test.slow();
+      await app.open();
+      const found = await findCutOffParts(page, [], LESSON_NAMES, largeEntries);
+      expect(found.cutOff).toEqual([]);
+      expect(found.placesWithEntries).toBeGreaterThan(10 * LESSON_NAMES.length);
+    });
+  });
 
 test.describe('On a phone', () => {
   test.use({ hasTouch: true, isMobile: true });

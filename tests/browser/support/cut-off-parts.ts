@@ -27,6 +27,14 @@ const PARTS = [
   ['.acts > button', '.page'],
 ] as const;
 
+/** The least sizes of a lesson's entries, in px: their width, and the font size of their term. */
+interface EntrySize {
+  readonly width: number;
+  readonly term: number;
+}
+
+const READABLE_ENTRY: EntrySize = { width: 20, term: 12 };
+
 /** A part counts as cut off if it does not fit after this many frames. */
 const MAX_FRAMES_TO_FIT = 10;
 
@@ -43,16 +51,17 @@ export async function hideDrawings(page: Page): Promise<void> {
 
 /**
  * Goes through the open run of free play, the scenarios and the lessons with a clicker's key, and lists each part that
- * is not whole. It runs inside the page, and waits for a frame only when the logs' room has changed.
+ * is not whole, and each lesson step whose entries are too small. `largeEntries` asks for more in some lessons. It runs inside the page, and waits for a frame only when the logs' room has changed.
  */
 export async function findCutOffParts(
   page: Page,
   scenarioNames: readonly string[],
   lessonNames: readonly string[],
+  largeEntries: Readonly<Record<string, EntrySize>> = {},
 ) {
   await hideDrawings(page);
   return page.evaluate(
-    async ({ scenarios, lessons, parts, commands, maxFrames }) => {
+    async ({ scenarios, lessons, parts, commands, maxFrames, readable, large }) => {
       // The page can only call functions that are defined here.
       // oxlint-disable unicorn/consistent-function-scoping
       const find = (selector: string) => document.querySelector<HTMLElement>(selector);
@@ -67,6 +76,7 @@ export async function findCutOffParts(
       // oxlint-enable unicorn/consistent-function-scoping
       const cutOff: string[] = [];
       let places = 0;
+      let placesWithEntries = 0;
       let logsRoom = '';
 
       async function open(hash: string, isOpen: () => boolean): Promise<void> {
@@ -112,12 +122,32 @@ export async function findCutOffParts(
           .map(([part, excess]) => `${part} by ${Math.round(excess)} px`);
       }
 
-      async function check(place: string): Promise<void> {
+      const entries = () =>
+        [
+          ...document.querySelectorAll<HTMLElement>('.log-rows .cell, .step-figure .log-entry'),
+        ].filter((entry) => entry.checkVisibility());
+
+      function smallEntries(least: EntrySize): string[] {
+        const width = Math.min(...entries().map((entry) => entry.offsetWidth));
+        const term = Math.min(
+          ...entries().map((entry) =>
+            Number.parseFloat(getComputedStyle(entry.querySelector('small') ?? entry).fontSize),
+          ),
+        );
+        return [
+          ...(width < least.width ? [`an entry is ${width} px wide`] : []),
+          ...(term < least.term ? [`an entry's term has ${term} px`] : []),
+        ];
+      }
+
+      async function check(place: string, leastEntry?: EntrySize): Promise<void> {
+        const found = () => [...faults(), ...(leastEntry ? smallEntries(leastEntry) : [])];
         places++;
         await settle();
         // React draws a part that has just been measured in a later task, which can miss the next frame.
-        for (let left = maxFrames; left > 0 && faults().length > 0; left--) await frame();
-        cutOff.push(...faults().map((fault) => `${place}: ${fault}`));
+        for (let left = maxFrames; left > 0 && found().length > 0; left--) await frame();
+        cutOff.push(...found().map((fault) => `${place}: ${fault}`));
+        if (leastEntry && entries().length > 0) placesWithEntries++;
       }
 
       const { raftarium } = window as unknown as { raftarium: ConsoleApi };
@@ -156,7 +186,7 @@ export async function findCutOffParts(
           const isPlaying = has('.pause .lucide-pause');
           if (!isPlaying || has('.answers, .lesson-controls .primary')) {
             raftarium.pause();
-            await check(`${name}, ${find('.step-number')?.textContent}`);
+            await check(`${name}, ${find('.step-number')?.textContent}`, large[name] ?? readable);
             if (isPlaying) raftarium.play();
           }
           if (has('.start-over')) break;
@@ -164,14 +194,16 @@ export async function findCutOffParts(
           await Promise.resolve();
         }
       }
-      return { places, cutOff };
+      return { places, placesWithEntries, cutOff };
     },
     {
       scenarios: scenarioNames,
       lessons: lessonNames,
       parts: PARTS,
-      commands: FREE_PLAY,
+      commands: scenarioNames.length > 0 ? FREE_PLAY : [],
       maxFrames: MAX_FRAMES_TO_FIT,
+      readable: READABLE_ENTRY,
+      large: largeEntries,
     },
   );
 }
