@@ -177,6 +177,20 @@ test('The tools appear on request, and leave the question in view', async ({ app
   expect((await boundingBoxOf(page.locator('.step-figure td').first())).width).toBeGreaterThan(80);
 });
 
+test('Replication draws the leader’s records only in a step that shows them, and nothing else moves', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await app.open('/lesson/five-logs/');
+  const entry = page.locator('.log-rows .cell').first();
+  await expect(entry).toBeVisible();
+  await expect(page.locator('.records-heading')).toBeHidden();
+  const { x, width } = await boundingBoxOf(entry);
+  await advanceUntil(page, '.records-heading');
+  expect(await boundingBoxOf(entry)).toMatchObject({ x, width });
+});
+
 test('On a phone, five logs get the whole picture in a step that is only about them', async ({
   app,
   page,
