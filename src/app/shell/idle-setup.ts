@@ -34,7 +34,7 @@ export async function finishSetupWhenIdle(
     void registerServiceWorker();
   }
   const [{ startScreenReaderNarration }, { syncRunWithBrowser }] = await Promise.all([
-    import('../diagrams/headline/screen-reader-narration.js'),
+    import('./screen-reader-narration.js'),
     loadNavigation(),
   ]);
   startScreenReaderNarration(raftarium, announcer);

@@ -12,8 +12,8 @@ import {
   describeMomentChange,
   describeNewHeadline,
   describeNewClientReply,
-  describeSelectionChange,
 } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
+import { describeSelectionChange } from '../../../src/app/diagrams/stage/selection-announcement.js';
 import { describeCountdown } from '../../../src/app/diagrams/stage/screen-reader-lists.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { startScreenReaderNarration } from '../../../src/app/diagrams/headline/screen-reader-narration.js';
+import { startScreenReaderNarration } from '../../../src/app/shell/screen-reader-narration.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { createAnnouncer } from '../../../src/app/ui/screen-reader-announcer.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';

@@ -7,28 +7,21 @@ import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { clientReplyPhrases } from '../../../i18n/describe/brief-forms.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
-import { linkName, findServer } from '../../../core/simulation/world.js';
 import { currentPageMode, countActivePageModes } from '../../store/modes/page-modes.js';
 import { formatSpeed } from '../../store/state/playback-speeds.js';
-import {
-  predictionStateOf,
-  type AppState,
-  type UndoableAction,
-} from '../../store/state/app-state.js';
+import type { AppState, UndoableAction } from '../../store/state/app-state.js';
 import { joinSentences } from '../../ui/screen-reader-announcer.js';
 import { isOnDetour } from '../../store/modes/detour.js';
 import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs } from '../../ui/formatting.js';
-import { describeMessage } from '../stage/messages/message-text.js';
-import { describeServer, discContentOf } from '../stage/server-description.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 import { mainViewOf } from '../../store/modes/authored-picture.js';
 
 /** The page's texts, and those for screen readers only. */
-type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
+export type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
 
 /**
  * Returns the screen reader text after a seek or a pause, which describes the new moment. During playback, it describes
@@ -83,43 +76,6 @@ export function describeUndoOrRedo(
   if (undone !== undefined && undone.before === before.done.at(-1)?.before)
     return aloud.undone(nameOf(undone));
   return done !== undefined && done === before.undone.at(-1) ? aloud.redone(nameOf(done)) : null;
-}
-
-/** Describes what the user has just selected, or returns null if nothing new is selected. */
-export function describeSelectionChange(
-  now: AppState,
-  before: AppState,
-  words: ScreenReaderWords,
-): string | null {
-  const { selection, tool } = now;
-  const { world } = now.moment;
-  if (selection === before.selection) return null;
-  switch (selection?.kind) {
-    case 'node': {
-      const server = findServer(world, selection.id);
-      return server === undefined
-        ? null
-        : describeServer(server, discContentOf(server, now), words);
-    }
-    case 'link': {
-      const { from, to } = selection;
-      const isCut = [linkName(from, to), linkName(to, from)].some((name) =>
-        world.cuts.includes(name),
-      );
-      return words.aloud.link(from, to, isCut);
-    }
-    case 'message': {
-      const { exchange } = selection;
-      const previous = before.selection;
-      const isSame = previous?.kind === 'message' && previous.exchange.id === exchange.id;
-      // Do not announce the message in Predict mode, because the question to the user already names the message.
-      return isSame || predictionStateOf(tool) !== undefined
-        ? null
-        : describeMessage(exchange, now, words);
-    }
-    default:
-      return null;
-  }
 }
 
 /** Describes what a keyboard shortcut changed. Controls do not need this, because they announce their own state. */

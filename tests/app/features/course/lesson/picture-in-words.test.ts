@@ -1,6 +1,6 @@
 import { createElement, type ReactElement } from 'react';
 import { describe, expect, it } from 'vitest';
-import { describeSelectionChange } from '../../../../../src/app/diagrams/headline/screen-reader-announcements.js';
+import { describeSelectionChange } from '../../../../../src/app/diagrams/stage/selection-announcement.js';
 import { SelectableNode } from '../../../../../src/app/diagrams/stage/node-disc.js';
 import { StageScreenReaderLists } from '../../../../../src/app/diagrams/stage/screen-reader-lists.js';
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';

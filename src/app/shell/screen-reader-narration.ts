@@ -1,22 +1,22 @@
-import { loadedWords } from '../../../i18n/languages.js';
-import { announcementWords } from '../../../i18n/catalogs/screen-reader-announcements.js';
-import { localizeText } from '../../../i18n/localized-text.js';
-import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
-import { detourStartOf, isOnDetour } from '../../store/modes/detour.js';
-import { currentStop } from '../../store/playback/scenario-stops.js';
-import type { Raftarium } from '../../store/store.js';
-import type { ScreenReaderAnnouncer } from '../../ui/screen-reader-announcer.js';
-import { isAwaitingQuizAnswer } from '../../store/modes/is-awaiting-quiz-answer.js';
+import { loadedWords } from '../../i18n/languages.js';
+import { announcementWords } from '../../i18n/catalogs/screen-reader-announcements.js';
+import { localizeText } from '../../i18n/localized-text.js';
+import type { RunDescription } from '../../teaching/scenarios/run-description.js';
+import { detourStartOf, isOnDetour } from '../store/modes/detour.js';
+import { currentStop } from '../store/playback/scenario-stops.js';
+import type { Raftarium } from '../store/store.js';
+import type { ScreenReaderAnnouncer } from '../ui/screen-reader-announcer.js';
+import { isAwaitingQuizAnswer } from '../store/modes/is-awaiting-quiz-answer.js';
 import {
   describeNewClientReply,
   describeShortcutEffects,
   describeViewAndModeChanges,
   describeMomentChange,
   describeNewHeadline,
-  describeSelectionChange,
   describeUndoOrRedo,
   reportsClientReplies,
-} from './screen-reader-announcements.js';
+} from '../diagrams/headline/screen-reader-announcements.js';
+import { describeSelectionChange } from '../diagrams/stage/selection-announcement.js';
 
 /** Matches controls, which announce their own state when a key changes it. */
 const CONTROL_SELECTOR = 'button, input, select, textarea, [role="tab"]';
@@ -34,7 +34,7 @@ export function startScreenReaderNarration(
     const { language } = store.getState().preferences;
     if (name === null) announcer.announceNow(localizeText(title ?? '', language));
     else {
-      const { scenarioWords, scenarioTitle } = await import('../../../i18n/catalogs/scenarios.js');
+      const { scenarioWords, scenarioTitle } = await import('../../i18n/catalogs/scenarios.js');
       announcer.announceNow(scenarioTitle(name, scenarioWords[language]));
     }
     if (lesson === undefined && !store.getState().playing) announcer.announceNow(hints().paused);
