@@ -73,6 +73,10 @@ export async function findCutOffParts(
         part.matches('.strip-result > .at-sender') &&
         getComputedStyle(part.parentElement!).overflow === 'hidden' &&
         part.getBoundingClientRect().top > part.parentElement!.getBoundingClientRect().bottom - 1;
+      const entries = () =>
+        [
+          ...document.querySelectorAll<HTMLElement>('.log-rows .cell, .step-figure .log-entry'),
+        ].filter((entry) => entry.checkVisibility());
       // oxlint-enable unicorn/consistent-function-scoping
       const cutOff: string[] = [];
       let places = 0;
@@ -121,11 +125,6 @@ export async function findCutOffParts(
           .filter(([, excess]) => excess > 1)
           .map(([part, excess]) => `${part} by ${Math.round(excess)} px`);
       }
-
-      const entries = () =>
-        [
-          ...document.querySelectorAll<HTMLElement>('.log-rows .cell, .step-figure .log-entry'),
-        ].filter((entry) => entry.checkVisibility());
 
       function smallEntries(least: EntrySize): string[] {
         const width = Math.min(...entries().map((entry) => entry.offsetWidth));
