@@ -5,7 +5,7 @@ import {
   type AnnotatedEvent,
   type DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
-import { lessonGoalOf, type AppState } from '../state/app-state.js';
+import { lessonGoalOf, lessonToolOf, type AppState } from '../state/app-state.js';
 import { currentLessonStep, partsHiddenByLesson } from '../modes/lesson-view.js';
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
@@ -28,6 +28,11 @@ const isExplained = (state: AppState, { fact }: AnnotatedEvent): boolean =>
   isTargetReferencedByText(fact) ||
   factTrait(fact, 'topic') !== 'elections' ||
   !partsHiddenByLesson(state).includes('elections');
+
+/** True for an event that a lesson's previous step has shown. Highlighting it again would make it look like a new one. */
+const isFromEarlierStep = ({ tool }: AppState, { fact, after }: AnnotatedEvent): boolean =>
+  !isTargetReferencedByText(fact) &&
+  after.events <= (lessonToolOf(tool)?.worldAtStepStart?.().events ?? -1);
 
 /**
  * Returns whether playback pauses to explain how an edited rule changed an event. A scenario explains this at its stops
@@ -62,7 +67,8 @@ export function visibleHighlight(state: AppState): Highlight | null {
     return null;
   // Before a goal's first move, the latest event is only a part of its setup.
   if (lessonGoalOf(state.tool)?.turn === null) return null;
-  if (playing && state.isHighlightSkipped) return null;
+  if (playing && (state.isHighlightSkipped || isFromEarlierStep(state, highlight.latest)))
+    return null;
   if (!playing || pausesForAnimations(state)) return highlight;
   const staysAtSpeed = highlight.latest.annotations.some(
     (annotation) =>

@@ -12,6 +12,7 @@ import {
   replayLessonStep,
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { partsHiddenByLesson, showsCrown } from '../../../../../src/app/store/modes/lesson-view.js';
+import { visibleHighlight } from '../../../../../src/app/store/playback/visible-highlight.js';
 import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { findMajorityOverlap } from '../../../../../src/teaching/annotations/majority-overlap.js';
 import { fileVersionOfDescription } from '../../../../../src/teaching/scenarios/file-versions.js';
@@ -40,6 +41,19 @@ function openStep(number: number) {
   }
   return { page, state, play, answer, step: () => activeLessonStep(state())! };
 }
+
+it('A step does not highlight the previous step’s last event again', () => {
+  const { page, state, answer } = openStep(25);
+  const start = state().moment.world.events;
+  const highlighted = new Set<number>();
+  answer(() => {
+    const latest = visibleHighlight(page.store.getState())?.latest;
+    if (latest && latest.fact.kind !== 'servers-named') highlighted.add(latest.after.events);
+    return false;
+  });
+  expect(highlighted.size).toBeGreaterThan(0);
+  expect(Math.min(...highlighted)).toBeGreaterThan(start);
+});
 
 describe('The repair in the introduction', () => {
   it('draws the question, and the “no” only after the answer', () => {
