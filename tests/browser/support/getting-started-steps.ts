@@ -32,7 +32,7 @@ const stepUntil: Action = async (app, headline) => {
 export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: rewind, headline: 'Three servers, no leader yet' },
   { act: stepOnce, headline: 'S3 starts an election in term 1' },
-  { act: stepOnce, headline: 'S1 and S2 vote for S3' },
+  { act: stepOnce, headline: 'S1 and S2 vote for S3 in term 1' },
   { act: stepOnce, headline: 'S3 leads term 1 with 2 of 3 votes', picture: 'election.png' },
 
   { act: stepUntil, headline: 'S3 commits entry 1' },
@@ -46,7 +46,7 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: (app) => app.sendCommand('SET z = 3'), headline: 'S2 stores z = 3 at index 3' },
   { act: stepUntil, headline: 'S2 commits entry 3', picture: 'crash.png' },
   { act: (app) => app.action('restart').click(), headline: 'You restarted S3' },
-  { act: stepUntil, headline: 'S3 stores entry 3' },
+  { act: stepUntil, headline: 'stores entry 3 from S2' },
   {
     act: (app) => app.showView('replication'),
     headline: 'stores entry 3',
