@@ -126,9 +126,20 @@ describe('The text of a round', () => {
 
   it('tells a log that is too short from a log with another term', () => {
     const page = pageAfter([
-      ...[...ELECTION, isolate('S1', 'S2'), write(1), 30, crash('S1'), isolate('S2')],
-      ...[timeOut('S3'), 50, crash('S5'), write(2), 30, { do: 'restart', node: 'S5' } as const],
-      ...[heal, timeOut('S4')],
+      ...ELECTION,
+      isolate('S1', 'S2'),
+      write(1),
+      30,
+      crash('S1'),
+      isolate('S2'),
+      timeOut('S3'),
+      50,
+      crash('S5'),
+      write(2),
+      30,
+      { do: 'restart', node: 'S5' } as const,
+      heal,
+      timeOut('S4'),
     ]);
     expect(stepWith(page, /^S2 and S5 reject/)?.why).toMatch(
       /^S2 had an entry 1 from term 1, but S4’s is from term 2\. S5 had no entry 1, because its log was too short\./,

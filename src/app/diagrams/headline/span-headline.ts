@@ -152,13 +152,14 @@ function describeOtherNews(
 const sharesEvent = (a: SpanChange, b: SpanChange): boolean =>
   a.events.some((event) => b.events.includes(event));
 
-/** Puts changes into one sentence if the same servers made them in the same events, and they can be written as clauses. */
+/** True if the same servers made two changes in the same events, and both can be written as clauses. */
+const canJoin = (a: SpanChange, b: SpanChange): boolean =>
+  a.nodes.join() === b.nodes.join() &&
+  sharesEvent(a, b) &&
+  [a, b].every((change) => changeClausePhrases(change).length > 0);
+
 function groupIntoSentences(changes: readonly SpanChange[]): readonly (readonly SpanChange[])[] {
   const groups: SpanChange[][] = [];
-  const canJoin = (a: SpanChange, b: SpanChange): boolean =>
-    a.nodes.join() === b.nodes.join() &&
-    sharesEvent(a, b) &&
-    [a, b].every((change) => changeClausePhrases(change).length > 0);
   for (const change of changes) {
     const group = groups.find((one) => one.some((other) => canJoin(other, change)));
     if (group === undefined) groups.push([change]);

@@ -42,6 +42,9 @@ function openStep(number: number) {
   return { page, state, play, answer, step: () => activeLessonStep(state())! };
 }
 
+const hidesCommit = (step: number) =>
+  partsHiddenByLesson(openStep(step).state()).includes('commit');
+
 it('A step does not highlight the previous step’s last event again', () => {
   const { page, state, answer } = openStep(25);
   const start = state().moment.world.events;
@@ -119,8 +122,6 @@ describe('The introduction', () => {
       true,
       true,
     ]);
-    const hidesCommit = (step: number) =>
-      partsHiddenByLesson(openStep(step).state()).includes('commit');
     expect([19, 20].map(hidesCommit)).toEqual([true, false]);
   });
 
