@@ -168,7 +168,7 @@ export const en = {
     overlap: {
       stored: (command: string) => `Stored ${command}`,
       voted: (leader: string) => `Voted for ${leader}`,
-      both: 'is in both majorities',
+      both: 'is in both',
     },
     groupInWords: (title: string, ids: readonly string[]) => `${title}: ${ids.join(', ')}`,
     groups: 'Groups of servers',

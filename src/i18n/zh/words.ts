@@ -164,7 +164,7 @@ export const zh: Words = {
     overlap: {
       stored: (command) => `存有 ${command}`,
       voted: (leader) => `投给了 ${leader}`,
-      both: '同属两个多数派',
+      both: '两边都在',
     },
     groupInWords: (title, ids) => `${title}：${ids.join('、')}`,
     groups: '服务器的分组',
