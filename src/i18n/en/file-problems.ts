@@ -192,7 +192,7 @@ export const enFileProblems = {
     'entry-detail': '"terms" or "commands"',
     'picture-view': '"cluster", "replication", "space-time" or "text"',
     'picture-mark':
-      '"nextIndex", "matchIndex", "commitIndex", "votes", "countdowns", "check" or "majorities"',
+      '"nextIndex", "matchIndex", "commitIndex", "votes", "countdowns", "check", "majorities" or "crown"',
     'page-part': 'a part of the page, such as "log",',
     'class-item': 'exactly one of "run", "logs", "lesson", "scenario" and "comparison"',
     lesson: 'the name of a lesson, such as "leader",',

@@ -163,7 +163,7 @@ export const zhFileProblems: FileProblemWords = {
     'entry-detail': ' "terms" 或 "commands"',
     'picture-view': '"cluster"、"replication"、"space-time" 或 "text"',
     'picture-mark':
-      ' "nextIndex"、"matchIndex"、"commitIndex"、"votes"、"countdowns"、"check" 或 "majorities"',
+      ' "nextIndex"、"matchIndex"、"commitIndex"、"votes"、"countdowns"、"check"、"majorities" 或 "crown"',
     'page-part': '页面某一部分的名称，例如 "log"',
     'class-item': '"run"、"logs"、"lesson"、"scenario" 和 "comparison" 中的恰好一个',
     lesson: '课程的名称，例如 "leader"',

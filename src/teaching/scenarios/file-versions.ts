@@ -100,11 +100,11 @@ const DESCRIPTION_VERSIONS: readonly {
         .some(({ chapter, nextLabel, scored }) => (chapter ?? nextLabel ?? scored) !== undefined),
   },
   {
-    // The marks for a leader's check, and for two majorities
+    // The marks for a leader's check, for two majorities, and for the crown
     version: 15,
     isNeededBy: (description) =>
       picturesOf(description).some(({ marks = [] }) =>
-        marks.some((mark) => mark === 'check' || mark === 'majorities'),
+        marks.some((mark) => ['check', 'majorities', 'crown'].includes(mark)),
       ),
   },
 ];

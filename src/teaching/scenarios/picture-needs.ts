@@ -11,6 +11,7 @@ export const MARKS = [
   'countdowns',
   'check',
   'majorities',
+  'crown',
 ] as const;
 
 export type DiagramName = (typeof DIAGRAMS)[number];

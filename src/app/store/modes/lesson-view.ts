@@ -2,7 +2,6 @@ import type { TimedCommand } from '../../../core/simulation/command.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import { hiddenPagePartsAt, type PagePart } from '../../../teaching/scenarios/hidden-page-parts.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
-import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
 import { stepsOfLesson } from '../../../teaching/scenarios/run-description.js';
 import {
   lessonGoalOf,
@@ -69,15 +68,13 @@ export function partsHiddenByLesson({
   return areControlsRequested || sheet === 'make' ? [] : parts;
 }
 
-const LEADER_WORD = /leader|领导者/i;
-
-/** Returns whether a leader wears its crown. Before a lesson shows elections, it does from the first step that names one. */
+/** Returns whether a leader wears its crown. Before a lesson shows elections, it does from the first step with that mark. */
 export function showsCrown(state: AppState): boolean {
   const lesson = state.runDescription?.lesson;
   if (lesson === undefined || !partsHiddenByLesson(state).includes('elections')) return true;
   return stepsOfLesson(lesson)
     .slice(0, (lessonProgressOf(state.tool)?.step ?? 0) + 1)
-    .some(({ say = '' }) => LEADER_WORD.test(textInFirstLanguage(say)));
+    .some(({ picture }) => picture?.marks?.includes('crown'));
 }
 
 /**
