@@ -24,7 +24,7 @@ async function storeFinishedIntroduction(page: Page): Promise<void> {
   await page.evaluate((stored) => localStorage.setItem('raftarium.lessons', stored), text);
 }
 
-test('The ending of the introduction leads on, and the home page no longer offers it', async ({
+test('The ending of the introduction leads to lesson 7, and so does the home page', async ({
   app,
   page,
 }) => {
@@ -33,7 +33,10 @@ test('The ending of the introduction leads on, and the home page no longer offer
   await app.open(ADDRESS);
   await expect(page.getByText(words.lesson.submit.title)).toBeInViewport();
   await expectNoAxeViolations(page, 'the ending', '.lesson-card');
-  await button(words.lesson.ending.course).click();
+  const card = page.locator('.lesson-card');
+  await button(words.lesson.introduction.toNext).click();
+  await expect(card).toHaveAccessibleName(lessonTitle('five-logs'));
+  await app.openDoor('lessons');
   await button(words.lesson.introduction.toResult).click();
   for (const { say } of file.ending.links) {
     await button(say.en).click();
@@ -44,7 +47,8 @@ test('The ending of the introduction leads on, and the home page no longer offer
   await expect(app.actions).toBeVisible();
   await app.open('/');
   await expect(app.actions).toBeVisible();
-  await expect(page.locator('.headline-actions')).toHaveCount(0);
+  await button(words.lesson.introduction.continueWith(7)).click();
+  await expect(card).toHaveAccessibleName(lessonTitle('five-logs'));
 });
 
 test('A reloaded tab of the earlier introduction opens the new one, which links to the earlier place', async ({

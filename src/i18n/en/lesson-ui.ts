@@ -68,6 +68,8 @@ export const enLessonUi = {
   helps: (number: number, title: string) => `Lesson ${number}: ${title}`,
   ending: {
     points: 'What you have learned',
+    missed: 'Questions that you missed',
+    toChapter: (number: number, name: string) => `Review chapter ${number}: ${name}`,
     freePlay: 'Play with a cluster',
     course: 'See the full course',
   },
@@ -75,11 +77,25 @@ export const enLessonUi = {
     finished: 'You have finished this lesson.',
     again: 'Go to step 1',
     toResult: 'See your result',
+    toNext: 'Next half hour: logs, disks and old entries',
+    continueWith: (lesson: number) => `Continue with lesson ${lesson}`,
     /** For a learner who began the earlier introduction. A link to `place` and a full stop follow. */
     stoppedEarlier: 'This introduction is new, and your earlier progress is kept in ',
     place: (lesson: number, step: number) => `lesson ${lesson}, at step ${step}`,
     finishedEarlier:
       'This introduction is new, and you finished all steps of the earlier one in lessons 2 to 7.',
+  },
+  /** For a learner who has finished the introduction: what each lesson that it covers adds to it. */
+  revision: {
+    label: 'Revision.',
+    additions: {
+      'one-two': 'It adds why waiting for both of two servers is no solution.',
+      majority: 'It adds why four servers survive no more crashes than three.',
+      leader: 'It adds elections on a slow network, where the timers are too short.',
+      write: 'It adds what each server knows at each step of a write.',
+      'leader-dies': 'It adds a crash during a write, and what an error tells the client.',
+      'two-leaders': 'Its end is new: an old leader commits an entry after a new one is elected.',
+    },
   },
   groups: {
     course: { title: 'The full course', note: 'Go deeper, one topic at a time.' },

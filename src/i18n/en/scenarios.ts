@@ -9,6 +9,8 @@ import { enMembershipScenarios } from './membership-scenarios.js';
 
 /** The name of a challenge, its goal, and a hint. */
 export interface ChallengeDescription {
+  /** The first actions to take, for a challenge that beginners are sent to. */
+  readonly start?: string;
   readonly title: string;
   readonly goal: string;
   readonly hint: string;
@@ -362,7 +364,8 @@ export const enScenarios = {
     'lost-write': {
       title: 'A lost write',
       goal: 'Get a leader to store a request, then get another leader to overwrite that entry.',
-      hint: 'An entry that only a minority has can be overwritten. Cut the leader off, and have a new leader store a different entry at that index.',
+      start: 'To begin, click the leader S3, then “Cut off”, “Send” and “Play”.',
+      hint: 'An entry that only a minority has can be overwritten. Once S1 or S2 is the new leader, click “Send” to give it a different entry at that index. Then click “Heal”.',
     },
     'lost-and-found': {
       title: 'Lost and found',
@@ -377,7 +380,7 @@ export const enScenarios = {
     'make-figure-8': {
       title: 'Your own Figure 8',
       goal: 'SET x = 2, from term 2, is on S1 and S2. Get it onto three servers, then get every copy overwritten, without wiping a disk.',
-      hint: 'S5’s last entry is from term 3. Don’t send any requests, and keep S5 isolated while the others replicate SET x = 2.',
+      hint: 'S5’s last entry is from term 3. Don’t send any requests, and use “Cut off” to keep S5 away while the others replicate SET x = 2.',
     },
     'own-fault': {
       title: 'Crashed by its own code',
@@ -469,6 +472,8 @@ export const enScenarios = {
       `Your action at ${ms} ms ended the script. From there on, you decide what happens.`,
     again: 'Start again',
     steps: (count: number) => (count === 1 ? '1 step' : `${count} steps`),
+    start: 'Take an action, and then click “Play” to see its effect.',
+    solved: 'Challenge solved!',
     toResult: 'Solved! See your result',
     playOn: 'Not solved yet: play on',
     voided: (reason: string) =>

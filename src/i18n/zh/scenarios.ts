@@ -316,7 +316,8 @@ export const zhScenarios: ScenarioWords = {
     'lost-write': {
       title: '丢失的写入',
       goal: '让领导者把一个请求写入日志，再让另一个领导者覆盖这个条目。',
-      hint: '条目如果只存到了少数服务器上，就可能被覆盖。先隔离领导者，再让新领导者在同一索引写入另一个条目。',
+      start: '先点击领导者 S3，再依次点击“隔离”“发送”和“播放”。',
+      hint: '条目如果只存到了少数服务器上，就可能被覆盖。等 S1 或 S2 成为新领导者后，点击“发送”，让它在同一索引写入另一个条目，再点击“恢复”。',
     },
     'lost-and-found': {
       title: '失而复得',
@@ -422,6 +423,8 @@ export const zhScenarios: ScenarioWords = {
     ended: (ms) => `你在 ${ms} 毫秒时介入，预设的过程到此为止。此后发生什么，由你决定。`,
     again: '重新开始',
     steps: (count) => `${count} 步`,
+    start: '先执行操作，再点击“播放”查看效果。',
+    solved: '挑战成功！',
     toResult: '挑战成功！查看成绩',
     playOn: '还没达到目标，继续运行',
     voided: (reason) => `这次尝试不计成绩，因为${reason}。请撤销那一步，或者重新开始。`,

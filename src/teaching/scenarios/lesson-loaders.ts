@@ -28,6 +28,9 @@ export const NUMBERED_LESSON_LOADERS = {
 /** The name of the lesson for newcomers. It stands before the course, and has no number. */
 export const INTRODUCTION_NAME = '30-minutes';
 
+/** The lesson that follows the introduction, which covers most of the lessons before this one. */
+export const LESSON_AFTER_INTRODUCTION = 'five-logs';
+
 export const LESSON_LOADERS = {
   [INTRODUCTION_NAME]: () => import('./lessons/30-minutes.json'),
   ...NUMBERED_LESSON_LOADERS,

@@ -1,9 +1,10 @@
 import { Suspense } from 'react';
+import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import {
   LiveActionErrorNotice,
   LiveClusterButtons,
 } from '../../features/real-systems/live-cluster/lazy.js';
-import { ScenarioButtons } from '../../features/course/scenarios/lazy.js';
+import { ChallengeSolvedButton, ScenarioButtons } from '../../features/course/scenarios/lazy.js';
 import { isInClass } from '../../store/modes/class-item.js';
 import { useWords, useAppState, useIsLive, useIsRecorded } from '../../ui/app-context.js';
 import { FastForwardNote } from '../../ui/fast-forward-note.js';
@@ -46,6 +47,9 @@ export function HeadlineBar() {
   const followsScenario =
     useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
     (['description', 'stop', 'entry', 'run'].includes(kind) || (inClass && kind === 'broken'));
+  const isChallenge = useAppState(
+    ({ runDescription }) => runDescription !== null && hasChallengeGoal(runDescription),
+  );
   const isBroken = useAppState(({ moment }) => moment.safety.violations.length > 0);
   const isFinding = useAppState(showsFinding);
   const isPresenting = useAppState((state) => state.presenting);
@@ -77,6 +81,11 @@ export function HeadlineBar() {
       {sender !== null && <DropMessagesButton sender={sender} />}
       {offersToWatch && sender === null && <WatchFromStartButton />}
       <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>
+      <Suspense>
+        {isChallenge && kind === 'run' && sender === null && !offersToWatch && (
+          <ChallengeSolvedButton />
+        )}
+      </Suspense>
       <Suspense>{isLive && <LiveActionErrorNotice />}</Suspense>
       <Suspense>{isLive && <LiveClusterButtons />}</Suspense>
     </section>

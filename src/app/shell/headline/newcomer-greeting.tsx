@@ -1,9 +1,9 @@
 import { ArrowRight } from 'lucide-react';
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { INTRODUCTION_NAME } from '../../../teaching/scenarios/lesson-loaders.js';
 import { readIntroductionStatus } from '../../features/course/progress/introduction-status.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
-import { loadLesson } from '../../features/course/lesson/lazy.js';
+import { loadLesson, NextLessonOffer } from '../../features/course/lesson/lazy.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
@@ -18,12 +18,21 @@ export function NewcomerGreeting() {
   return <HeadlineText title={title} why={why} />;
 }
 
-/** Offers the introduction on the home page until it is finished. Once it is begun, all free play offers to continue it. */
+/**
+ * Offers the introduction on the home page, and the next lesson once the introduction is finished. While it is begun,
+ * all free play offers to continue it.
+ */
 export function FirstLessonOffer(): Markup {
   const { startLesson, continueLesson } = useWords().greeting;
   const isHomePage = useAppState((state) => state.offersFirstLesson || state.showsGreeting);
   const [status] = useState(readIntroductionStatus);
-  if (status === 'finished' || (status === 'new' && !isHomePage)) return null;
+  if (status !== 'begun' && !isHomePage) return null;
+  if (status === 'finished')
+    return (
+      <Suspense>
+        <NextLessonOffer />
+      </Suspense>
+    );
   return <FirstLessonButton label={status === 'begun' ? continueLesson : startLesson} />;
 }
 

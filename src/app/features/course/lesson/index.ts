@@ -1,4 +1,5 @@
 export { LessonPage } from './lesson-page.js';
+export { NextLessonOffer } from './next-lesson-offer.js';
 export { resumeLessonOnDetour } from './lesson-runner.js';
 export { findCustomLessonProblems } from './open-lesson.js';
 export { resumeLesson, openLessonByName } from './resume-lesson.js';

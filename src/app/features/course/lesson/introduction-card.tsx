@@ -3,16 +3,19 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { loadLessonProgress } from '../progress/progress-storage.js';
+import { furthestStepReached, loadLessonProgress } from '../progress/progress-storage.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
+import { ContinueCourseButton } from './next-lesson-offer.js';
 import { resumeLessonStep } from './open-lesson.js';
 
-/** The first thing in the list of lessons. It starts or continues the introduction. */
+/** The first thing in the list of lessons. It starts or continues the introduction, and then offers the next lesson. */
 export function IntroductionCard({
   runDescription,
+  next,
 }: {
   readonly runDescription: RunDescription;
+  readonly next: RunDescription | undefined;
 }): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords();
@@ -22,6 +25,8 @@ export function IntroductionCard({
   const { step } = loadLessonProgress(runDescription);
   const count = lesson === undefined ? 0 : countLessonSteps(lesson);
   const isAtEnd = step === count - 1;
+  const hasResult = furthestStepReached(runDescription) >= count - 1;
+  const leadsOn = hasResult && next !== undefined;
   const forward = step === 0 ? words.start : words.goOn;
   return (
     <section className="introduction-card row">
@@ -40,13 +45,23 @@ export function IntroductionCard({
             {again}
           </button>
         )}
+        {hasResult && !isAtEnd && (
+          <button
+            type="button"
+            className="quiet-link"
+            onClick={() => openLessonStep(raftarium, runDescription, count - 1)}
+          >
+            {toResult}
+          </button>
+        )}
         <button
           type="button"
-          className="primary"
+          className={leadsOn ? 'quiet-link' : 'primary'}
           onClick={() => resumeLessonStep(raftarium, runDescription)}
         >
-          {isAtEnd ? toResult : forward} <ArrowRight size="1em" aria-hidden="true" />
+          {isAtEnd ? toResult : forward} {!leadsOn && <ArrowRight size="1em" aria-hidden="true" />}
         </button>
+        {leadsOn && <ContinueCourseButton next={next} isPrimary />}
       </div>
     </section>
   );

@@ -6,6 +6,7 @@ const lesson = lazyModule(() => import('./index.js'));
 export const loadLesson = lesson.load;
 
 export const LessonPage = lesson.component((module) => module.LessonPage);
+export const NextLessonOffer = lesson.component((module) => module.NextLessonOffer, null);
 export const WarnIfLessonHasProblems = lesson.component((module) => module.WarnIfLessonHasProblems);
 
 export const LessonListSheet = lazyComponent(

@@ -62,7 +62,7 @@ export function LessonCard({ headline, children }: Props): Markup {
                 runDescription={runDescription}
                 narration={narration}
               />
-              <LessonEndingContent current={current} />
+              <LessonEndingContent current={current} runDescription={runDescription} />
             </>
           )}
         </div>

@@ -8,6 +8,7 @@ import { useTogglePlayback } from '../../controls/playback/use-toggle-playback.j
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { resumeLesson } from './resume-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
+import { continuesIntroduction } from '../progress/syllabus.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { NextLessonButton } from './next-lesson-button.js';
@@ -150,25 +151,28 @@ function ForwardButton({
   );
 }
 
-/** Your turn takes the place of Next step, and Next lesson skips it. */
+/** Your turn takes the place of Next step, and Next lesson skips it. After the introduction, they change places. */
 function LessonEndButtons({ runDescription }: Pick<StepProps, 'runDescription'>): Markup {
   const { raftarium } = useApp();
   const { yourTurn } = useLessonWords();
   const goal = useAppState(goalOfferedBy);
+  const isGoalNext = goal !== undefined && !continuesIntroduction(runDescription);
+  const goalButton = goal !== undefined && (
+    <button
+      type="button"
+      className={isGoalNext ? 'your-turn primary' : 'your-turn'}
+      onClick={ignoreDoubleClick(() => void openGoalWhenLoaded(raftarium, goal))}
+    >
+      {yourTurn}
+    </button>
+  );
   return (
     <>
+      {!isGoalNext && goalButton}
       <Suspense>
-        <NextLessonButton runDescription={runDescription} isPrimary={goal === undefined} />
+        <NextLessonButton runDescription={runDescription} isPrimary={!isGoalNext} />
       </Suspense>
-      {goal !== undefined && (
-        <button
-          type="button"
-          className="your-turn primary"
-          onClick={ignoreDoubleClick(() => void openGoalWhenLoaded(raftarium, goal))}
-        >
-          {yourTurn}
-        </button>
-      )}
+      {isGoalNext && goalButton}
     </>
   );
 }

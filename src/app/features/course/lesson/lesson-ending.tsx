@@ -7,6 +7,8 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import { loadScenarios } from '../scenarios/lazy.js';
+import { openLessonStep } from './lesson-runner.js';
+import { listMissedQuestions } from './missed-questions.js';
 import { openLessonByName } from './resume-lesson.js';
 import type { StepProps } from './use-active-step.js';
 import './lesson-ending.css';
@@ -19,7 +21,8 @@ async function openLink(raftarium: Raftarium, link: EndingLink): Promise<void> {
 /** On a lesson's last screen, below the result: what the lesson has taught, and where to go next. */
 export function LessonEndingContent({
   current: { lesson, step },
-}: Pick<StepProps, 'current'>): Markup {
+  runDescription,
+}: StepProps): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords().ending;
   const localize = useLocalizer();
@@ -28,6 +31,7 @@ export function LessonEndingContent({
   const { points, note, links } = lesson.ending;
   return (
     <div className="lesson-ending stack">
+      <MissedQuestions runDescription={runDescription} />
       {points.length > 0 && (
         <>
           <h2 className="panel-title">{words.points}</h2>
@@ -56,5 +60,33 @@ export function LessonEndingContent({
         )}
       </div>
     </div>
+  );
+}
+
+/** Each missed question, with a link to the chapter that teaches it. The saved answers stay as they are. */
+function MissedQuestions({ runDescription }: Pick<StepProps, 'runDescription'>): Markup {
+  const { raftarium } = useApp();
+  const words = useLessonWords().ending;
+  const localize = useLocalizer();
+  const missed = listMissedQuestions(runDescription);
+  if (missed.length === 0) return null;
+  return (
+    <>
+      <h2 className="panel-title">{words.missed}</h2>
+      <ol className="missed-questions">
+        {missed.map(({ number, ask, chapter }) => (
+          <li key={number} value={number}>
+            {withNonBreakingPhrases(localize(ask))}{' '}
+            <button
+              type="button"
+              className="quiet-link"
+              onClick={() => openLessonStep(raftarium, runDescription, chapter.start)}
+            >
+              {words.toChapter(chapter.number, localize(chapter.name))}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
   );
 }

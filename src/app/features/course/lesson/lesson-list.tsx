@@ -16,7 +16,8 @@ import {
   findEndOfCourseTest,
   isOptionalLesson,
   isLessonFinished,
-  firstUnfinishedLesson,
+  isRevision,
+  findNextLesson,
   loadCourseTests,
 } from '../progress/syllabus.js';
 import { IntroductionCard } from './introduction-card.js';
@@ -31,9 +32,6 @@ type LessonGroup = (typeof GROUPS)[number];
 
 const TEACHER_SHEETS = ['class', 'make', 'assign', 'results'] as const;
 
-const isLessonBegun = (runDescription: RunDescription): boolean =>
-  isLessonFinished(runDescription) || loadLessonProgress(runDescription).step > 0;
-
 /** The introduction, the lessons and the tests with the learner's progress, and the sheets for teachers. */
 export function LessonListSheet() {
   const words = useLessonWords();
@@ -41,11 +39,8 @@ export function LessonListSheet() {
   const [chosenGroup, setChosenGroup] = useState<LessonGroup>('course');
   const [introduction, ...lessons] = use(loadBuiltInLessons());
   const tests = use(loadCourseTests());
-  // A newcomer is offered only the introduction.
-  const isInCourse = isLessonFinished(introduction) || lessons.slice(0, 1).some(isLessonBegun);
-  const next = isInCourse
-    ? (firstUnfinishedLesson(lessons) ?? findEndOfCourseTest(lessons, tests))
-    : undefined;
+  const nextLesson = findNextLesson(lessons);
+  const next = nextLesson ?? findEndOfCourseTest(lessons, tests);
   const lessonsByGroup: Readonly<Record<LessonGroup, readonly RunDescription[]>> = {
     course: lessons.filter((runDescription) => !isOptionalLesson(runDescription)),
     optional: lessons.filter(isOptionalLesson),
@@ -74,7 +69,7 @@ export function LessonListSheet() {
         <TeacherLinks />
       </div>
       <div className="gallery-sections scrolling">
-        <IntroductionCard runDescription={introduction} />
+        <IntroductionCard runDescription={introduction} next={nextLesson} />
         {GROUPS.map((group) => (
           <section key={group} id={`${id}${group}`}>
             <header>
@@ -136,6 +131,8 @@ function LessonButton({
   const localize = useLocalizer();
   const { step } = loadLessonProgress(runDescription);
   const isFinished = isLessonFinished(runDescription);
+  const additions: Readonly<Record<string, string>> = words.revision.additions;
+  const addition = isRevision(runDescription) ? additions[lessonIdOf(runDescription)] : undefined;
   const isInProgress = step > 0 && !isFinished;
   return (
     <button
@@ -153,7 +150,13 @@ function LessonButton({
       <b>{localize(runDescription.title ?? '')}</b>{' '}
       {isNext && <em>{step > 0 ? words.goOn : words.start}</em>}{' '}
       <span>
-        {localize(runDescription.watch ?? '')}{' '}
+        {addition === undefined ? (
+          localize(runDescription.watch ?? '')
+        ) : (
+          <>
+            <strong>{words.revision.label}</strong> {addition}
+          </>
+        )}{' '}
         {runDescription.lesson?.test === false &&
           words.duration(estimateLessonMinutes(runDescription.lesson))}{' '}
         {isInProgress &&

@@ -45,7 +45,12 @@ import {
 import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
-import { adjacentLesson, loadCourseLessons } from '../progress/syllabus.js';
+import {
+  adjacentLesson,
+  continuesIntroduction,
+  findNextLesson,
+  loadCourseLessons,
+} from '../progress/syllabus.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
 import { headlineOfActiveStep } from './step-headline.js';
@@ -298,7 +303,11 @@ async function openAdjacentLesson(
     activeClass.stepToItem(direction);
     return;
   }
-  const lesson = adjacentLesson(await loadCourseLessons(), runDescription, direction);
+  const course = await loadCourseLessons();
+  const lesson =
+    direction === 1
+      ? findNextLesson(course, runDescription)
+      : adjacentLesson(course, runDescription, -1);
   if (lesson?.lesson !== undefined)
     openLessonStep(raftarium, lesson, direction === 1 ? 0 : countLessonSteps(lesson.lesson) - 1);
   else if (direction === 1) raftarium.toggleSheet('lessons');
@@ -392,7 +401,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const resumesRun = current.phase === 'running' && !playing;
       const skipsToAction = current.phase === 'awaiting-action' && playing;
       const isLastStep = progress.step === countLessonSteps(current.lesson) - 1;
-      const goal = isLastStep ? goalOfferedBy(state) : undefined;
+      const goal =
+        isLastStep && !continuesIntroduction(runDescription) ? goalOfferedBy(state) : undefined;
       if (isLessonHidden(raftarium) && !resumesRun) revealLesson(raftarium);
       else if (how === 'play' && isAwaitingQuizAnswer(state)) focusAnswers();
       else if (current.phase === 'awaiting-answer')

@@ -21,6 +21,7 @@ import {
   resetLessonProgress,
   saveResultSeen,
 } from '../progress/progress-storage.js';
+import { continuesIntroduction } from '../progress/syllabus.js';
 import { LessonProse } from './lesson-prose.js';
 import { LessonQuestion } from './lesson-question.js';
 import { openLessonStep } from './lesson-runner.js';
@@ -129,9 +130,10 @@ export function LessonSummary({
   const isSingleQuestion =
     runDescription.lesson?.test === false && countLessonSteps(runDescription.lesson) === 1;
   const hasAnswered = result.firstAnswers.some((answer) => answer !== null);
-  const isGoalAhead = useAppState(
-    (state) => goalOfferedBy(state) !== undefined && lessonGoalOf(state.tool) === undefined,
-  );
+  const isGoalAhead =
+    useAppState(
+      (state) => goalOfferedBy(state) !== undefined && lessonGoalOf(state.tool) === undefined,
+    ) && !continuesIntroduction(runDescription);
   const score = useAnnouncedRef<HTMLParagraphElement>();
   useEffect(() => saveResultSeen(runDescription), [runDescription]);
   return (

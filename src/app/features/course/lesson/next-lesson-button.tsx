@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { use } from 'react';
+import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
@@ -8,7 +9,7 @@ import { ignoreDoubleClick } from './ignore-double-click.js';
 import { openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
-import { adjacentLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
+import { findNextLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 /**
@@ -27,7 +28,7 @@ export function NextLessonButton({
   const words = useLessonWords();
   const activeClass = useAppState(presentedClass);
   const course = use(loadCourseLessons());
-  const next = adjacentLesson(course, runDescription, 1);
+  const next = findNextLesson(course, runDescription);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
   const hasEnding = runDescription.lesson?.ending !== undefined;
   if (isCustomLesson && !hasEnding && activeClass === null) return null;
@@ -38,7 +39,9 @@ export function NextLessonButton({
     else continueOrRestartLesson(raftarium, next);
   }
   const listLabel = hasEnding ? words.ending.course : words.toList;
-  const courseLabel = next === undefined ? listLabel : words.toNext;
+  const nextLabel =
+    lessonIdOf(runDescription) === INTRODUCTION_NAME ? words.introduction.toNext : words.toNext;
+  const courseLabel = next === undefined ? listLabel : nextLabel;
   const secondPart =
     activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.document.items);
   return (

@@ -4,9 +4,10 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-loaders.js';
 import reasons from '../../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../../ui/app-context.js';
+import { isAnsweredWrongly } from './missed-questions.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { continueOrRestartLesson } from './open-lesson.js';
-import { questionsWithSavedAnswers, type AnsweredQuestion } from '../progress/progress-storage.js';
+import { questionsWithSavedAnswers } from '../progress/progress-storage.js';
 import { loadCourseLessons } from '../progress/syllabus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 
@@ -49,15 +50,6 @@ export function WrongAnswersReview({
       })}
     </ol>
   );
-}
-
-/**
- * Returns whether the learner chose none of the correct answers. As in the score, a question without a correct answer
- * is ignored.
- */
-function isAnsweredWrongly({ answerId, answers }: AnsweredQuestion): boolean {
-  const correct = answers.filter(({ right }) => right);
-  return correct.length > 0 && correct.every(({ id }) => id !== answerId);
 }
 
 /**

@@ -6,8 +6,10 @@ import { PROGRESS_STORAGE_KEY, type StoredProgress } from './stored-progress.js'
 export type IntroductionStatus = 'new' | 'begun' | 'finished';
 
 /** Tells from the browser's storage how far the learner has come in any version of the introduction. */
-export function readIntroductionStatus(): IntroductionStatus {
-  const attempts = Object.entries(readStoredFields('local', PROGRESS_STORAGE_KEY))
+export function readIntroductionStatus(
+  stored: Readonly<Record<string, unknown>> = readStoredFields('local', PROGRESS_STORAGE_KEY),
+): IntroductionStatus {
+  const attempts = Object.entries(stored)
     .filter(([key]) => key.split('@')[0] === INTRODUCTION_NAME)
     .map(([, progress]) => (progress ?? {}) as Partial<StoredProgress>);
   if (attempts.some(({ done }) => done === true)) return 'finished';

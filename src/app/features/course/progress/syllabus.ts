@@ -4,12 +4,14 @@ import { parseScenario } from '../../../../teaching/scenarios/scenario-document.
 import {
   CORE_LESSON_NAMES,
   INTRODUCTION_NAME,
+  LESSON_AFTER_INTRODUCTION,
   LESSON_LOADERS,
   NUMBERED_LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
 } from '../../../../teaching/scenarios/lesson-loaders.js';
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
-import { lessonIdOf, loadLessonProgress } from './progress-storage.js';
+import { readIntroductionStatus } from './introduction-status.js';
+import { lessonIdOf, loadAllProgress, loadLessonProgress } from './progress-storage.js';
 
 /** Loads a built-in lesson. Its pictures follow the current rules, whichever version its file states. */
 export async function loadLessonFile(
@@ -56,13 +58,48 @@ export const isLessonFinished = (runDescription: RunDescription): boolean =>
 export const isOptionalLesson = (runDescription: RunDescription): boolean =>
   !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(runDescription));
 
-/** The first unfinished lesson of the course; undefined if all are finished. */
-export const firstUnfinishedLesson = (
+const hasFinishedIntroduction = (): boolean =>
+  readIntroductionStatus(loadAllProgress()) === 'finished';
+
+const LESSONS_IN_INTRODUCTION: readonly string[] = CORE_LESSON_NAMES.slice(
+  0,
+  CORE_LESSON_NAMES.indexOf(LESSON_AFTER_INTRODUCTION),
+);
+
+/** True if the learner has finished the introduction, and it covers most of this lesson. */
+export const isRevision = (runDescription: RunDescription): boolean =>
+  LESSONS_IN_INTRODUCTION.includes(lessonIdOf(runDescription)) && hasFinishedIntroduction();
+
+const isRequired = (runDescription: RunDescription): boolean =>
+  !isOptionalLesson(runDescription) && !isRevision(runDescription);
+
+/** True if the learner has finished the introduction, and this is one of the lessons that complete the course. */
+export const continuesIntroduction = (runDescription: RunDescription): boolean =>
+  isRequired(runDescription) && hasFinishedIntroduction();
+
+const isLessonBegun = (runDescription: RunDescription): boolean =>
+  isLessonFinished(runDescription) || loadLessonProgress(runDescription).step > 0;
+
+/** The first lesson that the learner still has to finish; undefined if there is none. */
+const firstUnfinishedLesson = (course: readonly RunDescription[]): RunDescription | undefined =>
+  course.find((runDescription) => isRequired(runDescription) && !isLessonFinished(runDescription));
+
+/**
+ * Decides which lesson comes next: the one that follows `after` or, outside a lesson, the first that the learner still
+ * needs. A newcomer gets none, and is offered only the introduction.
+ */
+export function findNextLesson(
   course: readonly RunDescription[],
-): RunDescription | undefined =>
-  course.find(
-    (runDescription) => !isOptionalLesson(runDescription) && !isLessonFinished(runDescription),
-  );
+  after?: RunDescription,
+): RunDescription | undefined {
+  if (after === undefined) {
+    const isInCourse = hasFinishedIntroduction() || course.slice(0, 1).some(isLessonBegun);
+    return isInCourse ? firstUnfinishedLesson(course) : undefined;
+  }
+  return lessonIdOf(after) === INTRODUCTION_NAME
+    ? course.find((one) => lessonIdOf(one) === LESSON_AFTER_INTRODUCTION)
+    : adjacentLesson(course, after, 1);
+}
 
 /** The test to take after all lessons are finished. */
 export function findEndOfCourseTest(

@@ -18,6 +18,7 @@ import { useApp, useAppState } from '../../../ui/app-context.js';
 import { openRunDocument } from '../../../store/runs/run-document.js';
 import { SubmitChallengeForm } from '../submit-result/lazy.js';
 import { loadBestChallengeScores, saveChallengeScore } from './challenge-scores.js';
+import { firstInstructionOf } from './challenge-start.js';
 import { GoalChecklist, useExpectationStatuses } from './goal-checklist.js';
 import {
   JointConsensusReplayResult,
@@ -106,7 +107,11 @@ export function CustomChallengeCard({
 /** The goal of a challenge, a hint, and the number of steps so far. */
 function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   const { raftarium } = useApp();
-  const { card } = useScenarioWords();
+  const words = useScenarioWords();
+  const { card } = words;
+  const instruction = useAppState((state) =>
+    firstInstructionOf(state.runDescription?.name ?? null, words),
+  );
   const { name, goal, hint, fewest, goals, begin, FollowUp } = task;
   const { solvedAt, steps, voidedBy } = useChallengeVerdict(useExpectationStatuses(goals));
   const statusRef = useAnnouncedRef<HTMLParagraphElement>(solvedAt !== null);
@@ -127,7 +132,9 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
           <b>{card.voided(card.voidReasons[voidedBy])}</b>
         </p>
       )}
+      {solvedAt !== null && <p className="challenge-solved">{card.solved}</p>}
       <p>{goal}</p>
+      {solvedAt === null && <p>{instruction}</p>}
       <p className={solvedAt === null ? 'note' : 'done line'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
         {solvedAt === null ? card.soFar(card.steps(steps)) : describeSolution()}

@@ -8,4 +8,4 @@ export { ChallengeList } from './challenge-list.js';
 export { CatalogRunTitle } from './words.js';
 export { openComparisonByName, openQuestionByName, openScenarioByName } from './open-scenario.js';
 export { showChallengeCardWhenSolved } from './show-card-when-solved.js';
-export { ChallengeGoalButton } from './challenge-goal-button.js';
+export { ChallengeGoalButton, ChallengeSolvedButton } from './challenge-goal-button.js';

@@ -15,3 +15,7 @@ export const ScenarioButtons = scenarios.component((module) => module.ScenarioBu
 export const ScenarioHeadline = scenarios.component((module) => module.ScenarioHeadline);
 export const ChallengeList = scenarios.component((module) => module.ChallengeList);
 export const ChallengeGoalButton = scenarios.component((module) => module.ChallengeGoalButton);
+export const ChallengeSolvedButton = scenarios.component(
+  (module) => module.ChallengeSolvedButton,
+  null,
+);

@@ -1,8 +1,12 @@
 import { shallow } from 'zustand/vanilla/shallow';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
+import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
+import { firstInstructionOf } from './challenge-start.js';
+import { useScenarioWords } from './words.js';
 import { shownHeadlineOf } from './shown-headline.js';
 import { currentStop } from '../../../store/playback/scenario-stops.js';
 
@@ -19,8 +23,16 @@ export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
   const stop = useAppState(currentStop);
+  const scenarioWords = useScenarioWords();
+  const description = useAppState((state) =>
+    headlineKindOf(state) === 'description' ? state.runDescription : null,
+  );
+  const text =
+    description !== null && hasChallengeGoal(description)
+      ? [why, firstInstructionOf(description.name, scenarioWords)].join(words.facts.grammar.gap)
+      : why;
   return (
-    <HeadlineText title={title} why={why} cite={section && words.sections(section)} isAnnounced>
+    <HeadlineText title={title} why={text} cite={section && words.sections(section)} isAnnounced>
       {stop !== null && stop.place !== 'start' && <WhyButton />}
     </HeadlineText>
   );
