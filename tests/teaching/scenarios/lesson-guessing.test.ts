@@ -10,15 +10,22 @@ import {
   listLessonQuestions,
   type MultipleChoiceQuestion,
 } from '../../../src/teaching/scenarios/lesson-questions.js';
+import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
+import { stepsOfLesson, type Lesson } from '../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 
 type Questions = readonly MultipleChoiceQuestion[];
 
-async function loadQuestions(load: () => Promise<{ default: unknown }>): Promise<Questions> {
+type Loader = () => Promise<{ default: unknown }>;
+
+async function loadLesson(load: Loader): Promise<Lesson> {
   const read = parseScenario((await load()).default);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return listLessonQuestions(read.value.runDescription!.lesson!);
+  return read.value.runDescription!.lesson!;
 }
+
+const loadQuestions = async (load: Loader): Promise<Questions> =>
+  listLessonQuestions(await loadLesson(load));
 
 const lessons = await Promise.all(
   LESSON_NAMES.filter((name) => (lessonNumberOf(name) ?? 0) > CORE_LESSON_NAMES.length).map(
@@ -28,6 +35,7 @@ const lessons = await Promise.all(
     }),
   ),
 );
+const story = await loadLesson(LESSON_LOADERS['30-minutes']);
 const testA = await loadQuestions(COURSE_EXAM_LOADERS['test-a']);
 const testB = await loadQuestions(COURSE_EXAM_LOADERS['test-b']);
 
@@ -134,5 +142,49 @@ describe('In the course tests, where chance scores 4.7 of 14', () => {
 
   it('remembering the answers of B scores at most half in A', () => {
     expect(strategiesAbove(0.5, testA, rememberedFrom(testB))).toEqual([]);
+  });
+});
+
+/** The "Yes" or "No" with which an answer begins, if any. */
+const replyOf = ({ say }: Questions[number]['answers'][number]): string | undefined =>
+  /^“?(Yes|No),/.exec(textInFirstLanguage(say))?.[1];
+
+describe('In the introduction', () => {
+  const questions = listLessonQuestions(story);
+
+  it('guessing scores at most half', () => {
+    expect(strategiesAbove(0.5, questions)).toEqual([]);
+  });
+
+  it('the right answer is never the only Yes among Noes, or the only No among Yeses', () => {
+    const standOut = questions.filter(({ answers }) => {
+      const key = replyOf(answers.find(({ right }) => right)!);
+      const others = answers.filter(({ right }) => !right).map(replyOf);
+      const opposite = key === 'Yes' ? 'No' : 'Yes';
+      return key !== undefined && others.length > 1 && others.every((one) => one === opposite);
+    });
+    expect(standOut.map(({ ask }) => ask)).toEqual([]);
+  });
+
+  it.each(['Yes', 'No'])('%s is right in at most 60%% of the choices between the two', (reply) => {
+    const keys = questions
+      .filter(({ answers }) => answers.length === 2)
+      .flatMap(({ answers }) => replyOf(answers.find(({ right }) => right)!) ?? []);
+    expect(keys.filter((key) => key === reply).length / keys.length).toBeLessThanOrEqual(0.6);
+  });
+
+  it('no word of a chapter’s heading appears in the right answer alone', () => {
+    const steps = stepsOfLesson(story);
+    const hints = questions.flatMap(({ step, answers }) => {
+      const heading = steps.slice(0, step + 1).findLast(({ chapter }) => chapter)!.chapter!;
+      return [...wordsOf(textInFirstLanguage(heading))]
+        .filter((word) => !['a', 'an', 'and', 'the', 'it'].includes(word))
+        .filter((word) =>
+          answers.every(
+            ({ say, right }) => wordsOf(textInFirstLanguage(say)).has(word) === (right === true),
+          ),
+        );
+    });
+    expect(hints).toEqual([]);
   });
 });

@@ -211,11 +211,11 @@ describe('The lesson on Figure 8', () => {
     }
   });
 
-  it('says when links are cut, and when they are healed', () => {
+  it('says when links are cut, and when they are repaired', () => {
     const doing = (command: string) =>
       steps.filter(({ commands }) => commands.includes(command)).map(({ text }) => text);
     expect(doing('partition').filter((text) => !text.includes('cut off'))).toEqual([]);
-    expect(steps.map(({ text }) => text).filter((text) => text.includes('healed'))).toEqual(
+    expect(steps.map(({ text }) => text).filter((text) => text.includes('repaired'))).toEqual(
       doing('heal-all'),
     );
   });

@@ -50,7 +50,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.before('S2').log === '0' &&
       logs(s) === '0 1,0 1,0 1' &&
       s.heardDone(1),
-    /is the leader|like x = 0|have stored x = 1|has told the user/,
+    /is the leader|like x = 0|have stored x = 1|has told the user|such a user a client/,
   ],
   [
     (s) =>
@@ -68,7 +68,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
   ],
   [
     (s) => s.before('S3').log === '0 1' && s.all().every(({ value }) => value === '3'),
-    /missed two writes|S3 has caught up|All three servers have x = 3/,
+    /missed two writes|S3 has caught up|All three servers have x = 3|called replication/,
   ],
   [(s) => roles(s) === 'down 1,follower 1,follower 1', /No more heartbeats/],
   [
@@ -136,7 +136,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       String(['S1', 'S2', 'S3'].map((id) => s.before(id).value)) === '3,3,8' &&
       s.before('S1').log.endsWith('8') &&
       s.all().every(({ value }) => value === '8'),
-    /only S3’s value is 8|next heartbeat told them/,
+    /Only S3’s value is 8|next heartbeat told them/,
   ],
   [
     (s) =>
@@ -145,6 +145,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.after('S3').log.endsWith('8 20 30') &&
       answersIn(s.worlds).length === 0,
     /its links fail|[Tt]wo users|no reply comes|Nothing tells S3|It still thinks|stay dashed/,
+    /called a partition/,
   ],
   [
     (s) =>
@@ -182,6 +183,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.after('S3').votes === 1,
     /Your log ends in t5|refused its vote|only its own vote/,
   ],
+  [(s) => s.before('S2').term === 5 && s.before('S2').vote === 'S1', /That was in term 5/],
   [
     (s) =>
       s.before('S3').is === 'candidate 6' &&
@@ -196,6 +198,8 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
         (id) => s.after(id).log.endsWith('99') && isOlder(s.after('S3').terms, s.after(id).terms),
       ) &&
       String(s.all().map(({ vote }) => vote)) === 'S1,S2,S2' &&
+      s.after('S1').terms.at(-1) === 5 &&
+      s.run.some((world) => viewOf(world, 'S1').is === 'leader 5') &&
       majoritiesOf(3).every((group) => group & 0b011),
     /stored it: S1 and S2|from itself and S3|S1 has x = 99 as well|includes S1 or S2/,
   ],
@@ -269,7 +273,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       s.after('S3').vote === 'S1' &&
       s.run.some((world) => viewOf(world, 'S3').is === 'down 1') &&
       exchangesIn(s.run).some(({ from, to, isAccepted }) => from + to === 'S2S3' && !isAccepted),
-    /candidates in term 1|crashed, and restarted|request reaches S3|has used its vote/,
+    /candidates in term 1|crashed, and restarted|logs are empty|has used its vote/,
   ],
   [
     (s) => votersFor(s.figure(), 3) === '2345' && s.figure()[4]!.length > s.figure()[2]!.length,
@@ -287,7 +291,7 @@ export const FACTS: readonly (readonly [(scene: Scene) => boolean, ...RegExp[]])
       votersFor(s.figure(), 3) === '345' &&
       [4, 5].every((id) => votersFor(s.figure(), id).length < 3) &&
       s.figure()[0]![2] === 7,
-    /S1 leads term 7|Entry 3 is safe|Three of five have it|only on S1 and S2|Only S1 and S2 have it|a different one/,
+    /S1 leads term 7|Entry 3 is safe|own term, and three of five have it|only on S1 and S2|Only S1 and S2 have it|a different one/,
   ],
   [
     (s) => holdersOf(s.figure(), 3).includes('2') && !holdersOf(s.figure(), 4).includes('2'),

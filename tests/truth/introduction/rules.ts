@@ -61,7 +61,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
     /says “done” once more than half|called a majority|own copy counts|Two of three are a majority/,
     /not wait for every server|majority means more|still count towards|needs a majority/,
     /can’t tell which servers|must not go on alone|one follower are already a majority/,
-    /new entry is committed once|Storing is no promise|Only “done” is|A majority is enough/,
+    /new entry is committed once|Storing is no promise|Only “done” is|new entry, a majority is enough/,
     /need not be on every server/,
   ],
   [
@@ -154,7 +154,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
         return isAccepted === (isFree && !isOlder(viewOf(before, from).terms, voter.terms));
       }),
     /[Vv]oters? refuses? |refuses logs that are behind|Length counts only|need not wait/,
-    /last terms come first|your vote depends on the logs|good log is not enough/,
+    /last terms come first|your vote depends on the logs|good log is not enough|votes like any other/,
   ],
   [
     (story) =>

@@ -49,10 +49,22 @@ it('Each sentence of a step states a rule, or a fact that is true of that step',
 it('Each sentence of the summary states a rule', () => {
   const { points, note } = played.lesson.ending!;
   expect(sentencesIn([...points, note]).filter((one) => !isCovered(one))).toEqual([
-    // The story leaves this case out. The lesson that the ending links to has a run for it.
-    'One case needs more care.',
+    // The story leaves this case out. The lesson on Figure 8 has a run for it.
     expect.stringMatching(/^For an entry that an earlier leader left/),
+    'The next half hour shows why.',
   ]);
+});
+
+it.each([
+  ['consensus', 3],
+  ['client', 4],
+  ['replication', 8],
+  ['state machine', 20],
+  ['partition', 21],
+])('The word “%s” appears once, after step %i has played', (word, number) => {
+  const steps = played.scenes.map(({ step }) => step);
+  expect(sentencesIn([steps[number - 1]!.seen]).join(' ')).toContain(word);
+  expect(played.scenes.flatMap(sentencesOf).filter((one) => one.includes(word))).toHaveLength(1);
 });
 
 it('The right answers are those that the checked facts support', () => {
@@ -62,7 +74,7 @@ it('The right answers are those that the checked facts support', () => {
   expect(keys).toEqual([
     'Two',
     '“No, I have voted in this term.”',
-    'S1 alone',
+    'Only S1',
     'S1, S2 or S3',
     'Entry 3',
     'The first three',
