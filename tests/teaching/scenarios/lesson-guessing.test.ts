@@ -166,12 +166,15 @@ describe('In the introduction', () => {
     expect(standOut.map(({ ask }) => ask)).toEqual([]);
   });
 
-  it.each(['Yes', 'No'])('%s is right in at most 60%% of the choices between the two', (reply) => {
-    const keys = questions
-      .filter(({ answers }) => answers.length === 2)
-      .flatMap(({ answers }) => replyOf(answers.find(({ right }) => right)!) ?? []);
-    expect(keys.filter((key) => key === reply).length / keys.length).toBeLessThanOrEqual(0.6);
-  });
+  it.each(['Yes', 'No'])(
+    '%s is right in at most three of five choices between the two',
+    (reply) => {
+      const keys = questions
+        .filter(({ answers }) => answers.length === 2)
+        .flatMap(({ answers }) => replyOf(answers.find(({ right }) => right)!) ?? []);
+      expect(keys.filter((key) => key === reply).length / keys.length).toBeLessThanOrEqual(0.6);
+    },
+  );
 
   it('no word of a chapter’s heading appears in the right answer alone', () => {
     const steps = stepsOfLesson(story);
