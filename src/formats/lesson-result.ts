@@ -31,6 +31,14 @@ export interface LessonResult {
   readonly restarts?: number;
   /** The submitted tasks of a log exercise. The result's `version` is then the assignment's code. */
   readonly exercise?: SubmittedExercise;
+  /** How much of the lesson was taken. It is missing in older lines, and if the lesson asks nothing. */
+  readonly participation?: Participation;
+}
+
+/** How many of a lesson's questions the student answered, whether they are scored or not. */
+export interface Participation {
+  readonly answered: number;
+  readonly questions: number;
 }
 
 /** A submitted log exercise. It includes the logs, so that it can be graded even after the generator has changed. */
@@ -52,7 +60,11 @@ export const RESULT_LINE_PREFIX = 'R1.';
 export function formatResultLine(result: LessonResult): string {
   const { about, studentName, word, firstAnswers, correctAnswers, minutes, run } = result;
   const { at, version, answerTexts, title, wrote, restarts, exercise } = result;
-  const required = [about, studentName, word, firstAnswers, correctAnswers, minutes, run];
+  const { participation } = result;
+  // Earlier releases refuse a line with one more field, but ignore numbers after the last question's answer.
+  const counts = participation ? [participation.answered, participation.questions] : [];
+  const answersAndCounts = [...firstAnswers, ...counts];
+  const required = [about, studentName, word, answersAndCounts, correctAnswers, minutes, run];
   const optional = [at, version, answerTexts, title, wrote, restarts, exercise];
   const packed = JSON.stringify([
     ...required,

@@ -11,6 +11,8 @@ import {
   type SubmittedExercise,
 } from './lesson-result.js';
 
+type NumberList = readonly (number | null)[];
+
 export const submittedExerciseValidator = objectValidator<SubmittedExercise>({
   generator: integerRangeValidator(1, Number.MAX_SAFE_INTEGER),
   tasks: validateTasks,
@@ -25,10 +27,9 @@ export function parseResultLine(line: string): LessonResult | null {
     const [about, studentName, word, firstAnswers, correctAnswers, minutes, run, ...optional] =
       packed as unknown[];
     const [at, version, answerTexts, title, wrote, restarts, packedExercise] = optional;
+    if (!isNumberList(firstAnswers) || !isNumberList(correctAnswers)) return null;
     const isResult =
       [about, studentName, word].every((one) => typeof one === 'string') &&
-      isNumberList(firstAnswers) &&
-      isNumberList(correctAnswers) &&
       typeof minutes === 'number' &&
       (run === null || typeof run === 'string');
     const exercise = tryValidate((ctx) => submittedExerciseValidator(packedExercise, '', ctx));
@@ -36,6 +37,7 @@ export function parseResultLine(line: string): LessonResult | null {
     if (!isResult || (needsExercise && !exercise.ok)) return null;
     return {
       ...({ about, studentName, word, firstAnswers, correctAnswers, minutes, run } as LessonResult),
+      ...splitOffParticipation(firstAnswers, correctAnswers.length),
       ...(Number.isSafeInteger(at) && { at: at as number }),
       ...(typeof version === 'string' && { version }),
       ...(isAnswerList(answerTexts) && { answerTexts }),
@@ -49,7 +51,19 @@ export function parseResultLine(line: string): LessonResult | null {
   }
 }
 
-const isNumberList = (list: unknown): boolean =>
+/** Separates a line's answers from the two counts that may follow them. Impossible counts are dropped. */
+function splitOffParticipation(
+  numbers: NumberList,
+  answerCount: number,
+): Pick<LessonResult, 'firstAnswers' | 'participation'> {
+  const [answered, questions] = numbers.slice(answerCount);
+  const firstAnswers = numbers.slice(0, answerCount);
+  if (answered == null || questions == null) return { firstAnswers: numbers };
+  const isPossible = answered >= 0 && answered <= questions && questions > 0;
+  return { firstAnswers, ...(isPossible && { participation: { answered, questions } }) };
+}
+
+const isNumberList = (list: unknown): list is NumberList =>
   Array.isArray(list) && list.every((one) => one === null || Number.isInteger(one));
 
 const isAnswerList = (list: unknown): list is readonly (QuestionAndAnswer | null)[] =>

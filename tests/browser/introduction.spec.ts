@@ -70,7 +70,7 @@ test('A reloaded tab of the earlier introduction opens the new one, which links 
   await page.reload();
   const card = page.locator('.lesson-card');
   await expect(card).toHaveAccessibleName(lessonTitle('30-minutes'));
-  await page.getByRole('button', { name: words.lesson.introduction.place(4, 4) }).click();
+  await page.getByRole('button', { name: words.lesson.introduction.place(4) }).click();
   await expect(card).toHaveAccessibleName(lessonTitle('write'));
   await expect(page.locator('.step-number')).toHaveText(words.lesson.step(4, 8));
 });

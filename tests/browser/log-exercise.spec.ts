@@ -73,5 +73,5 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
     return `"${key}",${i === 0 ? 0 : 1}`;
   });
   expect(csv).toContain(`"'${STUDENT}"`);
-  expect(csv).toContain(`,${cells.join(',')}\r\n`);
+  expect(csv).toContain(`,${cells.join(',')},\r\n`);
 });

@@ -3,11 +3,14 @@ import { createElement } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { findEarlierIntroductionPlace } from '../../src/app/features/course/progress/earlier-introduction.js';
-import { saveCurrentStep } from '../../src/app/features/course/progress/progress-storage.js';
+import { findEarlierIntroduction } from '../../src/app/features/course/progress/earlier-introduction.js';
+import {
+  questionsOf,
+  saveCurrentStep,
+  saveLessonAnswer,
+} from '../../src/app/features/course/progress/progress-storage.js';
 import { loadLessonFile } from '../../src/app/features/course/progress/syllabus.js';
 import { createRaftarium } from '../../src/app/store/store.js';
-import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderInPage } from '../support/render-in-page.js';
@@ -114,23 +117,39 @@ async function firstScreenText(): Promise<string> {
 }
 
 describe('The new introduction', () => {
-  const { stoppedEarlier, place, finishedEarlier } = enLessonUi.introduction;
   beforeAll(loadAllLanguages);
 
   it.each([
-    ['path-middle.json', `${stoppedEarlier}${place(4, 4)}`],
-    ['path-optional.json', `${stoppedEarlier}${place(3, 1)}`],
-    ['path-finished.json', finishedEarlier],
-  ])('tells the student in %s where their progress is', async (sample, sentence) => {
+    ['path-middle.json', 'lessons 2, 3 and 4. The earlier introduction continues in lesson 4.'],
+    ['path-optional.json', 'lesson 2. The earlier introduction continues in lesson 3.'],
+    [
+      'path-finished.json',
+      'lessons 2, 3, 4, 5, 6 and 7. You have reached the step at which the earlier introduction ended.',
+    ],
+  ])('tells the student in %s where their answers are', async (sample, text) => {
     stubBrowserStorage(readSample(sample));
-    expect(await firstScreenText()).toContain(sentence);
+    expect(await firstScreenText()).toContain(`Your earlier answers are kept in ${text}`);
+  });
+
+  it.each([
+    [{}, undefined],
+    [{ answers: { 0: null }, wrote: { 7: ' ' } }, undefined],
+    [{ answers: { 0: 0 } }, ['write']],
+    [{ wrote: { 7: 'Because.' } }, ['write']],
+  ])('names a visited lesson only if it has an answer: %j', (fields, answered) => {
+    const write = { step: 7, began: 1, done: true, answers: {}, ...fields };
+    const localStorage = { 'raftarium.lessons': JSON.stringify({ write }) };
+    stubBrowserStorage(JSON.stringify({ localStorage }));
+    expect(findEarlierIntroduction()?.answered).toEqual(answered);
   });
 
   it('mentions no earlier introduction to a student who takes the same lessons today', async () => {
     stubBrowserStorage('{ "localStorage": {} }');
     for (const name of PATH_LESSONS) {
-      saveCurrentStep(await loadLessonFile(LESSON_LOADERS[name]), 7);
-      expect(findEarlierIntroductionPlace()).toBeNull();
+      const lesson = await loadLessonFile(LESSON_LOADERS[name]);
+      saveCurrentStep(lesson, 7);
+      saveLessonAnswer(lesson, questionsOf(lesson)[0]!.step, 0);
+      expect(findEarlierIntroduction()).toBeNull();
     }
     expect(await firstScreenText()).not.toContain('This introduction is new');
   });

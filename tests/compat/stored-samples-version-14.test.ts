@@ -1,12 +1,27 @@
+import { createElement } from 'react';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
+import {
+  openLessonByName,
+  resumeLesson,
+} from '../../src/app/features/course/lesson/resume-lesson.js';
+import { readIntroductionStatus } from '../../src/app/features/course/progress/introduction-status.js';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
+import { isLessonFinished } from '../../src/app/features/course/progress/syllabus.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
+import { describeAnswers } from '../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { openRunFromUrl } from '../../src/app/navigation/open-url.js';
+import { textDraftKey } from '../../src/app/store/state/drafts.js';
 import { readPreferences } from '../../src/app/store/state/preferences.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
+import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { renderInPage } from '../support/render-in-page.js';
 import { goToItem, openPage, openSampleLink } from './sample-pages.js';
 import {
   documentOf,
@@ -23,6 +38,16 @@ const readSample = installSamplesOf('c7e6b734');
 const LESSON_TITLE = 'Week 5: <i>crashes</i>, 宕机';
 
 beforeAll(loadAllLanguages);
+
+/** A page on which a student has entered their name, so that a finished lesson shows its result line. */
+function studentPage(): Raftarium {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  page.drafts.write(textDraftKey('submit.name'), 'Ada');
+  return page;
+}
+
+const cardOf = (page: Raftarium): string =>
+  renderInPage(page, createElement(LessonCard, { headline: null, children: null }));
 
 // Most links end where the arrow keys stopped in that release. They must open there even if stepping changes.
 it.each([
@@ -61,6 +86,16 @@ describe.each([
   it('keeps a student’s progress, and counts only the two scored questions', async () => {
     expect(progressIn(await read())).toMatchObject({ step: 4, done: true, right: 1, questions: 2 });
   });
+
+  it('reopens at its ending, with a result to hand in', async () => {
+    const page = studentPage();
+    resumeLesson(page, documentOf(await read()).runDescription!);
+    const card = cardOf(page);
+    expect(card).toContain('Bring your questions on Friday.');
+    expect(marksOfResultsIn(card)).toEqual([
+      ['Ada', LESSON_TITLE, 'c7oj', { right: 1, questions: 2 }],
+    ]);
+  });
 });
 
 const CLASS_FILE = 'class-version-14.json';
@@ -94,6 +129,32 @@ it.each([
   expect(Object.keys((progress as { answers: object }).answers)).toHaveLength(count);
 });
 
+it('continues the introduction at the question that a student left open', async () => {
+  stubBrowserStorage(readSample('introduction-middle.json'));
+  expect(readIntroductionStatus()).toBe('begun');
+  const page = studentPage();
+  await openLessonByName(page, '30-minutes');
+  const card = cardOf(page);
+  expect(card).toContain('The log');
+  expect(card).toContain('find out');
+  expect(card).toContain('data-open-question');
+  expect(card).not.toContain('chosen-answer');
+});
+
+it('lets a student who finished the introduction hand in the same marks', async () => {
+  stubBrowserStorage(readSample('introduction-finished.json'));
+  expect(readIntroductionStatus()).toBe('finished');
+  const page = studentPage();
+  await openLessonByName(page, '30-minutes');
+  expect(isLessonFinished(page.store.getState().runDescription!)).toBe(true);
+  const card = cardOf(page);
+  expect(card).toContain(enLessonUi.score(1, 6, false));
+  const { firstAnswers, correctAnswers } = findResultLines(readSample('results.txt'))[0]!.result!;
+  expect(findResultLines(card).map(({ result }) => result)).toMatchObject([
+    { about: '30-minutes', firstAnswers, correctAnswers, participation: { answered: 31 } },
+  ]);
+});
+
 it('keeps the choice to step by single messages', () => {
   vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
   vi.stubGlobal('navigator', { language: 'en' });
@@ -105,4 +166,14 @@ it('leaves unscored questions out of the marks of results', () => {
     ['Ada Lovelace', '30-minutes', undefined, { right: 1, questions: 6 }],
     ['张伟 <i>2</i>', LESSON_TITLE, 'c7oj', { right: 1, questions: 2 }],
   ]);
+});
+
+it('lists only the scored questions of results, and does not guess how many were answered', () => {
+  const results = findResultLines(readSample('results.txt')).map(({ result }) => result!);
+  const marks = results.map((result) =>
+    describeAnswers(result, undefined, String, enLessonUi.check).map(({ isRight }) => isRight),
+  );
+  expect(marks[0]).toEqual([true, false, false, false, false, false]);
+  expect(marks[1]!.filter((isRight) => isRight !== null)).toHaveLength(2);
+  expect(results.map(({ participation }) => participation)).toEqual([undefined, undefined]);
 });

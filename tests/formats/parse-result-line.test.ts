@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { toBase64Url } from '../../src/formats/deflate-base64url.js';
-import { resultChecksum } from '../../src/formats/lesson-result.js';
+import { formatResultLine, resultChecksum } from '../../src/formats/lesson-result.js';
 import { parseResultLine } from '../../src/formats/parse-result-line.js';
 
 /** The fields of a line, in the order in which it holds them. */
@@ -61,6 +61,23 @@ describe('A result line with a correct checksum', () => {
     ['restarts', '1'],
   ])('loses only the optional field %s if that is %j', (field, value) => {
     expect(parseWith({ [field]: value })).toEqual({ ...FIELDS, [field]: undefined });
+  });
+
+  it.each([
+    [[3, 5], { answered: 3, questions: 5 }],
+    [[0, 5], { answered: 0, questions: 5 }],
+    [[6, 5], undefined],
+    [[-1, 5], undefined],
+    [[0, 0], undefined],
+  ])('reads %j after the answers as the participation %j', (counts, participation) => {
+    const firstAnswers = [...FIELDS.firstAnswers, ...counts];
+    expect(parseWith({ firstAnswers })).toEqual({ ...FIELDS, participation });
+  });
+
+  it('is written with no field that release c7e6b734 would refuse', () => {
+    const result = { ...parseWith({})!, participation: { answered: 3, questions: 5 } };
+    const fields = { ...FIELDS, firstAnswers: [1, null, 3, 5] };
+    expect(formatResultLine(result)).toBe(lineOf(Object.values(fields)));
   });
 
   it('is refused if its content is not a list', () => {

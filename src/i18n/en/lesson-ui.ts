@@ -1,3 +1,5 @@
+import { formatList } from './grammar.js';
+
 const times = (count: number) => ['once', 'twice'][count - 1] ?? `${count} times`;
 
 /** Texts for the lesson interface. The content of each lesson is in the lesson's own file. */
@@ -79,11 +81,13 @@ export const enLessonUi = {
     toResult: 'See your result',
     toNext: 'Next half hour: logs, disks and old entries',
     continueWith: (lesson: number) => `Continue with lesson ${lesson}`,
-    /** For a learner who began the earlier introduction. A link to `place` and a full stop follow. */
-    stoppedEarlier: 'This introduction is new, and your earlier progress is kept in ',
-    place: (lesson: number, step: number) => `lesson ${lesson}, at step ${step}`,
-    finishedEarlier:
-      'This introduction is new, and you finished all steps of the earlier one in lessons 2 to 7.',
+    /** For a learner who has answers in the lessons of the earlier introduction. */
+    earlierAnswers: (lessons: readonly string[]) =>
+      `This introduction is new. Your earlier answers are kept in ${lessons.length === 1 ? 'lesson' : 'lessons'} ${formatList(lessons)}.`,
+    /** A link to `place` and a full stop follow. */
+    earlierContinues: 'The earlier introduction continues in ',
+    place: (lesson: number) => `lesson ${lesson}`,
+    earlierEnded: 'You have reached the step at which the earlier introduction ended.',
   },
   /** For a learner who has finished the introduction: what each lesson that it covers adds to it. */
   revision: {
@@ -177,7 +181,8 @@ export const enLessonUi = {
     handedIn: (count: number) => `${count} handed in`,
     average: (right: string, of: number) => `average score ${right} of ${of}`,
     versionName: (version: string) => `version ${version}`,
-    columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes'],
+    columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes', 'Questions answered'],
+    answered: (count: number, of: number) => `${count} of ${of}`,
     /** The first column headings of the saved file. The columns for the questions follow them. */
     saved: [
       'Name',
@@ -192,6 +197,8 @@ export const enLessonUi = {
       'Submissions',
       'Restarts',
     ],
+    /** The heading of the saved file's last column. */
+    savedLast: 'Questions answered',
     version: (title: string, version: string) => `${title} (version ${version})`,
     sameName: (number: number, of: number) =>
       `same name (${number} of ${of}), maybe another student`,

@@ -71,9 +71,10 @@ export const zhLessonUi: LessonWords = {
     toResult: '查看结果',
     toNext: '再学半小时：日志、磁盘和旧条目',
     continueWith: (lesson) => `继续学习第 ${lesson} 课`,
-    stoppedEarlier: '这是新的入门课，你以前的进度保留在',
-    place: (lesson, step) => `第 ${lesson} 课第 ${step} 步`,
-    finishedEarlier: '这是新的入门课，旧版的全部步骤你已在第 2 课到第 7 课中学完。',
+    earlierAnswers: (lessons) => `这是新的入门课。你以前的回答保留在第 ${lessons.join('、')} 课。`,
+    earlierContinues: '旧版入门课接下来的内容在',
+    place: (lesson) => `第 ${lesson} 课`,
+    earlierEnded: '你已到达旧版入门课结束的那一步。',
   },
   revision: {
     label: '复习。',
@@ -159,7 +160,8 @@ export const zhLessonUi: LessonWords = {
     handedIn: (count) => `已上交 ${count} 份`,
     average: (right, of) => `共 ${of} 题，平均答对 ${right} 题`,
     versionName: (version) => `版本 ${version}`,
-    columns: ['姓名', '口令', '结果', '日期', '分钟'],
+    columns: ['姓名', '口令', '结果', '日期', '分钟', '已答题数'],
+    answered: (count, of) => `${of} 题中的 ${count} 题`,
     saved: [
       '姓名',
       '口令',
@@ -173,6 +175,7 @@ export const zhLessonUi: LessonWords = {
       '上交次数',
       '重新开始次数',
     ],
+    savedLast: '已答题数',
     version: (title, version) => `${title}（版本 ${version}）`,
     sameName: (number, of) => `同名 ${of} 份中的第 ${number} 份，可能不是同一人`,
     sameNameAdvice:

@@ -1,6 +1,7 @@
 /* In release 7dbfef9b, the introduction consisted of the beginnings of six lessons, and saved its progress in them. */
 import type { LessonName } from '../../../../teaching/scenarios/lesson-loaders.js';
 import { loadAllProgress } from './progress-storage.js';
+import type { StoredProgress } from './stored-progress.js';
 
 /** The progress key of each lesson in that release, and how many of its steps were part of the introduction. */
 const EXCERPTS: readonly (readonly [lesson: LessonName, key: string, steps: number])[] = [
@@ -12,29 +13,34 @@ const EXCERPTS: readonly (readonly [lesson: LessonName, key: string, steps: numb
   ['five-logs', 'five-logs@2', 6],
 ];
 
-/** A step of a lesson, counted from 0. */
-export interface EarlierPlace {
-  readonly lesson: LessonName;
-  readonly step: number;
+/** What a learner did in the lessons of the earlier introduction, whether they took them as a part of it or not. */
+export interface EarlierIntroduction {
+  /** The lessons that have answers from an earlier release. There is at least one. */
+  readonly answered: readonly LessonName[];
+  /** The lesson in which that introduction continues, or null if the learner has reached the end of every excerpt. */
+  readonly next: LessonName | null;
 }
 
-/** Returns where the learner stopped in the earlier introduction, or null if they never began it. */
-export function findEarlierIntroductionPlace(): EarlierPlace | 'finished' | null {
+/** Returns null if none of those lessons has an answer from an earlier release. */
+export function findEarlierIntroduction(): EarlierIntroduction | null {
   const all = loadAllProgress();
   const excerpts = EXCERPTS.map(([lesson, key, steps]) => {
     const stored = all[key];
     const progress = stored && 'answers' in stored ? stored : undefined;
-    const { step = 0, reached = 0, done = false, isSeparate = false } = progress ?? {};
-    const furthest = Math.max(step, reached);
+    const { step = 0, reached = 0, done = false } = progress ?? {};
     return {
       lesson,
-      step,
-      wasBegun: furthest > 0 && !isSeparate,
-      isOver: done || furthest >= steps,
+      isAnswered: progress !== undefined && !progress.isSeparate && hasAnswers(progress),
+      isOver: done || Math.max(step, reached) >= steps,
     };
   });
-  if (!excerpts.some(({ wasBegun }) => wasBegun)) return null;
+  const answered = excerpts.filter(({ isAnswered }) => isAnswered).map(({ lesson }) => lesson);
+  if (answered.length === 0) return null;
   const open = excerpts.filter(({ isOver }) => !isOver);
-  const place = open.find(({ wasBegun }) => wasBegun) ?? open[0];
-  return place === undefined ? 'finished' : { lesson: place.lesson, step: place.step };
+  const next = open.find(({ isAnswered }) => isAnswered) ?? open[0];
+  return { answered, next: next?.lesson ?? null };
 }
+
+const hasAnswers = ({ answers, wrote = {} }: StoredProgress): boolean =>
+  Object.values(answers).some((answer) => answer !== null) ||
+  Object.values(wrote).some((text) => text.trim() !== '');

@@ -8,6 +8,7 @@ import { toRunDocument } from '../../../store/runs/run-document.js';
 import {
   resultChecksum,
   type LessonResult,
+  type Participation,
   type QuestionAndAnswer,
 } from '../../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
@@ -38,6 +39,22 @@ export const effortOf = ({
 });
 
 /**
+ * Counts the questions for which the student chose or wrote an answer. The furthest step would prove nothing, because a
+ * student can jump to it.
+ */
+function participationIn(
+  runDescription: RunDescription,
+  { answers, wrote = {} }: StoredProgress,
+): Participation {
+  const chosen = questionsOf(runDescription).map(({ id }) => answers[id] != null);
+  const written = (runDescription.lesson?.parts ?? [])
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ points }, step) => (points === undefined ? [] : [Boolean(wrote[step]?.trim())]));
+  const all = [...chosen, ...written];
+  return { answered: all.filter(Boolean).length, questions: all.length };
+}
+
+/**
  * Builds the result that a student submits for a lesson or test. It has the ids of the student's answer and the correct
  * answer for each scored question. A custom lesson's result also has the texts, because the teacher's page may not have that
  * lesson.
@@ -60,12 +77,14 @@ export function buildLessonResult(
     texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
   }
   const about = lessonIdOf(runDescription);
+  const participation = participationIn(runDescription, progress);
   return {
     about,
     // The arrays are indexed by question id, so fill the holes left by deleted and unscored questions with null.
     firstAnswers: Array.from(firstAnswers, (one) => one ?? null),
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     ...effortOf(progress),
+    ...(participation.questions > 0 && { participation }),
     ...(runDescription.version !== undefined && { version: runDescription.version }),
     ...(!isBuiltInLesson(about) && {
       version: versionOf(runDescription),

@@ -113,7 +113,7 @@ function StudentRow({
   const words = useLessonWords().check;
   const language = useAppState((state) => state.preferences.language);
   const { result, solution, answers, note } = row;
-  const { studentName, word, at, run, minutes } = result;
+  const { studentName, word, at, run, minutes, participation } = result;
   const { right, questions } = scoreLessonResult(result);
   const steps = solution?.steps ?? null;
   const stepCount = steps === null ? null : words.steps(steps);
@@ -131,6 +131,7 @@ function StudentRow({
       <td>{scoreParts.filter((one) => one !== null).join(', ')}</td>
       <td>{at !== undefined && formatSubmissionTime(at, language)}</td>
       <td>{run === null && minutes}</td>
+      <td>{participation && words.answered(participation.answered, participation.questions)}</td>
     </tr>
   );
 }

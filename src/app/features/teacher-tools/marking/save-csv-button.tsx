@@ -32,22 +32,24 @@ export function SaveCsvButton({
 }
 
 /** The table for a spreadsheet: a row for each submission, and columns for each question. */
-function toSpreadsheetRows(
+export function toSpreadsheetRows(
   rows: readonly ResultRow[],
   words: LessonWords['check'],
 ): readonly (readonly CsvCell[])[] {
   const columns = answerColumns(rows, words);
   const lines = rows.map(
     ({ result, solution, title, answers, note, countWithName }): readonly CsvCell[] => {
-      const { studentName, word, minutes, run, at, restarts = 0 } = result;
+      const { studentName, word, minutes, run, at, restarts = 0, participation } = result;
       const { right, questions: count } = scoreLessonResult(result);
       const scoreCells =
         run === null ? [right, count, null] : [null, null, solution?.steps ?? null];
       const date = at === undefined ? null : new Date(at * 1000);
       const cells = columns.map(({ cellOf }) => cellOf(answers));
       const tries = [countWithName, run === null ? restarts : null];
-      return [studentName, word, title, ...scoreCells, minutes, note, date, ...tries, ...cells];
+      const first = [studentName, word, title, ...scoreCells, minutes, note, date, ...tries];
+      const last = participation && words.answered(participation.answered, participation.questions);
+      return [...first, ...cells, last ?? null];
     },
   );
-  return [[...words.saved, ...columns.map(({ heading }) => heading)], ...lines];
+  return [[...words.saved, ...columns.map(({ heading }) => heading), words.savedLast], ...lines];
 }
