@@ -190,7 +190,7 @@ export const RULES: readonly (readonly [(story: Story) => boolean, ...RegExp[]])
           return !isAccepted && is.log === was.log;
         return isAccepted && startsWith(was, leader, index) && startsWith(is, leader, end);
       }),
-    /sends each follower its missing entries|overwrites entries that differ|includes a check|must (both )?match/,
+    /sends each follower its missing writes|overwrites entries that differ|includes a check|must (both )?match/,
     /One match proves|both hold the same write|only after entry 4|keeps (what matches|the entries that match)/,
     /Entries that match the leader’s stay|first conflicting entry|stops at the first match/,
   ],
