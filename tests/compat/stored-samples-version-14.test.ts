@@ -46,8 +46,9 @@ function studentPage(): Raftarium {
   return page;
 }
 
+const cardProps = { headline: null, children: null };
 const cardOf = (page: Raftarium): string =>
-  renderInPage(page, createElement(LessonCard, { headline: null, children: null }));
+  renderInPage(page, createElement(LessonCard, cardProps));
 
 // Most links end where the arrow keys stopped in that release. They must open there even if stepping changes.
 it.each([

@@ -164,9 +164,17 @@ describe.each(Object.entries(SITUATIONS))(
             describedEvent: step.event,
             highlightedEvents: [step.event],
           });
-          // A split vote is about all candidates, so it singles out none of them.
-          expect(step.highlightedServers).toHaveLength(
-            /^Split vote[^.]*\. (?!S\d)/.test(step.text) ? 0 : 1,
+          // A split vote marks its candidates, unless there are more than three.
+          const [, splitTerm] = /^Split vote in term (\d+)/.exec(step.text) ?? [];
+          const candidates = worldOf(page)
+            .servers.filter(({ node }) => node.candidacy?.term === Number(splitTerm))
+            .map(({ id }) => id);
+          expect(step.highlightedServers?.toSorted()).toEqual(
+            splitTerm === undefined
+              ? [expect.any(String)]
+              : candidates.length > 3
+                ? []
+                : candidates,
           );
           expect(step.text).not.toBe(steps.at(-2)?.text);
           expect(

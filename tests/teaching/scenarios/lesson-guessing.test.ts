@@ -183,9 +183,7 @@ describe('In the introduction', () => {
       return [...wordsOf(textInFirstLanguage(heading))]
         .filter((word) => !['a', 'an', 'and', 'the', 'it'].includes(word))
         .filter((word) =>
-          answers.every(
-            ({ say, right }) => wordsOf(textInFirstLanguage(say)).has(word) === (right === true),
-          ),
+          answers.every(({ say, right }) => wordsOf(textInFirstLanguage(say)).has(word) === right),
         );
     });
     expect(hints).toEqual([]);

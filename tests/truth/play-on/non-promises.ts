@@ -26,7 +26,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   ],
   'reports what one server has done or holds, which its claim checks': [
     'marks-committed',
-    'clause-counts-votes',
+    'needs-snapshot',
     'withholds-among',
     'was-overwritten',
     'finds-snapshot',

@@ -104,7 +104,7 @@ it('The ending names the chapter for each missed question, and going there keeps
     saveLessonAnswer(
       introduction,
       step,
-      answers.findIndex(({ right = false }) => right === (i !== 5)),
+      answers.findIndex(({ right }) => right === (i !== 5)),
     );
   const page = openEnd(introduction);
   expect(missed()).toEqual([[6, 7]]);
