@@ -6,7 +6,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
 import type { Playhead } from '../../store/state/playhead.js';
 import { writeText, skipUnchangedWrites, type FrameCallback } from '../../ui/frame-loop.js';
-import { SMALL_TEXT_EM } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import {
   findNodePlacement,
   type LabelBox,
@@ -179,9 +179,10 @@ function createCountdown(
   const name = isHeartbeat ? stage.heartbeatIn : stage.electionIn;
   const text = lines && appendText(group, spot, lines, name, unsure > 0 ? 's' : 'ms');
   if (text && isHeartbeat && lines.isNarrow) appendHeart(group, text.element, geometry.em);
-  const widthEm = lines?.isNarrow && caption ? caption.width / geometry.em : Infinity;
+  const widthEm = caption ? caption.width / geometry.em : Infinity;
+  const nameEm = lines?.isNarrow ? 0 : textWidth(`${name} `, 1, 'sans');
   const fitText = skipUnchangedWrites((digits: number) => {
-    const size = widthEm / (NUMBER_EM.digit * digits + NUMBER_EM.unit);
+    const size = widthEm / (nameEm + NUMBER_EM.digit * digits + NUMBER_EM.unit);
     text?.element.style('font-size', size < SMALL_TEXT_EM ? `${size * geometry.em}px` : '');
   });
   const arcScale = createTimerArcScale(longestTimeout);
