@@ -305,7 +305,7 @@ async function expectExitAndLogoToReturn(
 
 for (const [address, leavingKeys] of Object.entries({
   'scenario=figure-8': ['Shift+N'],
-  'lesson=majority': ['Shift+N'],
+  'lesson=majority': ['?'],
   'logs=1,1/1/1': ['?', '?'],
 })) {
   test(`Exit and the logo return to an embedded ${address}`, async ({ page, serve }) => {
