@@ -169,12 +169,10 @@ describe.each(Object.entries(SITUATIONS))(
           const candidates = worldOf(page)
             .servers.filter(({ node }) => node.candidacy?.term === Number(splitTerm))
             .map(({ id }) => id);
+          const anyServer: unknown = expect.any(String);
+          const marked = candidates.length > 3 ? [] : candidates;
           expect(step.highlightedServers?.toSorted()).toEqual(
-            splitTerm === undefined
-              ? [expect.any(String)]
-              : candidates.length > 3
-                ? []
-                : candidates,
+            splitTerm === undefined ? [anyServer] : marked,
           );
           expect(step.text).not.toBe(steps.at(-2)?.text);
           expect(
