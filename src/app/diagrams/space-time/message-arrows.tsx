@@ -4,6 +4,7 @@ import type { MessageFlight } from '../../../teaching/explain/message-flights.js
 import type { Exchange } from '../../../core/simulation/exchange.js';
 import { drawMessageShape, termForMessageColor } from '../stage/messages/draw-message-shapes.js';
 import { GLYPH_BASE_TEXT_SIZE_PX, isHeartbeat } from '../stage/messages/message-glyphs.js';
+import { isHighlightedRole } from '../stage/messages/messages-in-flight.js';
 import { hasPositiveReply } from '../message-text/message-labels.js';
 import { boxCenterOf } from '../stage/geometry.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -42,9 +43,7 @@ export const MessageArrows = memo(function MessageArrows({
           onClick={() => onSelect(flight)}
         >
           <path className="reach" d={pathOf(line)} />
-          {(part === 'cause' || part === 'answer') && (
-            <path className="cause-band" d={pathOf(line)} />
-          )}
+          {isHighlightedRole(part) && <path className="cause-band" d={pathOf(line)} />}
           <path className="trail" d={pathOf(line)} />
           <LineEnd flight={flight} line={line} arrives={arrives} />
         </g>

@@ -7,7 +7,12 @@ import type { World } from '../../../../core/simulation/world.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { FrameCallback } from '../../../ui/frame-loop.js';
 import { listDrawnMessages, type MessageFilter } from './drawn-messages.js';
-import { drawnScaleOf, isSameMessage, type StageMessage } from './messages-in-flight.js';
+import {
+  drawnScaleOf,
+  isHighlightedRole,
+  isSameMessage,
+  type StageMessage,
+} from './messages-in-flight.js';
 import type { Box, StageGeometry } from '../geometry.js';
 import { elementOfD3Selection, messageClassNames } from './draw-message-shapes.js';
 import { MAX_CANDIDATES, rankMessagesToLabel } from './message-label-choice.js';
@@ -109,7 +114,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
       select(element).attr('aria-label', accessibleNameOf(flight, world, view, words));
       const isSelected = flight.exchange.id === selected;
       element.classList.toggle('selected', isSelected);
-      if (isSelected || isHighlighted(flight)) bringToFront(element);
+      if (isSelected || isHighlightedRole(flight.part)) bringToFront(element);
       if (element.getAttribute('tabindex') !== tabIndex) element.setAttribute('tabindex', tabIndex);
     }
   }
@@ -133,7 +138,7 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     const { step, texts, vocabulary } = view;
     const groupsOf = (message: StageMessage) =>
       drawn.find(({ flight }) => flight === message) as DrawnMessage;
-    const highlighted = placed.filter(({ message }) => isHighlighted(message));
+    const highlighted = placed.filter(({ message }) => isHighlightedRole(message.part));
     // The main cause comes first. Another message of its round can carry the label if it says the same.
     const causeTexts = listStepArrivals(step).flatMap((event) => {
       const exchange = findStepTriggerMessage(event)?.exchange;
@@ -220,8 +225,6 @@ export function createMessageLayer(root: SVGGElement, options: MessageLayerOptio
     label.move({ box, opacity: Math.max(0, Math.min(opacity, fade)) });
   };
 }
-
-const isHighlighted = ({ part }: StageMessage): boolean => part === 'cause' || part === 'answer';
 
 function isSameView(a: MessageLayerState, b: MessageLayerState): boolean {
   return (Object.keys(a) as (keyof MessageLayerState)[]).every((key) =>

@@ -1,7 +1,7 @@
 import { groups, least, sum } from 'd3';
 import { messageClassNames } from './draw-message-shapes.js';
 import { laneLength } from './message-lanes.js';
-import type { StageMessage } from './messages-in-flight.js';
+import { isHighlightedRole, type StageMessage } from './messages-in-flight.js';
 
 /** The part of a lane that glyphs may fill. Arrowheads and crossing messages need the rest. */
 const MAX_FILL = 0.4;
@@ -20,7 +20,7 @@ export function mergeAlikeMessages(
     const filled = sum(onLane, ({ size }) => 2 * size.halfWidth);
     if (onLane.length === 1 || filled <= MAX_FILL * laneLength(lane)) continue;
     const others = onLane.filter(
-      ({ exchange, part }) => exchange.id !== selected && part !== 'cause' && part !== 'answer',
+      ({ exchange, part }) => exchange.id !== selected && !isHighlightedRole(part),
     );
     for (const [, alike] of groups(others, lookOf)) {
       const first = least(alike, ({ arrivesAt }) => arrivesAt);

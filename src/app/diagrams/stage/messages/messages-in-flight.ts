@@ -15,6 +15,10 @@ import {
  */
 export type MessageRoleInStep = 'cause' | 'answer' | 'effect' | 'unrelated';
 
+/** True for a message that gets the yellow highlight. */
+export const isHighlightedRole = (role: MessageRoleInStep | null | undefined): boolean =>
+  role === 'cause' || role === 'answer';
+
 export interface StageMessage {
   readonly key: string;
   readonly exchange: Exchange;
