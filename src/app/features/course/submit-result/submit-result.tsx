@@ -1,5 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
 import { scoredQuestionsAmong } from '../../../../teaching/scenarios/lesson-questions.js';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
@@ -47,9 +50,10 @@ function participationIn(
   { answers, wrote = {} }: StoredProgress,
 ): Participation {
   const chosen = questionsOf(runDescription).map(({ id }) => answers[id] != null);
-  const written = (runDescription.lesson?.parts ?? [])
-    .flatMap(({ steps }) => steps)
-    .flatMap(({ points }, step) => (points === undefined ? [] : [Boolean(wrote[step]?.trim())]));
+  const { lesson } = runDescription;
+  const written = (lesson === undefined ? [] : stepsOfLesson(lesson)).flatMap(({ points }, step) =>
+    points === undefined ? [] : [Boolean(wrote[step]?.trim())],
+  );
   const all = [...chosen, ...written];
   return { answered: all.filter(Boolean).length, questions: all.length };
 }
