@@ -63,7 +63,7 @@ test('A slow click on "Find out" starts the search, and "Show it" plays a run th
   await findOut.click({ delay: 400 });
   await expect(page.getByRole('heading', { name: 'It gets stuck.' })).toBeVisible();
   await expect(costs).toHaveCount(0);
-  await expect(page.locator('.search-steps li').last()).toContainText('no candidate wins');
+  await expect(page.locator('.search-steps li').last()).toContainText('it has 2 and needs 3');
   await page.getByRole('button', { name: 'Show it' }).click();
   expect(await page.evaluate('raftarium.world().edits')).toEqual({ majority: 'n' });
   await page.locator('.bar-badge').click();

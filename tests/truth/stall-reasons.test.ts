@@ -1,91 +1,195 @@
-import { expect, it } from 'vitest';
-import type { LineEdits } from '../../src/core/edits/editable-lines.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
-import { createWorld, nextEventAt, type World } from '../../src/core/simulation/world.js';
+import { describe, expect, it } from 'vitest';
+import { capabilitiesNeededByEdits, type LineEdits } from '../../src/core/edits/editable-lines.js';
+import { withRequiredCapabilities } from '../../src/core/raft/capabilities.js';
+import type { TimedCommand } from '../../src/core/simulation/command.js';
+import type { InitialDisk, Origin } from '../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../src/core/util/progress-generators.js';
-import { listCounterexampleSteps } from '../../src/i18n/catalogs/counterexample-search.js';
-import { enCounterexampleSearch as words } from '../../src/i18n/en/counterexample-search.js';
-import { confirmStall, type Stall } from '../../src/teaching/model-check/confirm-stall.js';
-import { createModelCluster } from '../../src/teaching/model-check/model-cluster.js';
-import type { ModelMove } from '../../src/teaching/model-check/model-move.js';
-import { findStallReason, type StallReason } from '../../src/teaching/model-check/stall-reason.js';
+import {
+  counterexampleSearchWords,
+  listCounterexampleSteps,
+} from '../../src/i18n/catalogs/counterexample-search.js';
+import { ClusterSearch } from '../../src/teaching/model-check/cluster-search.js';
+import type { Stall } from '../../src/teaching/model-check/confirm-stall.js';
+import { findStallReason } from '../../src/teaching/model-check/stall-reason.js';
+import { sampleSize } from '../support/sample-size.js';
+import { mechanicalEdits } from '../teaching/model-check/mechanical-edits.js';
+import { findFalseStallClaims, playToEnding } from './stall-claims.js';
 
-/** S1 is elected, and commits an entry with S2. */
-const ONE_COMMIT: readonly ModelMove[] = (['time-out', 'request'] as const).map((what) => ({
-  action: { what },
-  node: 0,
-  group: 0b011,
-  delay: null,
-}));
+const BOTH_AT_LEAST = { 'up-to-date': 'lastLogTerm ≥ myLastTerm and lastLogIndex ≥ myLastIndex' };
 
-function worldsOf({ origin, event, seconds }: Stall): readonly World[] {
-  const worlds = [createWorld(origin)];
-  const end = origin.agenda!.at(-1)!.at + 1000 * seconds;
-  while (nextEventAt(worlds.at(-1)!) <= end) worlds.push(advanceWorldOneEvent(worlds.at(-1)!));
-  return worlds.slice(event);
-}
+const disk = (currentTerm: number, ...terms: number[]): InitialDisk => ({
+  currentTerm,
+  votedFor: null,
+  log: terms.map((term) => ({ term, command: 'SET x = 1' })),
+});
 
-/** Checks the sentence against the servers' states. The code under test reads facts for the elections. */
-function isTrueReason(stall: Stall): boolean {
-  const { reason } = stall;
-  const worlds = worldsOf(stall);
-  const nodes = worlds.flatMap(({ servers }) => servers.map(({ node }) => node));
-  const leaders = nodes.filter(({ leadership }) => leadership !== null);
-  if (reason.kind === 'changing-leaders')
-    return new Set(leaders.map(({ currentTerm }) => currentTerm)).size > 2;
-  if (!('leader' in reason)) {
-    const hasElection = nodes.some(({ currentTerm }) => currentTerm > 0);
-    return leaders.length === 0 && hasElection === (reason.kind === 'no-winner');
+const crash = (node: string): TimedCommand => ({ at: 0, command: { do: 'kill', node } });
+
+const WRITE: TimedCommand = { at: 0, command: { do: 'request', to: 'S1', command: 'SET x = 2' } };
+
+/** S1 leads term 2 and gets a write. S2 lacks its first entry, and S3 is down. */
+const writing = (termOfS2 = 2): Partial<Origin> => ({
+  leader: 'S1',
+  disks: [disk(2, 1), disk(termOfS2), disk(2)],
+  agenda: [crash('S3'), WRITE],
+});
+
+const withoutS3: Partial<Origin> = { agenda: [crash('S3')] };
+
+const timeouts = (least: number, most: number): Partial<Origin> => ({
+  settings: { electionTimeout: [least, most], latency: [10, 10] },
+});
+
+const voting = (cause: string, more: object = {}): object => ({
+  kind: 'no-winner',
+  obstacles: expect.arrayContaining([expect.objectContaining({ cause, ...more })]),
+});
+
+const copying = (cause: string): object => ({
+  kind: 'uncommitted-entry',
+  leader: 'S1',
+  index: 2,
+  obstacles: [{ cause, followers: ['S2'] }],
+});
+
+const STAGED_MS = 6000;
+
+describe('The reason for a stall', () => {
+  it.each<[string, LineEdits, Partial<Origin>, object]>([
+    [
+      'no timer runs out',
+      {},
+      timeouts(7000, 8000),
+      { kind: 'no-election', isDecidedByEdit: false },
+    ],
+    [
+      'a majority is too few',
+      { majority: 'n' },
+      withoutS3,
+      { kind: 'too-few-votes', votes: 2, needed: 3, isDecidedByEdit: true },
+    ],
+    [
+      'two servers refuse each other, after the first leader has stepped down',
+      BOTH_AT_LEAST,
+      { leader: 'S1', disks: [disk(1, 1, 1), disk(2, 2), disk(2, 2)], agenda: [crash('S2')] },
+      {
+        ...voting('log-behind', { voters: ['S1', 'S3'], candidates: ['S1', 'S3'] }),
+        misjudged: { voter: 'S1', candidate: 'S3' },
+      },
+    ],
+    [
+      'pre-votes are refused',
+      { 'up-to-date': 'false' },
+      { capabilities: ['pre-vote'] },
+      voting('log-behind', { isPreVote: true }),
+    ],
+    [
+      'votes are refused after the pre-vote',
+      { vote: 'false' },
+      { capabilities: ['pre-vote'] },
+      { kind: 'no-winner', obstacles: [{ cause: 'vote-unused', isPreVote: false }] },
+    ],
+    [
+      'elections keep their term',
+      { 'election-term': 'currentTerm' },
+      {
+        ...withoutS3,
+        disks: [
+          { ...disk(1), votedFor: 'S1' },
+          { ...disk(1), votedFor: 'S2' },
+        ],
+      },
+      { ...voting('already-voted'), keepsTerm: true, isTimeoutTooShort: false },
+    ],
+    ['every term counts as outdated', { stale: 'true' }, {}, voting('term-not-stale')],
+    ['no request is considered', { 'considers-vote': 'false' }, {}, voting('not-a-voter')],
+    ['votes are not counted', { 'count-vote': 'false' }, {}, voting('not-counted')],
+    ['a reply ends the candidacy', { 'newer-reply': 'true' }, {}, voting('ends-candidacy')],
+    [
+      'timers are faster than replies',
+      {},
+      { nodes: 2, ...timeouts(20, 20) },
+      { kind: 'no-winner', keepsTerm: false, isTimeoutTooShort: true },
+    ],
+    [
+      'followers depose every leader',
+      { 'append-resets-timer': 'false' },
+      {},
+      { kind: 'changing-leaders', cause: 'higher-term' },
+    ],
+    [
+      'every leader misses its replies',
+      { 'append-reply': 'false' },
+      { capabilities: ['check-quorum'], ...timeouts(110, 200) },
+      { kind: 'changing-leaders', cause: 'no-majority' },
+    ],
+    ['the leader has no entry', {}, { nodes: 1 }, { kind: 'no-entry', leader: 'S1', term: 1 }],
+    [
+      'the rule for committing fails',
+      { commit: 'false' },
+      writing(),
+      { kind: 'uncommitted-entry', index: 2, entryTerm: 2, copies: 2, obstacles: [] },
+    ],
+    ['a copy is not recorded', { 'match-index': '0' }, writing(), copying('not-recorded')],
+    [
+      'an entry is not stored',
+      { append: 'false', 'match-index': '0' },
+      writing(),
+      copying('not-stored'),
+    ],
+    ['nextIndex stays', { 'next-index': 'nextIndex' }, writing(), copying('rejects-mismatch')],
+    ['a match is rejected', { 'log-matches': 'false' }, writing(), copying('rejects-match')],
+    ['the leader’s term is rejected', { stale: 'true' }, writing(), copying('term-not-stale')],
+    [
+      'the leader ignores a higher term',
+      { 'newer-reply': 'false', 'append-resets-timer': 'true' },
+      writing(3),
+      copying('higher-term'),
+    ],
+  ])('is true at the end of a run in which %s', (_, edits, start, expected) => {
+    const capabilities = withRequiredCapabilities(capabilitiesNeededByEdits(edits));
+    const origin = { seed: 1, edits, capabilities, ...start };
+    const reason = runGeneratorToEnd(findStallReason(origin, 0, STAGED_MS));
+    expect(reason).toMatchObject(expected);
+    expect(findFalseStallClaims(reason, playToEnding(origin, 0, STAGED_MS))).toEqual([]);
+    for (const words of Object.values(counterexampleSearchWords))
+      expect(words.stallReason(reason)).not.toMatch(/undefined|null|\[object/);
+  });
+});
+
+/** Returns the stall that the search finds in runs of up to this many steps. */
+function searchForStall(edits: LineEdits, steps: number): Stall | null {
+  const search = new ClusterSearch(3, edits, []);
+  for (let level = 1; level <= steps && search.stall === null; level++) {
+    if (runGeneratorToEnd(search.searchLevel(level, true)) !== null) break;
   }
-  const { servers } = worlds.find(({ events }) => events === reason.event)!;
-  const { node } = servers.find(({ id }) => id === reason.leader)!;
-  if (node.leadership === null || node.currentTerm !== reason.term) return false;
-  if (reason.kind === 'no-entry') return node.log.length <= node.commitIndex;
-  const { index, entryTerm, copies } = reason;
-  const holders = servers.filter(
-    ({ status, node: { log } }) => status === 'up' && log.length >= index,
-  );
-  return (
-    node.log.at(index).term === entryTerm &&
-    leaders.every(({ commitIndex }) => commitIndex < index) &&
-    holders.length === copies
+  return search.stall;
+}
+
+function falseClaimsOf({ origin, reason, seconds, hasFaults }: Stall): readonly string[] {
+  const from = hasFaults ? 0 : origin.agenda!.at(-1)!.at;
+  return findFalseStallClaims(reason, playToEnding(origin, from, from + 1000 * seconds)).map(
+    (claim) => `${JSON.stringify(origin.edits)}: ${claim}`,
   );
 }
 
-const commitIf = (term: string) => ({ commit: `count(matchIndex[i] ≥ N) ≥ majority and ${term}` });
-
-it.each<[LineEdits, readonly ModelMove[], Partial<StallReason>]>([
-  [{ 'up-to-date': 'false' }, [], { kind: 'no-election' }],
-  [{ majority: 'n' }, [], { kind: 'no-winner', isDecidedByEdit: true }],
-  [{ 'append-resets-timer': 'false', commit: 'false' }, [], { kind: 'changing-leaders' }],
-  [{ append: 'false', 'match-index': '0' }, [], { kind: 'uncommitted-entry', copies: 1 }],
-  [
-    commitIf('log[commitIndex + 1].term = currentTerm'),
-    ONE_COMMIT,
-    { kind: 'uncommitted-entry', term: 2, entryTerm: 1, copies: 2, isDecidedByEdit: true },
-  ],
-])(
-  'ends the steps of a stall under %j with a true reason',
-  { tags: 'slow' },
-  (edits, moves, expected) => {
-    // A server that gets no pre-votes starts no election.
-    const cluster = createModelCluster(
-      3,
-      edits,
-      expected.kind === 'no-election' ? ['pre-vote'] : [],
-    );
-    const stall = runGeneratorToEnd(confirmStall(cluster, moves, [1, 2]))!;
-    expect(stall.reason).toMatchObject(expected);
-    expect(isTrueReason(stall)).toBe(true);
+describe('The steps of a stall', { tags: 'slow', timeout: 120_000 }, () => {
+  it('end with the two servers that refuse each other’s votes', () => {
+    const stall = searchForStall(BOTH_AT_LEAST, 5)!;
     const searched = { nodes: [3], steps: 0, randomRuns: 0 };
-    const last = listCounterexampleSteps({ searched, broken: null, stall }, words).at(-1)!;
-    expect(last.text).toContain(words.stallReason(stall.reason));
-    expect(last.text.endsWith(words.decides)).toBe(stall.reason.isDecidedByEdit);
-    expect(last.event).toBe(stall.reason.event);
-  },
-);
+    const words = counterexampleSearchWords.en;
+    expect(listCounterexampleSteps({ searched, broken: null, stall }, words).at(-1)).toEqual({
+      text: 'In the end, no candidate wins. S1 and S3 keep refusing to vote for each other, because the candidate’s log does not count as up to date. S1’s log ends with entry 2 from term 1. S3’s log ends with entry 1 from term 2. With the original rules, S1 would find S3’s log up to date. Your edit changes the outcome here.',
+      event: stall.reason.event,
+    });
+    expect(falseClaimsOf(stall)).toEqual([]);
+  });
 
-it('names no entry if the leader has nothing to commit', () => {
-  const reason = runGeneratorToEnd(findStallReason({ seed: 1, nodes: 1 }, 0, 1000));
-  expect(reason).toMatchObject({ kind: 'no-entry', leader: 'S1', term: 1, isDecidedByEdit: false });
+  it('end with a true reason for generated edits', () => {
+    const stalls = mechanicalEdits()
+      .slice(0, sampleSize(100, 400))
+      .flatMap(({ line, text }) => searchForStall({ [line]: text }, 3) ?? []);
+    expect(stalls.length).toBeGreaterThan(20);
+    expect(stalls.flatMap(falseClaimsOf)).toEqual([]);
+  });
 });

@@ -1,17 +1,15 @@
 import type { Stall } from '../../teaching/model-check/confirm-stall.js';
 import type { HandMessage } from '../../teaching/model-check/driver/hand-moves.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
-import type { StallReason } from '../../teaching/model-check/stall-reason.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import { enCapabilityNames } from './capability-names.js';
+import { formatList } from './grammar.js';
+import { enStallReason } from './stall-reason.js';
 
 const steps = (count: number) => (count === 1 ? '1 step' : `${count} steps`);
 
 const servers = (count: number) => (count === 1 ? '1 server' : `${count} servers`);
-
-const and = (names: readonly string[]) =>
-  [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ');
 
 /** A description of each violated property, shown between "No." and the number of steps. */
 const violations: Readonly<Record<SafetyProperty, string>> = {
@@ -44,7 +42,7 @@ const actions: SearchActionWords = {
   transfer: (node, { to }) => `${node} starts transferring leadership to ${to}.`,
   compact: (node, { index }) => `${node} takes a snapshot up to index ${index}.`,
   reconfigure: (node, { members: { voters, learners } }) =>
-    `${node} starts to change the members to ${and([...voters, ...learners.map((id) => `learner ${id}`)])}.`,
+    `${node} starts to change the members to ${formatList([...voters, ...learners.map((id) => `learner ${id}`)])}.`,
   late: (node) => `The late message reaches ${node}.`,
 };
 
@@ -69,32 +67,16 @@ const byHand = {
   thaw: (node: string) => `${node} resumes.`,
   cut: (from: string, to: string) => `The link from ${from} to ${to} is cut.`,
   partition: (nodes: readonly string[]) =>
-    `The network is partitioned, with ${and(nodes)} on one side.`,
+    `The network is partitioned, with ${formatList(nodes)} on one side.`,
   spread: 'The election timers are reset, and one gets the shortest possible timeout.',
   heal: 'All links work again.',
   transfer: (to: string) => `The leader starts transferring leadership to ${to}.`,
   exchange: (node: string, others: readonly string[]) =>
-    `${node} exchanges messages with ${and(others)}.`,
-  reach: (node: string, others: readonly string[]) => `${node}’s message reaches ${and(others)}.`,
+    `${node} exchanges messages with ${formatList(others)}.`,
+  reach: (node: string, others: readonly string[]) =>
+    `${node}’s message reaches ${formatList(others)}.`,
   nothingArrives: 'No message arrives yet.',
 };
-
-function stallReason(reason: StallReason): string {
-  switch (reason.kind) {
-    case 'no-election':
-      return 'No server starts an election.';
-    case 'no-winner':
-      return 'Elections start, but no candidate wins.';
-    case 'changing-leaders':
-      return 'One leader replaces another, and none of them commits an entry.';
-    case 'no-entry':
-      return `${reason.leader} leads term ${reason.term}, but its log has no uncommitted entry.`;
-    case 'uncommitted-entry': {
-      const { leader, term, index, entryTerm, copies } = reason;
-      return `${leader} leads term ${term}, but never commits entry ${index}, which is from term ${entryTerm}. ${copies === 1 ? 'No other running server has' : `${copies} running servers have`} that entry.`;
-    }
-  }
-}
 
 export const enCounterexampleSearch = {
   undo: 'Undo',
@@ -121,8 +103,8 @@ export const enCounterexampleSearch = {
   stallNote: ({ majority, crashed, seconds }: Stall) =>
     `In this run, ${majority.length} of ${servers(majority.length + crashed.length)} can communicate, but nothing is committed for ${seconds} seconds. With the original rules, the same actions lead to a commit.`,
   lastStallStep: ({ crashed }: Stall) =>
-    `${crashed.length === 0 ? '' : `${and(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
-  stallReason,
+    `${crashed.length === 0 ? '' : `${formatList(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
+  stallReason: enStallReason,
   idleEdit: (line: string, anyOf: readonly CapabilityName[]) =>
     `The line “${line}” matters only with ${anyOf.map((name) => enCapabilityNames[name]).join(' or ')}.`,
   offInSearch: 'That is switched off in this search, so the line was not tested.',
@@ -135,12 +117,12 @@ export const enCounterexampleSearch = {
     step: 'A client keeps trying to write, and the network loses some messages. One server crashes and restarts, and another is later cut off for a while.',
   },
   noneFound: (count: number, nodes: readonly number[], runs: string) =>
-    `The search found no violation of a safety property with ${and(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} random runs. That is not a proof.`,
+    `The search found no violation of a safety property with ${formatList(nodes.toSorted((a, b) => a - b).map(String))} servers. It tried all runs of up to ${steps(count)} with ${servers(nodes[0] ?? 0)}, and ${runs} random runs. That is not a proof.`,
   stopped: 'Stopped. No violation found so far, but that is not a proof.',
   actions,
   byHand,
   reachable: (nodes: readonly string[]) =>
-    nodes.length === 0 ? 'It is cut off from the others.' : `${and(nodes)} can hear it.`,
+    nodes.length === 0 ? 'It is cut off from the others.' : `${formatList(nodes)} can hear it.`,
   fails: (trips: number) =>
     `The network fails after ${trips === 1 ? '1 round trip' : `${trips} round trips`}.`,
   delayed: 'One message is held up.',

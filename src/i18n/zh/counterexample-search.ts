@@ -1,6 +1,7 @@
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { SearchActionWords, CounterexampleSearchWords } from '../en/counterexample-search.js';
 import { zhCapabilityNames } from './capability-names.js';
+import { zhStallReason } from './stall-reason.js';
 
 const violations: Readonly<Record<SafetyProperty, string>> = {
   'election-safety': '同一个任期有两个领导者',
@@ -56,23 +57,6 @@ const byHand: CounterexampleSearchWords['byHand'] = {
   nothingArrives: '暂时没有消息到达。',
 };
 
-const stallReason: CounterexampleSearchWords['stallReason'] = (reason) => {
-  switch (reason.kind) {
-    case 'no-election':
-      return '没有服务器发起选举。';
-    case 'no-winner':
-      return '有服务器发起选举，但没有候选人当选。';
-    case 'changing-leaders':
-      return '领导者接连更换，都没有提交条目。';
-    case 'no-entry':
-      return `${reason.leader} 是任期 ${reason.term} 的领导者，但它的日志中没有未提交的条目。`;
-    case 'uncommitted-entry': {
-      const { leader, term, index, entryTerm, copies } = reason;
-      return `${leader} 是任期 ${term} 的领导者，却始终没有提交来自任期 ${entryTerm} 的条目 ${index}。运行中的服务器有 ${copies} 台存有该条目。`;
-    }
-  }
-};
-
 export const zhCounterexampleSearch: CounterexampleSearchWords = {
   undo: '撤销',
   space: '',
@@ -97,7 +81,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
     `在这次运行中，${majority.length + crashed.length} 台服务器中有 ${majority.length} 台能互相通信，但 ${seconds} 秒内没有提交任何条目。按原来的规则，同样的操作之后可以提交。`,
   lastStallStep: ({ crashed }) =>
     `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,
-  stallReason,
+  stallReason: zhStallReason,
   idleEdit: (line, anyOf) =>
     `“${line}”这一行只在启用${anyOf.map((name) => `“${zhCapabilityNames[name]}”`).join('或')}时起作用。`,
   offInSearch: '这次搜索没有启用它，所以没有检查这一行。',

@@ -1,5 +1,3 @@
-import { isSameEntry } from '../../core/raft/log.js';
-import type { NodeId } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import {
   createWorld,
@@ -8,22 +6,19 @@ import {
   type Origin,
   type World,
 } from '../../core/simulation/world.js';
+import { findMostFrequent } from '../../core/util/group-by.js';
+import { findCommitBlockage, type CommitBlockage } from './commit-obstacles.js';
 import { findDecisiveEdits } from './decisive-edits.js';
+import { findElectionBlockage, type ElectionBlockage } from './election-obstacles.js';
 
-/** Where a stalled cluster gets stuck. */
+/** Why a leader steps down: a message has a higher term, a message has none, or it hears from no majority. */
+export type StepDownCause = 'higher-term' | 'no-higher-term' | 'no-majority';
+
+/** Where a stalled cluster is stuck at the end of its run. */
 type Blockage =
-  | { readonly kind: 'no-election' | 'no-winner' | 'changing-leaders' }
-  | { readonly kind: 'no-entry'; readonly leader: NodeId; readonly term: number }
-  | {
-      readonly kind: 'uncommitted-entry';
-      readonly leader: NodeId;
-      readonly term: number;
-      /** The leader's first uncommitted entry. */
-      readonly index: number;
-      readonly entryTerm: number;
-      /** The number of running servers that have the entry, including the leader. */
-      readonly copies: number;
-    };
+  | ElectionBlockage
+  | CommitBlockage
+  | { readonly kind: 'changing-leaders'; readonly cause: StepDownCause };
 
 export type StallReason = Blockage & {
   /** The number of an event at which the reason can be seen. */
@@ -32,63 +27,69 @@ export type StallReason = Blockage & {
   readonly isDecidedByEdit: boolean;
 };
 
-/** With more elected leaders than this, the state of the last one says little. */
-const MAX_STABLE_LEADERS = 2;
+/** The last part of a stall, in which the reason is sought. Earlier obstacles may have passed. */
+const FINAL_SHARE = 1 / 4;
+
+/** Shortens that part if edited rules flood the network, because all its worlds are kept in memory. */
+const MAX_FINAL_EVENTS = 2000;
+
+/** From this many step-downs on, leaders count as changing, unless none steps down in the last part. */
+const REPEATED_STEP_DOWNS = 2;
 
 /** How many events to search for one that an edit decides. Each is replayed once for every edited line. */
 const MAX_COMPARED_EVENTS = 100;
 
-/** Plays a stalled run, and finds what prevents a commit between two times in ms. */
+/** Plays a run that is stalled between two times in ms, and finds what still prevents a commit at its end. */
 export function* findStallReason(
   origin: Origin,
   from: number,
   until: number,
 ): Generator<void, StallReason> {
+  const finalFrom = until - FINAL_SHARE * (until - from);
   let world = createWorld(origin);
-  while (nextEventAt(world) < from) world = advanceWorldOneEvent(world);
-  let blockage: Blockage = { kind: 'no-election' };
-  /** The world before the event since which `blockage` holds. */
-  let since = world;
-  let leaders = 0;
-  while (nextEventAt(world) <= until && leaders <= MAX_STABLE_LEADERS) {
+  /** The worlds of the last part since the last change of leader. */
+  let worlds = [world];
+  const stepDowns: { readonly cause: StepDownCause; readonly before: World }[] = [];
+  while (nextEventAt(world) <= until) {
     const before = world;
     world = advanceWorldOneEvent(before);
     if (world.events % 128 === 0) yield;
-    const kinds = world.event.facts.map(({ kind }) => kind);
-    if (kinds.includes('became-leader')) leaders++;
-    let next: Blockage = findBlockageOfLeader(world) ?? blockage;
-    if (leaders > MAX_STABLE_LEADERS) next = { kind: 'changing-leaders' };
-    if (next.kind === 'no-election' && kinds.includes('election-started'))
-      next = { kind: 'no-winner' };
-    if (JSON.stringify(next) !== JSON.stringify(blockage)) [blockage, since] = [next, before];
+    if (world.time < finalFrom || findLeader(world)?.id !== findLeader(before)?.id) worlds = [];
+    if (worlds.push(world) > MAX_FINAL_EVENTS) worlds.shift();
+    const cause = world.time < from ? null : findStepDownCause(before, world);
+    if (cause !== null) stepDowns.push({ cause, before });
   }
-  const decided = findDecidedEvent(since, until);
-  return { ...blockage, event: decided ?? since.events + 1, isDecidedByEdit: decided !== null };
+  const lasting = findMostFrequent(
+    stepDowns.filter(({ before }) => nextEventAt(before) >= finalFrom),
+    ({ cause }) => cause,
+  );
+  if (lasting !== undefined && stepDowns.length >= REPEATED_STEP_DOWNS)
+    return withEvent({ kind: 'changing-leaders', cause: lasting.cause }, lasting.before, until);
+  const leader = findLeader(world)?.node;
+  const blockage =
+    leader === undefined ? findElectionBlockage(worlds) : findCommitBlockage(leader, worlds);
+  return withEvent(blockage, worlds[0]!, until);
 }
 
-function findBlockageOfLeader(world: World): Blockage | null {
-  const node = findLeader(world)?.node;
-  if (node === undefined) return null;
-  const { id: leader, currentTerm: term, log } = node;
-  const index = node.commitIndex + 1;
-  if (!log.has(index)) return { kind: 'no-entry', leader, term };
-  const entry = log.at(index);
-  const copies = world.servers.filter(
-    ({ status, node: other }) =>
-      status === 'up' &&
-      (index <= other.log.start ||
-        (other.log.has(index) && isSameEntry(other.log.at(index), entry))),
-  ).length;
-  return { kind: 'uncommitted-entry', leader, term, index, entryTerm: entry.term, copies };
+/** Returns why a leader steps down in an event, or null if none does. A crash does not count. */
+function findStepDownCause(before: World, after: World): StepDownCause | null {
+  for (const [i, { status, node }] of after.servers.entries()) {
+    const earlier = before.servers[i]!.node;
+    if (status !== 'up' || earlier.leadership === null || node.leadership !== null) continue;
+    if (after.event.facts.some(({ kind }) => kind === 'stepped-down')) return 'no-majority';
+    return node.currentTerm > earlier.currentTerm ? 'higher-term' : 'no-higher-term';
+  }
+  return null;
 }
 
-/** Returns the number of the next event whose outcome an edited line changes, or null if none comes soon. */
-function findDecidedEvent(start: World, until: number): number | null {
+/** Adds the next event after `start` whose outcome an edited line changes. If none comes soon, it adds the next event. */
+function withEvent(blockage: Blockage, start: World, until: number): StallReason {
   let world = start;
   for (let i = 0; i < MAX_COMPARED_EVENTS && nextEventAt(world) <= until; i++) {
     const before = world;
     world = advanceWorldOneEvent(before);
-    if (findDecisiveEdits(before, world).length > 0) return world.events;
+    if (findDecisiveEdits(before, world).length > 0)
+      return { ...blockage, event: world.events, isDecidedByEdit: true };
   }
-  return null;
+  return { ...blockage, event: Math.min(start.events + 1, world.events), isDecidedByEdit: false };
 }
