@@ -4,6 +4,7 @@ import { formatList } from './grammar.js';
 export const enStory = {
   title: 'What happened',
   empty: 'Nothing has happened yet.',
+  noMainEvent: 'No main event yet, so all events are listed.',
   lines: {
     elected: (id: string, term: number) => `${id} is elected leader of term ${term}`,
     withVotes: (votes: number, size: number) =>

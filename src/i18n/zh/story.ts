@@ -3,6 +3,7 @@ import type { StoryWords } from '../en/story.js';
 export const zhStory: StoryWords = {
   title: '发生了什么',
   empty: '还没有发生任何事。',
+  noMainEvent: '还没有主要事件，所以列出全部事件。',
   lines: {
     elected: (id, term) => `${id} 当选任期 ${term} 的领导者`,
     withVotes: (votes, size) => `得到 ${votes} 票（共 ${size} 票）`,

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { newestFeedLines, type FeedFilter } from '../../../../teaching/explain/feed-filter.js';
-import type { StoryFilter } from '../../../../teaching/story/story-filter.js';
+import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
+import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
 import { withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
 import {
@@ -39,18 +39,18 @@ function MainEvents({ follows }: Props) {
     (state) => (hidesFutureStoryItems(state) ? state.moment : state.branch.tip).outcomes.list,
   );
   const rows = useMemo(() => withOutcomeRows(events, outcomes), [events, outcomes]);
+  // A repair or a pre-vote can take many steps before its first main event.
+  if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;
   return <Items items={rows} follows={follows} />;
 }
 
 function Items({ items, follows }: Props & { readonly items: readonly RowItem[] }) {
-  const words = useWords().story;
   const [pages, setPages] = useState(1);
   const reached = useReachedItemCount(items);
   const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
   return (
     <Rows
       followedRow={follows ? items[reached - 1] : undefined}
-      emptyText={items.length === 0 ? words.empty : null}
       onEarlier={start > 0 ? () => setPages(pages + 1) : null}
     >
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i, shown) => (
@@ -66,7 +66,7 @@ function Items({ items, follows }: Props & { readonly items: readonly RowItem[] 
   );
 }
 
-function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter }) {
+function AllEvents({ filter, follows }: Props & { readonly filter: StoryFilter }) {
   const words = useWords().story;
   const [pages, setPages] = useState(1);
   const feed = useAppState((state) => state.moment.feed);
@@ -81,7 +81,7 @@ function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter })
   return (
     <Rows
       followedRow={follows ? past.lines[0]?.timedFact : undefined}
-      emptyText={lines.length === 0 ? emptyText : null}
+      note={lines.length === 0 ? emptyText : filter.scope === 'main' && words.noMainEvent}
       onEarlier={past.rest > 0 ? () => setPages(pages + 1) : null}
     >
       {lines.map(({ position: key, ...line }, i) => (
@@ -98,13 +98,13 @@ function AllEvents({ filter, follows }: Props & { readonly filter: FeedFilter })
 
 function Rows({
   followedRow,
-  emptyText,
+  note,
   onEarlier,
   children,
 }: {
   /** The panel scrolls to the current row whenever this changes. */
   readonly followedRow: object | undefined;
-  readonly emptyText: string | null;
+  readonly note?: string | false;
   readonly onEarlier: (() => void) | null;
   readonly children: ReactNode;
 }) {
@@ -128,7 +128,7 @@ function Rows({
           {words.older}
         </button>
       )}
-      {emptyText !== null && <p className="empty">{emptyText}</p>}
+      {note && <p className="empty">{note}</p>}
       <ol>{children}</ol>
     </div>
   );
