@@ -177,8 +177,12 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   const entry = page
     .locator('.search-results')
     .getByRole('button', { name: new RegExp(`^${title}`) });
-  // These letters are shortcuts elsewhere.
-  await app.sheet().getByRole('searchbox').pressSequentially(title);
+  const field = app.sheet().getByRole('searchbox');
+  await expect(field).toBeFocused();
+  // Typing also reaches the field from a button. These letters are shortcuts elsewhere.
+  await page.keyboard.press('Tab');
+  await page.keyboard.type(title);
+  await expect(field).toHaveValue(title);
   await entry.first().press('Enter');
   await expect(liveRegion).toContainText(title);
   await expect(liveRegion).toContainText(enAnnouncements.paused);

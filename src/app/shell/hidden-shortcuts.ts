@@ -32,7 +32,7 @@ const COMMANDS_BY_KEY: Readonly<Record<string, readonly string[]>> = {
 export function isShortcutHidden(state: AppState, lowerKey: string, shiftKey: boolean): boolean {
   const part = (shiftKey ? PART_BY_KEY[`shift+${lowerKey}`] : undefined) ?? PART_BY_KEY[lowerKey];
   const hidden = partsHiddenByLesson(state);
-  if (part === undefined || !hidden.includes(part) || state.sheet === 'break-it') return false;
+  if (part === undefined || !hidden.includes(part)) return false;
   if (state.isExperimentOpen && !hidden.includes('acts')) return false;
   const awaited = awaitedLessonAction(state)?.command.do ?? '';
   return COMMANDS_BY_KEY[lowerKey]?.includes(awaited) !== true;

@@ -41,7 +41,9 @@ export function installKeyboardShortcuts(
       runShortcut(event, () => forwardKeyToParentPage(event));
       return;
     }
-    const action = leavesField ? () => {} : shortcutActionFor(raftarium, { key, shiftKey });
+    // Scenarios opens with the focus in its search field, and one Escape must still close it.
+    const onlyLeavesField = leavesField && !matches(target, '.gallery-search *');
+    const action = onlyLeavesField ? () => {} : shortcutActionFor(raftarium, { key, shiftKey });
     if (action !== null) runShortcut(event, action);
   }
 

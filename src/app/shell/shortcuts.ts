@@ -24,9 +24,6 @@ import { mainViewOf } from '../store/modes/authored-picture.js';
 /** Distance of a step with Shift and an arrow key, in ms. */
 const SHIFT_ARROW_STEP_MS = 10;
 
-/** The shortcuts that work while a sheet is open. Other keys must not change the run behind it. */
-const KEYS_IN_SHEETS: ReadonlySet<string> = new Set(['escape', '?', 'm', 'p', 'b', '.']);
-
 /** The action of a keyboard shortcut; null for a key without one, or if it does not apply now. */
 export function shortcutActionFor(
   raftarium: Raftarium,
@@ -43,7 +40,10 @@ export function shortcutActionFor(
     /^Page(Down|Up)$/.test(key)
   )
     return () => activeClass.openItem(activeClass.at + (key === 'PageDown' ? 1 : -1));
-  if (isRunPausedBySheet(state) && !KEYS_IN_SHEETS.has(lowerKey)) {
+  if (state.sheet !== null && /^\S$/.test(key)) {
+    // In a sheet, a character is no shortcut, except for Help and a clicker's keys for the black screen.
+    if (!(presenting ? '?b.' : '?').includes(lowerKey)) return null;
+  } else if (isRunPausedBySheet(state) && key !== 'Escape') {
     if (state.sheet === 'logs') return logAnswerActionFor(raftarium, key);
     // In presenter mode, let the key through, because a clicker's next step closes the sheet.
     if (!presenting) return null;

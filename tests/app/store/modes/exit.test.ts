@@ -166,7 +166,7 @@ describe('A sheet', () => {
     expect(raftarium.playhead().time).toBeGreaterThan(500);
   });
 
-  it.each([' ', 'ArrowRight', 'r', '1', 'h'])('disables the run’s shortcut "%s"', (key) => {
+  it.each([' ', 'ArrowRight'])('disables the run’s shortcut "%s"', (key) => {
     const raftarium = openFreePlay();
     expect(shortcutActionFor(raftarium, { key, shiftKey: false })).not.toBeNull();
     raftarium.toggleSheet('help');

@@ -16,6 +16,7 @@ import { GALLERY_SECTIONS, type GallerySection } from './gallery-sections.js';
 import { SCENARIO_SEARCH_DRAFT_KEY } from '../../course/scenarios/open-scenario.js';
 import { QuestionList } from './question-list.js';
 import { SearchResults } from './search-results.js';
+import { useTypeToSearch } from './use-type-to-search.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import '../../../ui/gallery.css';
 import './scenario-gallery.css';
@@ -28,6 +29,8 @@ export function ScenarioGallery() {
   const query = useDeferredValue(typed.trim());
   const [sectionInView, setSectionInView] = useState<GallerySection>('questions');
   const list = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  useTypeToSearch(field);
   const titles = { ...topics, ...gallery.sections };
   const elementOf = (name: GallerySection) =>
     list.current?.querySelector<HTMLElement>(`[data-section="${name}"]`);
@@ -59,6 +62,7 @@ export function ScenarioGallery() {
       <label className="gallery-search">
         <Search size="1.1em" aria-hidden="true" />
         <input
+          ref={field}
           type="search"
           aria-label={words.search}
           placeholder={words.searchExample}
