@@ -1,5 +1,6 @@
 import type { Run } from '../../core/history/run.js';
 import { findReopenProblems } from '../../formats/run-file.js';
+import { builtInScenarioOf } from '../../teaching/scenarios/built-in-scenario.js';
 import { visibleExerciseCode } from '../store/actions/log-sheet-actions.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
@@ -26,9 +27,12 @@ import { presentedClass } from '../store/modes/class-item.js';
 export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   listenForDropAndPaste(raftarium);
   removeLinkFromAddress(raftarium, firstHash);
+  const firstLesson = raftarium.store.getState().runDescription?.lesson;
   const updateAddress = () => {
-    const isLesson = raftarium.store.getState().runDescription?.lesson !== undefined;
-    if (!isLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
+    // A lesson's address belongs to the lesson that it opened, and not to a copy.
+    const lesson = raftarium.store.getState().runDescription?.lesson;
+    const isFirstLesson = lesson !== undefined && lesson.parts === firstLesson?.parts;
+    if (!isFirstLesson || lessonNameInUrl() === null) showScenarioInUrl(raftarium);
   };
   if (!isEmbedded()) syncWithBrowserHistory(raftarium, updateAddress);
   // Takes a copy of the address, because opening a run can change it again in the meantime.
@@ -58,9 +62,11 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   if (lessonNameInUrl() === null && !hasRunLinkInAddress()) showScenarioInUrl(raftarium);
   raftarium.store.subscribe((state, before) => {
     const { runDescription, liveSource } = state;
-    const descriptionChanged = (['name', 'title'] as const).some(
-      (field) => runDescription?.[field] !== before.runDescription?.[field],
-    );
+    const descriptionChanged =
+      runDescription?.lesson?.name !== before.runDescription?.lesson?.name ||
+      (['name', 'title', 'isChangedCopy'] as const).some(
+        (field) => runDescription?.[field] !== before.runDescription?.[field],
+      );
     const hasDetached = liveSource === null && before.liveSource !== null;
     if (descriptionChanged || hasDetached || hashOf(state) !== hashOf(before))
       showScenarioInUrl(raftarium);
@@ -118,9 +124,9 @@ function hashOf(state: AppState): string | null {
   return exerciseCode === null ? overlayHashOf(state) : `${EXERCISE_HASH_PREFIX}${exerciseCode}`;
 }
 
-/** Returns the address of the open scenario or recording; null for any other run. */
+/** Returns the address of the open built-in scenario or recording; null for any other run. */
 function builtInUrlOf({ runDescription }: AppState): string | null {
-  const name = runDescription?.name ?? runDescription?.recording;
+  const name = builtInScenarioOf(runDescription) ?? runDescription?.recording;
   return name === undefined ? null : scenarioUrl(name);
 }
 

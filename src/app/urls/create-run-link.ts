@@ -1,19 +1,44 @@
 import { encodeRunLink } from '../../formats/run-link.js';
-import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-loaders.js';
-import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import { isEmbedded } from '../ui/is-embedded.js';
+import { INTRODUCTION_NAME, LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
+import {
+  documentForLesson,
+  parseScenario,
+  scenarioToJson,
+  type ScenarioDocument,
+} from '../../teaching/scenarios/scenario-document.js';
 import { lessonUrl, pageBaseUrl, RUN_HASH_PREFIX } from './page-urls.js';
 import { remoteLessonLink } from './remote-lesson-link.js';
 
 /** A link to this run; null if it would be too long. */
 export async function createRunLink(document: ScenarioDocument): Promise<string | null> {
-  // The introduction is too long for a link that contains it.
-  if (document.runDescription?.lesson?.name === INTRODUCTION_NAME && document.says === undefined)
-    return lessonUrl(INTRODUCTION_NAME);
-  // In a frame, a remote lesson is linked by its URL, so that later corrections still reach it.
-  const lessonLink =
-    isEmbedded() && document.says === undefined ? remoteLessonLink(document) : null;
-  if (lessonLink !== null) return lessonLink;
+  // Only a link that contains the run can carry a note.
+  const address = document.says === undefined ? await findLessonAddress(document) : null;
+  if (address !== null) return address;
   const text = await encodeRunLink(document);
   return text === null ? null : `${pageBaseUrl()}${RUN_HASH_PREFIX}${text}`;
 }
+
+/**
+ * Returns an address at which exactly this lesson opens, or null. A hosted lesson is linked by its URL, so that later
+ * corrections still reach it. The introduction is too long for a link that contains it.
+ */
+async function findLessonAddress(document: ScenarioDocument): Promise<string | null> {
+  return (
+    remoteLessonLink(document) ??
+    ((await isUnchangedIntroduction(document)) ? lessonUrl(INTRODUCTION_NAME) : null)
+  );
+}
+
+/** Compares the whole content, because a teacher's copy may keep the lesson's ID. */
+async function isUnchangedIntroduction(document: ScenarioDocument): Promise<boolean> {
+  if (document.runDescription?.lesson?.name !== INTRODUCTION_NAME) return false;
+  const builtIn = parseScenario((await LESSON_LOADERS[INTRODUCTION_NAME]()).default);
+  return builtIn.ok && lessonFileOf(builtIn.value) === lessonFileOf(document);
+}
+
+/** Serializes a lesson, whichever of its runs is open. */
+const lessonFileOf = ({ runDescription }: ScenarioDocument): string | undefined =>
+  runDescription?.lesson &&
+  JSON.stringify(
+    scenarioToJson(documentForLesson(runDescription, { ...runDescription.lesson, part: 0 })),
+  );

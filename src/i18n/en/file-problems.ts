@@ -28,6 +28,9 @@ const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'same-id': 'Each question, and each of its answers, needs a unique "id".',
   'other-action': 'The button names one action, but carries out another.',
   'more-actions': 'After the button’s action, this step carries out further actions.',
+  'nothing-to-score':
+    '"scored" has no effect here, because only a question with answers to choose from can count.',
+  'no-next-step': '"nextLabel" has no effect here, because no step or ending follows.',
   'only-says': 'A step needs a question or an action.',
   'not-in-all-languages': 'Some text is missing in one of the languages.',
 };

@@ -148,6 +148,7 @@ export const enLessonUi = {
     ask: 'Question',
     answer: (number: number) => `Answer ${number}`,
     right: 'This answer is correct',
+    scored: 'Counts towards the score',
     reply: (number: number) => `Feedback on answer ${number}`,
     do: 'What the learner does (text of the button)',
     until: 'End the step here',

@@ -138,7 +138,7 @@ export const enPresenter = {
     notALink:
       'This is not a link to your own run, logs, lesson or class. Open your example, and copy its link from Share. To add logs, paste them into “Ask about any logs” first. Built-in lessons and scenarios are in the list above.',
     remote:
-      'This link loads a file from a server, so it would not work offline. For a lesson, open the link, and copy a new one from Share.',
+      'This link loads a file from a server, so it would not work offline. For a lesson, drop its file on the page, and copy a new link from Share.',
   },
   presenterWindow: {
     title: 'Lecturer’s window · Raftarium',

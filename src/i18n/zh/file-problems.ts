@@ -23,6 +23,8 @@ const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'same-id': '各问题的 "id" 不能重复，同一问题各选项的 "id" 也不能重复。',
   'other-action': '按钮上写的操作与实际执行的不一致。',
   'more-actions': '除了按钮对应的操作，这一步还会执行其他操作。',
+  'nothing-to-score': '"scored" 在这里不起作用，因为只有选择题才能计分。',
+  'no-next-step': '"nextLabel" 在这里不起作用，因为后面没有步骤，也没有结束页。',
   'only-says': '每一步都要有一个问题，或者一个要做的操作。',
   'not-in-all-languages': '有些文字缺少某种语言的版本。',
 };

@@ -129,6 +129,7 @@ export const zhLessonUi: LessonWords = {
     ask: '问题',
     answer: (number) => `选项 ${number}`,
     right: '这是正确答案',
+    scored: '计入成绩',
     reply: (number) => `对选项 ${number} 的反馈`,
     do: '学生要做什么（按钮上的文字）',
     until: '到这一刻为止',

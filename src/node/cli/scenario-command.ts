@@ -25,6 +25,7 @@ import { enCommandLabels } from '../../i18n/en/command-labels.js';
 import { zhCommandLabels } from '../../i18n/zh/command-labels.js';
 import { findMislabelledStepButtons } from '../../teaching/scenarios/button-warnings.js';
 import {
+  findIneffectiveSettings,
   validateLesson,
   type LessonStepProblem,
 } from '../../teaching/scenarios/validate-lesson.js';
@@ -205,7 +206,7 @@ function checkLessonSteps(
   err: CliOutput['err'],
 ): number {
   const problemsInSteps = validateLesson(lesson);
-  const warnings = buttonWarningsOf(lesson);
+  const warnings = [...buttonWarningsOf(lesson), ...findIneffectiveSettings(lesson)];
   printNotes(
     name,
     { ignored: [], difference: null, faults: [...warnings, ...problemsInSteps] },

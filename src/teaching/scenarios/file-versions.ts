@@ -16,6 +16,13 @@ export const HIDDEN_COUNTDOWNS_VERSION = 12;
 export const partOmitsCountdowns = ({ steps }: LessonPart): boolean =>
   steps.some(({ picture }) => marksOmitCountdowns(picture));
 
+/** From this version on, a question without `scored` always counts. Before, it counted only if no question had `true`. */
+export const SCORED_BY_DEFAULT_VERSION = 15;
+
+/** Returns whether any multiple-choice question of a lesson has this value of `scored`. */
+export const hasScoredValue = (parts: readonly LessonPart[], value: boolean | undefined): boolean =>
+  parts.some(({ steps }) => steps.some(({ answers, scored }) => answers && scored === value));
+
 const DESCRIPTION_VERSIONS: readonly {
   readonly version: number;
   readonly isNeededBy: (description: Description) => boolean;
@@ -106,6 +113,13 @@ const DESCRIPTION_VERSIONS: readonly {
       picturesOf(description).some(({ marks = [] }) =>
         marks.some((mark) => ['check', 'majorities', 'crown'].includes(mark)),
       ),
+  },
+  {
+    // A choice of scored questions that older releases would mark differently
+    version: SCORED_BY_DEFAULT_VERSION,
+    isNeededBy: ({ lesson }) =>
+      lesson !== undefined &&
+      hasScoredValue(lesson.parts, hasScoredValue(lesson.parts, true) ? undefined : false),
   },
 ];
 

@@ -9,7 +9,7 @@ export interface MultipleChoiceQuestion {
   readonly ask: NonNullable<LessonStep['ask']>;
   readonly figure: NonNullable<LessonStep['figure']>;
   readonly answers: readonly (LessonAnswer & { readonly id: number })[];
-  readonly scored?: true;
+  readonly scored?: boolean;
 }
 
 /** Lists a lesson's multiple-choice questions. Free-text questions are omitted because they are not scored. */
@@ -28,17 +28,12 @@ export function listLessonQuestions({
               ask,
               figure,
               answers: answers.map((item, i) => ({ id: i, ...item })),
-              ...(scored === true && { scored }),
+              ...(scored !== undefined && { scored }),
             },
           ],
     )
     .map((item, i) => ({ ...item, id: item.id ?? i }));
 }
 
-/** Returns the questions that count towards the score: those that are marked as `scored`, or all if none is. */
-export function scoredQuestionsAmong<Question extends MultipleChoiceQuestion>(
-  questions: readonly Question[],
-): readonly Question[] {
-  const marked = questions.filter(({ scored }) => scored);
-  return marked.length > 0 ? marked : questions;
-}
+/** Returns whether a question counts towards the score. It does unless its author has said otherwise. */
+export const isScored = ({ scored }: Pick<LessonStep, 'scored'>): boolean => scored !== false;

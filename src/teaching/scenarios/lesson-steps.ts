@@ -62,7 +62,7 @@ export interface LessonStep {
   readonly id?: number;
   /** The name of the chapter that this step begins. */
   readonly chapter?: LocalizedText;
-  /** True if the question counts towards the score. If no step of a lesson says so, all its questions count. */
+  /** False if the question does not count towards the score. Default: true. */
   readonly scored?: boolean;
   /** The label of the button that leads to the next step. */
   readonly nextLabel?: LocalizedText;
@@ -96,8 +96,8 @@ export interface LessonStep {
   readonly seenAbout?: HighlightTarget;
 }
 
-/** Limits for a lesson: steps in a run, answers or points of a question, rows of a figure. */
-export const LESSON_LIMITS = { steps: 50, answers: 4, rows: 9 } as const;
+/** Limits for a lesson: steps in a run, answers or points of a question, rows of a figure, and the highest id. */
+export const LESSON_LIMITS = { steps: 50, answers: 4, rows: 9, id: 999 } as const;
 
 /** A text with a limit in characters, or one for each language. */
 export const localizedTextValidator =
@@ -115,7 +115,7 @@ export const localizedTextValidator =
 
 const longText = localizedTextValidator(SCENARIO_LIMITS.watch);
 
-const id = integerRangeValidator(0, 999);
+const id = integerRangeValidator(0, LESSON_LIMITS.id);
 
 const answer: Validator<LessonAnswer> = mergeValidators(
   optionalFieldsValidator({ id }) as Validator<Pick<LessonAnswer, 'id'>>,

@@ -24,6 +24,8 @@ export interface RunDescription extends ScenarioStopFields {
   readonly expect: readonly Expectation[] | null;
   /** The stops that the page shows. They are worked out when the run opens, and are not saved. */
   readonly outline?: ScenarioOutline;
+  /** True if the run has a built-in scenario's name, but other content. It is worked out when the run opens, and is not saved. */
+  readonly isChangedCopy?: true;
   /** Set if a planned class has made up this description: the run's own description, which is saved instead. */
   readonly savedAs?: RunDescription | null;
   /** Stops that have only a letter. */

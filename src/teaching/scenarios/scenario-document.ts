@@ -43,8 +43,10 @@ import type {
 } from './run-description.js';
 import {
   fileVersionOfDescription,
+  hasScoredValue,
   HIDDEN_COUNTDOWNS_VERSION,
   partOmitsCountdowns,
+  SCORED_BY_DEFAULT_VERSION,
 } from './file-versions.js';
 import { marksOmitCountdowns, type PictureStyle } from './picture-needs.js';
 import { pictureStyleValidator } from './picture-validators.js';
@@ -102,9 +104,11 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
       const about = { name, title, watch, expect: null, ...versionField };
       const keepsCountdowns =
         value.raftarium < HIDDEN_COUNTDOWNS_VERSION && all.some(partOmitsCountdowns);
+      const countsOnlyMarked =
+        value.raftarium < SCORED_BY_DEFAULT_VERSION && hasScoredValue(all, true);
       return documentForLesson(about, {
         name: lesson,
-        parts: all,
+        parts: countsOnlyMarked ? all.map(withUnscoredDefault) : all,
         part,
         test,
         ...(ending && { ending }),
@@ -142,6 +146,14 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     };
   });
 }
+
+/** Gives `scored: false` to each question that has no value of its own. */
+const withUnscoredDefault = (part: LessonPart): LessonPart => ({
+  ...part,
+  steps: part.steps.map((step) =>
+    step.answers ? { ...step, scored: step.scored ?? false } : step,
+  ),
+});
 
 /** A lesson, opened at its current run. */
 export function documentForLesson(description: RunDescription, lesson: Lesson): ScenarioDocument {
@@ -254,6 +266,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     marks,
     challenge,
     outline,
+    isChangedCopy: _,
     ...rest
   } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });

@@ -1,4 +1,4 @@
-import type { Lesson, LessonPart } from './run-description.js';
+import { stepsOfLesson, type Lesson, type LessonPart } from './run-description.js';
 import { listLessonQuestions } from './lesson-questions.js';
 import type { LessonStep } from './lesson-steps.js';
 import type { LocalizedText } from './localized-text.js';
@@ -25,7 +25,11 @@ export type LessonProblemKind =
   /** A warning: the button has the label of another command. */
   | 'other-action'
   /** A warning: the step plays more of the author's recorded actions after the button's command. */
-  | 'more-actions';
+  | 'more-actions'
+  /** A warning: the step has `scored`, but no answers to choose from. */
+  | 'nothing-to-score'
+  /** A warning: the step has `nextLabel`, but neither a step nor an ending follows. */
+  | 'no-next-step';
 
 /** A problem and its place. */
 export interface LessonStepProblem {
@@ -56,6 +60,24 @@ export function validateLesson(
       }));
     });
   });
+}
+
+/** Warns of the settings in a lesson's steps that have no effect. */
+export function findIneffectiveSettings(lesson: Lesson): readonly LessonStepProblem[] {
+  const { parts } = lesson;
+  const last = stepsOfLesson(lesson).at(-1);
+  return parts.flatMap(({ steps }, i) =>
+    steps.flatMap((step, j) => {
+      const faults: LessonProblemKind[] = [];
+      if (step.scored !== undefined && step.answers === undefined) faults.push('nothing-to-score');
+      if (step === last && step.nextLabel !== undefined) faults.push('no-next-step');
+      return faults.map((fault) => ({
+        fault,
+        run: parts.length === 1 ? null : i + 1,
+        step: j + 1,
+      }));
+    }),
+  );
 }
 
 /**

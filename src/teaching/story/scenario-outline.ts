@@ -40,12 +40,21 @@ const KINDS_BY_IMPORTANCE: readonly (readonly StoryEventKind[])[] = [
 
 /** Returns a document's run description, adding an outline unless it is a lesson, challenge or recording. */
 export function descriptionWithOutline(saved: ScenarioDocument, run: Run): RunDescription | null {
-  const { runDescription } = saved;
-  if (runDescription === undefined) return null;
+  if (saved.runDescription === undefined) return null;
+  const runDescription: RunDescription = isChangedCopy(saved)
+    ? { ...saved.runDescription, isChangedCopy: true }
+    : saved.runDescription;
   if (runDescription.lesson !== undefined || hasChallengeGoal(runDescription) || run.isRecorded)
     return runDescription;
   const outline = outlineOf(libraryScenarioOf(saved) ?? saved, saved, run);
   return outline === null ? runDescription : { ...runDescription, outline };
+}
+
+/** Returns whether a document names a built-in scenario, but starts differently or describes the run itself. */
+function isChangedCopy(saved: ScenarioDocument): boolean {
+  const { name = null, ...fields } = saved.runDescription ?? {};
+  const hasOwnFields = Object.values(fields).some((value) => value !== null);
+  return name !== null && (hasOwnFields || libraryScenarioOf(saved) === null);
 }
 
 /** The library's scenario, if the document names it, has the same starting point, and has no stops of its own. */

@@ -10,10 +10,9 @@ import { returningVisitorPreferences } from '../../support/preferences.js';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-it('An embedded page links to a remote lesson’s URL only while that lesson is open', async () => {
+it('The page links to a remote lesson’s URL only while that lesson is open', async () => {
   const file = readFileSync('src/teaching/scenarios/lessons/majority.json', 'utf8');
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
-  vi.stubGlobal('window', { parent: {} });
   vi.stubGlobal('document', { baseURI: 'https://raftarium.example/', querySelector: () => null });
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   await openRemoteLesson(raftarium, 'https://course.example/a+b.json');

@@ -56,7 +56,7 @@ export function LessonCard({ headline, children }: Props): Markup {
             </>
           ) : (
             <>
-              <EarlierIntroductionNotice current={current} />
+              <EarlierIntroductionNotice current={current} runDescription={runDescription} />
               <LessonStepContent
                 current={current}
                 runDescription={runDescription}

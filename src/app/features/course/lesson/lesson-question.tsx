@@ -9,11 +9,11 @@ import { useOnSaveInOtherTab } from '../../../ui/use-other-tab-save.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import {
   questionsWithSavedAnswers,
-  customLessonOf,
   progressKeyOf,
   loadLessonProgress,
   saveFreeTextAnswer,
 } from '../progress/progress-storage.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { LessonProse } from './lesson-prose.js';
 import { answerLessonQuestion } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
@@ -45,7 +45,7 @@ export function LessonQuestion({
   const judged = hidesFeedback ? [] : [...new Set([chosen ?? [], revealed].flat())];
   // The built-in lessons word their questions so that they stay true while the run plays on.
   const isPictureLater =
-    hasPlayedOn && given !== undefined && customLessonOf(runDescription) !== undefined;
+    hasPlayedOn && given !== undefined && builtInLessonOf(runDescription) === null;
   return (
     <>
       {step.ask !== undefined && (

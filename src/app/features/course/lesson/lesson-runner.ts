@@ -6,6 +6,7 @@
  * keys and commands. The tool holds the step's index, the branch and the answers. The step's phase is computed from
  * these and the playhead (`lessonStepPhase`).
  */
+import type { Moment } from '../../../../core/history/moment.js';
 import { axisOf } from '../../../../core/history/run-axis.js';
 import { findServer, type World } from '../../../../core/simulation/world.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
@@ -36,8 +37,8 @@ import {
   type LocatedLessonStep,
 } from '../progress/step-lookup.js';
 import { findAwaitedAction } from './awaited-action.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import {
-  customLessonOf,
   savedAnswerIndex,
   saveLessonAnswer,
   saveCurrentStep,
@@ -334,9 +335,11 @@ function setLessonTool(raftarium: Raftarium, progress: LessonProgress): void {
 function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool {
   const { runDescription: description } = raftarium.store.getState();
   const lesson = description?.lesson;
-  const isByTeacher = description !== null && customLessonOf(description)?.test === false;
+  const isByTeacher = description?.lesson?.test === false && builtInLessonOf(description) === null;
   const hidesDetails = lesson && hiddenPagePartsAt(lesson, progress.step).includes('details');
-  const getCurrent = () => activeStepAtPlayhead(raftarium);
+  // In the lesson editor, the playback controls move the run freely, so that the author can pick any moment.
+  const getCurrent = (moment?: Moment): ActiveLessonStep | null =>
+    raftarium.store.getState().sheet === 'make' ? null : activeStepAtPlayhead(raftarium, moment);
   const begins = (lesson && locateLessonStep(lesson, progress.step)?.range.begins) ?? 0;
   let worldAtStart: World | undefined;
   let cachedAction: AwaitedAction | null | undefined;
@@ -380,7 +383,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         : highlightTargetOfStep(current, current.phase, moment.world);
     },
     stopAt(moment): QuestionPauseTiming {
-      const current = activeStepAtPlayhead(raftarium, moment);
+      const current = getCurrent(moment);
       const { events } = moment.world;
       if (current === null || current.phase === 'other-branch') return null;
       const { acts, ends } = current.range;
@@ -389,7 +392,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       return events + 1 === ends ? 'after' : null;
     },
     endsWith(moment) {
-      const current = activeStepAtPlayhead(raftarium, moment);
+      const current = getCurrent(moment);
       return current?.phase === 'running' && current.events === current.range.ends;
     },
     onAdvance(how) {

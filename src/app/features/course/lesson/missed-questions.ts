@@ -1,25 +1,25 @@
 import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-loaders.js';
-import { scoredQuestionsAmong } from '../../../../teaching/scenarios/lesson-questions.js';
+import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
-import {
-  lessonIdOf,
-  questionsWithSavedAnswers,
-  type AnsweredQuestion,
-} from '../progress/progress-storage.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
+import { questionsWithSavedAnswers, type AnsweredQuestion } from '../progress/progress-storage.js';
 import { listChapters, type Chapter } from './chapters.js';
 
-/** The number of the chapter that teaches each scored question of the introduction, by the question's id. */
-const CHAPTER_BY_QUESTION: Readonly<Record<number, number>> = {
-  25: 2,
-  26: 3,
-  27: 6,
-  28: 6,
-  29: 4,
-  30: 7,
+/**
+ * Maps the id of each scored question of the introduction to the id of the question that teaches its answer. The number
+ * of a chapter would not do, because a copy can have other chapters.
+ */
+const TEACHING_QUESTIONS: Readonly<Record<number, number>> = {
+  25: 3,
+  26: 6,
+  27: 19,
+  28: 20,
+  29: 12,
+  30: 23,
 };
 
 interface MissedQuestion {
@@ -32,10 +32,12 @@ interface MissedQuestion {
 /** Lists the introduction's scored questions that earned no point. Other lessons do not say where an answer is taught. */
 export function listMissedQuestions(runDescription: RunDescription): readonly MissedQuestion[] {
   const { lesson } = runDescription;
-  if (lesson === undefined || lessonIdOf(runDescription) !== INTRODUCTION_NAME) return [];
+  if (lesson === undefined || builtInLessonOf(runDescription) !== INTRODUCTION_NAME) return [];
   const chapters = listChapters(stepsOfLesson(lesson));
-  return scoredQuestionsAmong(questionsWithSavedAnswers(runDescription)).flatMap((question, i) => {
-    const chapter = chapters.find(({ number }) => number === CHAPTER_BY_QUESTION[question.id]);
+  const questions = questionsWithSavedAnswers(runDescription);
+  return questions.filter(isScored).flatMap((question, i) => {
+    const step = questions.find(({ id }) => id === TEACHING_QUESTIONS[question.id])?.step ?? -1;
+    const chapter = chapters.findLast(({ start }) => start <= step);
     return chapter !== undefined && isAnsweredWrongly(question)
       ? [{ number: i + 1, ask: question.ask, chapter }]
       : [];

@@ -8,6 +8,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { lessonIdOf } from '../progress/progress-storage.js';
 import { findNextLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
@@ -29,7 +30,8 @@ export function NextLessonButton({
   const activeClass = useAppState(presentedClass);
   const course = use(loadCourseLessons());
   const next = findNextLesson(course, runDescription);
-  const isCustomLesson = !course.some((one) => lessonIdOf(one) === lessonIdOf(runDescription));
+  const builtIn = builtInLessonOf(runDescription);
+  const isCustomLesson = !course.some((one) => lessonIdOf(one) === builtIn);
   const hasEnding = runDescription.lesson?.ending !== undefined;
   if (isCustomLesson && !hasEnding && activeClass === null) return null;
   function openNext(): void {
@@ -39,8 +41,7 @@ export function NextLessonButton({
     else continueOrRestartLesson(raftarium, next);
   }
   const listLabel = hasEnding ? words.ending.course : words.toList;
-  const nextLabel =
-    lessonIdOf(runDescription) === INTRODUCTION_NAME ? words.introduction.toNext : words.toNext;
+  const nextLabel = builtIn === INTRODUCTION_NAME ? words.introduction.toNext : words.toNext;
   const courseLabel = next === undefined ? listLabel : nextLabel;
   const secondPart =
     activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.document.items);

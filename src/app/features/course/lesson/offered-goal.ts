@@ -5,7 +5,7 @@ import {
 } from '../../../../teaching/scenarios/scenario-names.js';
 import { isInClass } from '../../../store/modes/class-item.js';
 import type { AppState } from '../../../store/state/app-state.js';
-import { lessonIdOf } from '../progress/progress-storage.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 
 /** Returns the goal of a lesson, by default the open one. A teacher's lesson has none, and a planned class skips it. */
 export function goalOfferedBy(
@@ -13,6 +13,6 @@ export function goalOfferedBy(
   runDescription: RunDescription | null = state.runDescription,
 ): LessonGoalName | undefined {
   if (runDescription === null || isInClass(state)) return undefined;
-  const lesson = lessonIdOf(runDescription);
+  const lesson = builtInLessonOf(runDescription);
   return Object.entries(GOAL_BY_LESSON).find(([name]) => name === lesson)?.[1];
 }

@@ -1,5 +1,6 @@
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import {
+  findIneffectiveSettings,
   validateLesson,
   type LessonStepProblem,
 } from '../../../../teaching/scenarios/validate-lesson.js';
@@ -30,6 +31,14 @@ export const findCustomLessonProblems = ({
   lesson,
 }: RunDescription): readonly LessonStepProblem[] =>
   lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
+
+/** The problems with a lesson from a file, and then its settings that have no effect. */
+export const findLessonFileNotes = (
+  runDescription: RunDescription,
+): readonly LessonStepProblem[] => [
+  ...findCustomLessonProblems(runDescription),
+  ...(runDescription.lesson === undefined ? [] : findIneffectiveSettings(runDescription.lesson)),
+];
 
 /** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
 export function resumeLessonStep(raftarium: Raftarium, runDescription: RunDescription): void {

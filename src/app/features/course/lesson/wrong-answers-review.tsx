@@ -1,12 +1,16 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-loaders.js';
+import {
+  COURSE_EXAM_LOADERS,
+  lessonNumberOf,
+} from '../../../../teaching/scenarios/lesson-loaders.js';
 import reasons from '../../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../../ui/app-context.js';
 import { isAnsweredWrongly } from './missed-questions.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
 import { continueOrRestartLesson } from './open-lesson.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { questionsWithSavedAnswers } from '../progress/progress-storage.js';
 import { loadCourseLessons } from '../progress/syllabus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
@@ -56,7 +60,8 @@ export function WrongAnswersReview({
  * Returns whether this is one of the two built-in tests. Their explanations are listed by question id in
  * `reasons.json`. Custom tests have none.
  */
-const isBuiltInTest = ({ lesson }: RunDescription) => lesson?.name?.startsWith('test-') === true;
+const isBuiltInTest = (runDescription: RunDescription): boolean =>
+  Object.hasOwn(COURSE_EXAM_LOADERS, builtInLessonOf(runDescription) ?? '');
 
 function Reason({ question }: { readonly question: number }) {
   const { raftarium } = useApp();

@@ -15,7 +15,12 @@ import { versionsBefore } from '../../../../teaching/scenarios/earlier-versions.
 import { readStoredFields, writeStored } from '../../../store/util/browser-storage.js';
 import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
 import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
-import { continueAttempt, type EarlierAttempt, type OpenedVersion } from './earlier-attempt.js';
+import {
+  continueAttempt,
+  stepAfterAnswers,
+  type EarlierAttempt,
+  type OpenedVersion,
+} from './earlier-attempt.js';
 import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
 import { isSameWording } from './same-wording.js';
 import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
@@ -74,8 +79,8 @@ export function lessonIdOf({ title, lesson }: RunDescription): string {
   return typeof title === 'string' && isBuiltInLesson(name) ? `${title} (custom)` : name;
 }
 
-/** Returns the lesson if a teacher wrote it. */
-export const customLessonOf = (runDescription: RunDescription): Lesson | undefined =>
+/** Returns the lesson if it has progress of its own. A copy of a built-in lesson has none while it keeps the ID. */
+const customLessonOf = (runDescription: RunDescription): Lesson | undefined =>
   isBuiltInLesson(lessonIdOf(runDescription)) ? undefined : runDescription.lesson;
 
 /** The key under which progress is saved. Each edition of a teacher's lesson has its own key. */
@@ -151,7 +156,12 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
     (later, attempt) => continueAttempt(later, attempt, opened),
     own,
   );
-  if (progress !== undefined) return progress;
+  if (progress !== undefined && progress.step < opened.steps) return progress;
+  if (progress !== undefined) {
+    // The progress is shared with a longer copy of the lesson, or this is a shorter one.
+    const step = Math.min(stepAfterAnswers(progress.answers, opened.questions), opened.steps - 1);
+    return { ...progress, step };
+  }
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
       versionKeyCoversLesson(stableLessonName(otherKey), name) &&

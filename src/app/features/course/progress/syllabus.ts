@@ -10,6 +10,7 @@ import {
   COURSE_EXAM_LOADERS,
 } from '../../../../teaching/scenarios/lesson-loaders.js';
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import { builtInLessonOf } from './built-in-lesson.js';
 import { readIntroductionStatus } from './introduction-status.js';
 import { lessonIdOf, loadAllProgress, loadLessonProgress } from './progress-storage.js';
 
@@ -96,7 +97,7 @@ export function findNextLesson(
     const isInCourse = hasFinishedIntroduction() || course.slice(0, 1).some(isLessonBegun);
     return isInCourse ? firstUnfinishedLesson(course) : undefined;
   }
-  return lessonIdOf(after) === INTRODUCTION_NAME
+  return builtInLessonOf(after) === INTRODUCTION_NAME
     ? course.find((one) => lessonIdOf(one) === LESSON_AFTER_INTRODUCTION)
     : adjacentLesson(course, after, 1);
 }
@@ -120,7 +121,7 @@ export function adjacentLesson(
   const sameGroup = course.filter(
     (one) => isOptionalLesson(one) === isOptionalLesson(runDescription),
   );
-  const index = sameGroup.findIndex((one) => lessonIdOf(one) === lessonIdOf(runDescription));
+  const index = sameGroup.findIndex((one) => lessonIdOf(one) === builtInLessonOf(runDescription));
   return index < 0 ? undefined : sameGroup[index + direction];
 }
 

@@ -115,9 +115,10 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
   const { name, goal, hint, fewest, goals, begin, FollowUp } = task;
   const { solvedAt, steps, voidedBy } = useChallengeVerdict(useExpectationStatuses(goals));
   const statusRef = useAnnouncedRef<HTMLParagraphElement>(solvedAt !== null);
+  const isCopy = useAppState(({ runDescription }) => runDescription?.isChangedCopy === true);
   useEffect(() => {
-    if (solvedAt !== null) saveChallengeScore(name, steps);
-  }, [name, solvedAt, steps]);
+    if (solvedAt !== null && !isCopy) saveChallengeScore(name, steps);
+  }, [name, solvedAt, steps, isCopy]);
   const best = loadBestChallengeScores()[name] ?? Infinity;
   const showsBest = best < (solvedAt === null ? Infinity : steps);
   function describeSolution(): string {

@@ -73,16 +73,16 @@ export function momentAtPoint(run: Run, id: number, point: RunPoint): Moment {
 
 /** Returns the text at a run's start. It has no `title` if the run's own title is shown there. */
 export function introductionOf(description: RunDescription | null): StopText {
-  const { name = null, watch = null, headline } = description ?? {};
+  const { name = null, title = null, watch = null, headline } = description ?? {};
   if (name === null || isBuiltInChallenge(name))
     return {
       ...(headline !== undefined && { title: headline }),
       ...(watch !== null && { why: watch }),
     };
+  const about = inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].about);
   return {
-    title:
-      headline ?? inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].about),
-    why: inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].watch),
+    title: headline ?? title ?? about,
+    why: watch ?? inAllLanguages(scenarioWords, ({ descriptions }) => descriptions[name].watch),
   };
 }
 

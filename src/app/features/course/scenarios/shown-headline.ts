@@ -32,15 +32,15 @@ export function shownHeadlineOf(state: AppState, words: Words): HeadlineContent 
 /** Introduces a scenario, a challenge or a recording until it is played or stepped. */
 function introductionOf(description: RunDescription | null, language: Language): Headline {
   const { descriptions, challengeDescriptions, recorded } = scenarioWords[language];
-  const { name = null, recording, headline, challenge, watch } = description ?? {};
+  const { name = null, title = null, recording, headline, challenge, watch } = description ?? {};
   if (recording !== undefined) return { title: recorded.descriptions[recording].about };
   if (name !== null && isBuiltInChallenge(name))
     return { title: challengeDescriptions[name].title, why: challengeDescriptions[name].goal };
-  const title =
-    name === null ? titleOfRunDescription(description, language) : descriptions[name].about;
-  const why = name === null ? (challenge?.goal ?? watch) : descriptions[name].watch;
+  // A built-in scenario supplies only the texts that the file lacks.
+  const defaults = name === null ? undefined : descriptions[name];
+  const about = title ?? defaults?.about ?? titleOfRunDescription(description, language);
   return {
-    title: localizeText(headline ?? title, language),
-    why: localizeText(why ?? '', language),
+    title: localizeText(headline ?? about, language),
+    why: localizeText(challenge?.goal ?? watch ?? defaults?.watch ?? '', language),
   };
 }

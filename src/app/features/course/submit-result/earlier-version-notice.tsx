@@ -3,6 +3,7 @@ import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import {
   asksSameQuestions,
   isAttemptFinished,
@@ -44,6 +45,7 @@ export function EarlierVersionNotice({
   readonly step: number;
 }): Markup {
   const words = useLessonWords().earlierVersion;
+  if (builtInLessonOf(runDescription) === null) return null;
   const opened = openedVersionOf(runDescription);
   const { answers, sawResult = false } = loadLessonProgress(runDescription);
   function isShown(attempt: EarlierAttempt): boolean {

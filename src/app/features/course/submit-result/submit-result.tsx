@@ -3,13 +3,12 @@ import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
-import { scoredQuestionsAmong } from '../../../../teaching/scenarios/lesson-questions.js';
+import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { encodeRunLink } from '../../../../formats/run-link.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import {
-  resultChecksum,
   type LessonResult,
   type Participation,
   type QuestionAndAnswer,
@@ -17,6 +16,7 @@ import {
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { CopyResultForm } from './copy-result-form.js';
+import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import {
   questionsOf,
   questionsWithSavedAnswers,
@@ -24,6 +24,7 @@ import {
   lessonIdOf,
   loadLessonProgress,
 } from '../progress/progress-storage.js';
+import { resultVersionOf } from '../progress/result-version.js';
 import type { StoredProgress } from '../progress/stored-progress.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import './submit-result.css';
@@ -72,7 +73,7 @@ export function buildLessonResult(
   const correctAnswers: (number | null)[] = [];
   const texts: (QuestionAndAnswer | null)[] = [];
   const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
-  const questions = scoredQuestionsAmong(questionsWithSavedAnswers(runDescription));
+  const questions = questionsWithSavedAnswers(runDescription).filter(isScored);
   for (const { id, answerId = null, ask, answers } of questions) {
     firstAnswers[id] = answerId;
     // If several answers are marked as correct, each of them counts.
@@ -81,6 +82,7 @@ export function buildLessonResult(
     texts[id] = [truncated(ask), truncated(answers.find((one) => one.id === answerId)?.say ?? '')];
   }
   const about = lessonIdOf(runDescription);
+  const version = resultVersionOf(runDescription);
   const participation = participationIn(runDescription, progress);
   return {
     about,
@@ -89,9 +91,8 @@ export function buildLessonResult(
     correctAnswers: Array.from(correctAnswers, (one) => one ?? null),
     ...effortOf(progress),
     ...(participation.questions > 0 && { participation }),
-    ...(runDescription.version !== undefined && { version: runDescription.version }),
-    ...(!isBuiltInLesson(about) && {
-      version: versionOf(runDescription),
+    ...(version !== undefined && { version }),
+    ...(builtInLessonOf(runDescription) === null && {
       answerTexts: Array.from(texts, (one) => one ?? null),
       title: truncated(runDescription.title ?? questionsOf(runDescription)[0]?.ask ?? about),
       wrote: (runDescription.lesson?.parts ?? [])
@@ -108,17 +109,6 @@ export function buildLessonResult(
         ),
     }),
   };
-}
-
-/**
- * Returns the version name that the author gave the lesson. The default is a short checksum of the multiple-choice
- * questions, or of the other questions if there are none.
- */
-function versionOf(runDescription: RunDescription): string {
-  const choices = questionsOf(runDescription);
-  const all = runDescription.lesson?.parts.flatMap(({ steps }) => steps.map(({ ask }) => ask));
-  const questions = choices.length > 0 ? choices : (all ?? []);
-  return runDescription.version ?? resultChecksum(JSON.stringify(questions)).slice(0, 4);
 }
 
 /** Scrolls the open form into view whenever its panel changes size, as it does when a phone's keyboard opens. */
@@ -149,6 +139,9 @@ export function SubmitResultForm({
   readonly title?: string;
 }) {
   const words = useLessonWords().submit;
+  const isByTeacher =
+    result.answerTexts !== undefined ||
+    (result.version !== undefined && !isBuiltInLesson(result.about));
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
@@ -156,11 +149,7 @@ export function SubmitResultForm({
        * Start with the form expanded for a teacher's own lesson or challenge, because students are expected to submit
        * those results.
        */}
-      <details
-        className="submit-form"
-        ref={keepInView}
-        open={!isFolded && result.version !== undefined && !isBuiltInLesson(result.about)}
-      >
+      <details className="submit-form" ref={keepInView} open={!isFolded && isByTeacher}>
         <summary>{title ?? words.title}</summary>
         <CopyResultForm result={result} student={student} />
       </details>

@@ -58,7 +58,7 @@ async function openParsedRun(
   const garbled = text === null ? null : findUndecodableCharacter(text);
   const lessonProblems =
     isLesson && text !== null && runDescription !== undefined
-      ? (await loadLesson()).findCustomLessonProblems(runDescription)
+      ? (await loadLesson()).findLessonFileNotes(runDescription)
       : [];
   if (ignored.length > 0 || garbled !== null || lessonProblems.length > 0) {
     const { difference = null, disks = [] } = raftarium.store.getState().loadNotes ?? {};

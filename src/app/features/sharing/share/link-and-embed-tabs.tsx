@@ -15,6 +15,7 @@ import {
   useWords,
 } from '../../../ui/app-context.js';
 import { CopyableTextField } from '../../../ui/copy-field.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { LocalLinkNote } from '../../../ui/local-link-note.js';
 import { checkboxDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -34,7 +35,6 @@ export function ShareLinkTab({
   const liveWords = useLocalizedCatalog(liveClusterWords).share;
   const ofRun = useExplanations();
   const { title } = useWords();
-  const { raftarium } = useApp();
   // The logs sheet, a learner's question or a comparison may be covering the run. The link then opens that screen, so
   // describe the screen instead of the run.
   const ofOverlay = useAppState((state) => {
@@ -47,7 +47,15 @@ export function ShareLinkTab({
   const [copied, setCopied] = useState<string | null>(null);
   const explanations = ofOverlay ?? ofRun;
   if (link === undefined) return null;
-  if (link === null) return <NoLinkNote />;
+  const noteField = onNote !== null && <NoteField note={note} onNote={onNote} />;
+  // The note may be what makes the link too long, so the user must be able to delete it.
+  if (link === null)
+    return (
+      <>
+        <NoLinkNote />
+        {noteField}
+      </>
+    );
   const copyNote = copied === link ? explanations.copied : explanations.note;
 
   // Cancelling is not an error.
@@ -59,19 +67,7 @@ export function ShareLinkTab({
       <p className="note" role="status">
         {isLive ? liveWords.note : copyNote}
       </p>
-      {onNote !== null && (
-        <input
-          value={note}
-          maxLength={SCENARIO_LIMITS.says}
-          aria-label={words.yourNote}
-          placeholder={words.yourNote}
-          onChange={(event) => {
-            // Pause, so that the link points to the moment that the note is about.
-            raftarium.pause();
-            onNote(event.target.value);
-          }}
-        />
-      )}
+      {noteField}
       <CopyableTextField
         label={isLive ? liveWords.link : (ofOverlay ?? words).link}
         value={link}
@@ -88,6 +84,30 @@ export function ShareLinkTab({
         </button>
       )}
     </>
+  );
+}
+
+function NoteField({
+  note,
+  onNote,
+}: {
+  readonly note: string;
+  readonly onNote: (note: string) => void;
+}): Markup {
+  const words = useLocalizedCatalog(shareWords);
+  const { raftarium } = useApp();
+  return (
+    <input
+      value={note}
+      maxLength={SCENARIO_LIMITS.says}
+      aria-label={words.yourNote}
+      placeholder={words.yourNote}
+      onChange={(event) => {
+        // Pause, so that the link points to the moment that the note is about.
+        raftarium.pause();
+        onNote(event.target.value);
+      }}
+    />
   );
 }
 

@@ -6,6 +6,7 @@ import {
   type ClassItem,
 } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
+import { builtInScenarioOf } from '../../../../teaching/scenarios/built-in-scenario.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
@@ -35,7 +36,7 @@ export function itemOfCurrentRun(
 ): ClassItem | 'notSimulated' | 'runTooLong' {
   const { liveSource, runDescription, branch, preferences } = page.store.getState();
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
-  const scenario = findBuiltInItem(`scenario/${runDescription?.name}`);
+  const scenario = findBuiltInItem(`scenario/${builtInScenarioOf(runDescription)}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const { says: _, ...document } = toRunDocument(page);
   const { untitled } = presenterWords[preferences.language].editor;

@@ -68,7 +68,7 @@ export async function openForEditing(
 /** Saving gives a run the title of its item. If the run has another one, that stays as the headline of its title page. */
 function keepOwnTitle(scratch: Raftarium, itemTitle: string): void {
   const { runDescription } = scratch.store.getState();
-  if (runDescription?.title == null || runDescription.name !== null) return;
+  if (runDescription?.title == null) return;
   if (ownTitleOf(scratch) !== itemTitle)
     scratch.setRunDescription({ headline: runDescription.title, ...runDescription });
 }

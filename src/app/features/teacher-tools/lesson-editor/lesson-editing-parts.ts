@@ -27,6 +27,26 @@ export interface EditorStep extends LessonStepWithStart {
 export const isSameJson = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
+/** Changes to a step's fields. A value of undefined removes the field. */
+export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
+
+export const withStepChanges = (step: LessonStep, changes: LessonStepChanges): LessonStep =>
+  Object.fromEntries(
+    Object.entries({ ...step, ...changes }).filter(([, value]) => value !== undefined),
+  );
+
+/** Changes the steps of all parts, but not their number. An unchanged part stays the same object, which is cached. */
+export function withStepsRewritten(
+  parts: readonly LessonPart[],
+  rewrite: (steps: readonly LessonStep[]) => readonly LessonStep[],
+): readonly LessonPart[] {
+  const rest = [...rewrite(parts.flatMap(({ steps }) => steps))];
+  return parts.map((part) => {
+    const steps = rest.splice(0, part.steps.length);
+    return isSameJson(steps, part.steps) ? part : { ...part, steps };
+  });
+}
+
 /** Returns the parts that the editor shows: the open part, and its neighbours that play the same run. */
 export function lessonPartsInEditor(lesson: Lesson | undefined): readonly LessonPart[] {
   if (lesson === undefined) return [];

@@ -6,10 +6,14 @@ import {
   reattachLessonDraft,
   saveEditedDescription,
 } from './lesson-draft.js';
+import { afterStepRemoved, afterStepRestored } from './lesson-editing-chapters.js';
 import { isSameJson } from './lesson-editing-parts.js';
 import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js';
 import {
+  countStepsUpTo,
+  rewriteLessonSteps,
   saveSteps,
+  stepsBeforeEditor,
   withFixedCommandNumber,
   withStepInserted,
   type EditRejectionReason,
@@ -59,6 +63,8 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason |
   if (previous !== undefined && (previous.step.do === undefined || removed.step.do === undefined))
     steps[index - 1] = { ...previous, step: { ...previous.step, until } };
   const refusal = saveSteps(raftarium, steps);
+  if (refusal !== null) return refusal;
+  rewriteLessonSteps(raftarium, (all, first) => afterStepRemoved(all, first + index, removed.step));
   const after = getState().runDescription;
   function restore(): void {
     const current = editorSteps(raftarium).map(withFixedCommandNumber);
@@ -66,7 +72,11 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason |
       getState().runDescription !== after &&
       branchMatchesLessonActions(raftarium.branch(), [removed]) &&
       saveSteps(raftarium, withStepInserted(current, removed)) === null;
-    if (!isMerged) saveEditedDescription(raftarium, before);
+    if (!isMerged) return saveEditedDescription(raftarium, before);
+    const stepBefore = previous?.step ?? stepsBeforeEditor(before.lesson!).at(-1);
+    rewriteLessonSteps(raftarium, (all, first) =>
+      afterStepRestored(all, first + countStepsUpTo(current, removed.start), stepBefore),
+    );
   }
-  return refusal ?? restore;
+  return restore;
 }

@@ -6,17 +6,30 @@ import { findClusterSettleTime } from '../../../../teaching/scenarios/outcome-ti
 import { isAtUserOrScriptCommand } from '../../../../teaching/scenarios/lesson-step-ranges.js';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { SimulationCommand } from '../../../../core/simulation/command.js';
-import type { LessonPart, RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import type {
+  Lesson,
+  LessonPart,
+  RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
 import { MAX_EXTRA_LESSON_PARTS } from '../../../../teaching/scenarios/scenario-document.js';
 import { LESSON_LIMITS, type LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
-import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
+import {
+  textInFirstLanguage,
+  type LocalizedText,
+} from '../../../../teaching/scenarios/localized-text.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
+import { lessonIdOf } from '../../course/progress/progress-storage.js';
 import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
+import { afterStepAdded, afterStepMoved } from './lesson-editing-chapters.js';
+import { withDistinctIds } from './lesson-editing-ids.js';
 import {
   groupStepsIntoLessonParts,
   lessonPartsInEditor,
+  withStepChanges,
+  withStepsRewritten,
   type EditorStep,
+  type LessonStepChanges,
   type LessonStepWithStart,
   type StepStart,
 } from './lesson-editing-parts.js';
@@ -28,14 +41,13 @@ import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js
 export type EditRejectionReason = 'other-branch' | 'no-start' | 'too-many-parts';
 
 /**
- * Returns an editable run description. A library scenario keeps only its lettered stops. The outline is dropped,
- * because an edit invalidates it.
+ * Returns an editable run description. It loses the name of a library scenario. The outline is dropped, because an edit
+ * invalidates it.
  */
 export function editableRunDescription(runDescription: RunDescription | null): RunDescription {
-  if (runDescription?.name !== null)
-    return { ...EMPTY_DESCRIPTION, ...(runDescription?.marks && { marks: runDescription.marks }) };
-  const { outline: _, savedAs: __, ...description } = runDescription;
-  return description;
+  if (runDescription === null) return EMPTY_DESCRIPTION;
+  const { outline: _, savedAs: __, isChangedCopy: ___, ...description } = runDescription;
+  return { ...description, name: null };
 }
 
 const currentDescription = ({ store }: Raftarium): RunDescription =>
@@ -67,8 +79,12 @@ function partOnOpenBranch(raftarium: Raftarium): LessonPart {
 function saveParts(
   raftarium: Raftarium,
   changed: readonly LessonPart[],
-  { lesson, ...runDescription }: RunDescription = currentDescription(raftarium),
+  description: RunDescription = currentDescription(raftarium),
 ): EditRejectionReason | null {
+  const { lesson, version, ...rest } = description;
+  // A built-in lesson's version would put the results of all later edits into one table.
+  const keepsVersion = version !== undefined && !isBuiltInLesson(lessonIdOf(description));
+  const runDescription = { ...rest, ...(keepsVersion && { version }) };
   const { parts: before = [], test = false } = lesson ?? {};
   const replaced = lessonPartsInEditor(lesson);
   const part = replaced[0] === undefined ? 0 : before.indexOf(replaced[0]);
@@ -78,7 +94,10 @@ function saveParts(
   const marked = kept.map((one) =>
     one.marks === runDescription.marks ? one : { ...one, marks: runDescription.marks },
   );
-  const parts = before.toSpliced(part, replaced.length, ...marked);
+  const parts = withStepsRewritten(
+    before.toSpliced(part, replaced.length, ...marked),
+    withDistinctIds,
+  );
   if (parts.length > 1 + MAX_EXTRA_LESSON_PARTS) return 'too-many-parts';
   const name = editedLessonName(lesson?.name ?? null, runDescription.title, parts);
   const hasSteps = parts.some(({ steps }) => steps.length > 0);
@@ -103,8 +122,31 @@ function editedLessonName(
 ): string | null {
   const ownName = name === null || isBuiltInLesson(name) ? null : name;
   if (title === null) return ownName ?? `untitled-${resultChecksum(JSON.stringify(parts))}`;
-  return ownName?.startsWith('untitled-') ? null : ownName;
+  if (ownName !== null && !ownName.startsWith('untitled-')) return ownName;
+  // Without a name, a lesson that has the title of a built-in one would be taken for it.
+  const isTakenForBuiltIn = isBuiltInLesson(lessonIdOf({ ...EMPTY_DESCRIPTION, title }));
+  return isTakenForBuiltIn ? `${textInFirstLanguage(title)} (custom)` : null;
 }
+
+/** Changes the steps of all runs of the lesson. `first` is the index among them of the editor's first step. */
+export function rewriteLessonSteps(
+  raftarium: Raftarium,
+  rewrite: (steps: readonly LessonStep[], first: number) => readonly LessonStep[],
+): void {
+  const { lesson, ...description } = currentDescription(raftarium);
+  if (lesson === undefined) return;
+  const parts = withStepsRewritten(lesson.parts, (steps) =>
+    rewrite(steps, stepsBeforeEditor(lesson).length),
+  );
+  if (parts.some((part, i) => part !== lesson.parts[i]))
+    saveEditedDescription(raftarium, { ...description, lesson: { ...lesson, parts } });
+}
+
+/** Lists the steps of the runs that come before the one in the editor. */
+export const stepsBeforeEditor = (lesson: Lesson): readonly LessonStep[] =>
+  lesson.parts
+    .slice(0, lesson.parts.indexOf(lessonPartsInEditor(lesson)[0]!))
+    .flatMap(({ steps }) => steps);
 
 function saveStepsIn(
   raftarium: Raftarium,
@@ -152,15 +194,11 @@ export function setLessonSteps(raftarium: Raftarium, steps: readonly LessonStep[
   saveParts(raftarium, [{ ...partOnOpenBranch(raftarium), from, steps }]);
 }
 
-/** Changes to a step's fields. A value of undefined removes the field. */
-export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
-
 function withChanges(
   { step, start }: LessonStepWithStart,
   changes: LessonStepChanges,
 ): LessonStepWithStart {
-  const fields = Object.entries({ ...step, ...changes }).filter(([, one]) => one !== undefined);
-  return { step: Object.fromEntries(fields), start };
+  return { step: withStepChanges(step, changes), start };
 }
 
 /**
@@ -204,8 +242,10 @@ function startAtPlayhead(
   return { events: world.events, time: isFirst ? playheadTimeMs(raftarium) : world.time };
 }
 
-const countStepsUpTo = (steps: readonly LessonStepWithStart[], { events }: StepStart): number =>
-  steps.findLastIndex(({ start }) => start.events <= events) + 1;
+export const countStepsUpTo = (
+  steps: readonly LessonStepWithStart[],
+  { events }: StepStart,
+): number => steps.findLastIndex(({ start }) => start.events <= events) + 1;
 
 const endingAt = (placed: LessonStepWithStart, { time }: StepStart): LessonStepWithStart =>
   withChanges(placed, { until: { at: Math.floor(time) } });
@@ -237,7 +277,16 @@ export function moveStepStartToPlayhead(
   const { step, range } = others.splice(index, 1)[0]!;
   const start = startAtPlayhead(raftarium, others);
   const moved = range.ends > start.events ? step : { ...step, ...untilOutcome(raftarium) };
-  return saveStepsOnOpenBranch(raftarium, withStepInserted(others, { step: moved, start }));
+  const refusal = saveStepsOnOpenBranch(
+    raftarium,
+    withStepInserted(others, { step: moved, start }),
+  );
+  if (refusal !== null) return refusal;
+  const to = countStepsUpTo(others, start);
+  rewriteLessonSteps(raftarium, (all, first) =>
+    afterStepMoved(all, first + index, first + to, to === 0),
+  );
+  return null;
 }
 
 /**
@@ -294,16 +343,25 @@ export function addStepAtPlayhead(raftarium: Raftarium): number | EditRejectionR
   let added: LessonStepWithStart = { step: untilOutcome(raftarium), start };
   if (previous !== undefined && (previous.range.acts ?? 0) > start.events) {
     // The previous step's action is still to come, so its button belongs after the new question.
-    const { ask, answers, do: label, command, until, seen } = previous.step;
+    const { ask, answers, do: label, command, until, seen, seenAbout } = previous.step;
     if ((ask ?? answers) === undefined)
       return moveStepStartToPlayhead(raftarium, index - 1) ?? index - 1;
-    added = withChanges(added, { do: label, command, until, seen });
+    added = withChanges(added, { do: label, command, until, seen, seenAbout });
     others = others.with(
       index - 1,
-      withChanges(previous, { do: undefined, command: undefined, seen: undefined }),
+      withChanges(previous, {
+        do: undefined,
+        command: undefined,
+        seen: undefined,
+        seenAbout: undefined,
+      }),
     );
   }
-  return saveStepsOnOpenBranch(raftarium, withStepInserted(others, added)) ?? index;
+  const refusal = saveStepsOnOpenBranch(raftarium, withStepInserted(others, added));
+  if (refusal !== null) return refusal;
+  const beginsRun = index === 0 && steps.length > 0;
+  rewriteLessonSteps(raftarium, (all, first) => afterStepAdded(all, first + index, beginsRun));
+  return index;
 }
 
 /** Returns a localized text with one language's version replaced, or undefined if no text is left. */

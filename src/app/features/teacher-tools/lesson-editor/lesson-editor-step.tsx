@@ -3,6 +3,7 @@ import { useState, type SyntheticEvent } from 'react';
 import { fileProblemWords } from '../../../../i18n/catalogs/file-problems.js';
 import { commandLabel } from '../../../../i18n/command-labels.js';
 import { findMislabelledStepButtons } from '../../../../teaching/scenarios/button-warnings.js';
+import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
 import {
   LESSON_LIMITS,
   type LessonAnswer,
@@ -17,13 +18,13 @@ import {
   moveStepStartToPlayhead,
   updateStep,
   type EditRejectionReason,
-  type LessonStepChanges,
 } from './lesson-editing.js';
-import type { EditorStep } from './lesson-editing-parts.js';
+import type { EditorStep, LessonStepChanges } from './lesson-editing-parts.js';
 import { removeStep } from './lesson-editing-removal.js';
 import { seekToStepStart } from './lesson-editing-run.js';
 import { LocalizedTextField } from './localized-text-field.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
+import '../../../ui/check.css';
 
 const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
@@ -52,7 +53,7 @@ export function StepFields({
     const answer = { ...(answers[i] ?? EMPTY_ANSWER), ...changes };
     const isEmpty = answer.say === '' && answer.reply === '';
     const next = isEmpty ? answers.toSpliced(i, 1) : answers.toSpliced(i, 1, answer);
-    update({ answers: next.length === 0 ? undefined : next });
+    update(next.length === 0 ? { answers: undefined, scored: undefined } : { answers: next });
   }
   return (
     <div role="presentation" onPointerUp={showStart} onFocus={showStart} onChange={showStart}>
@@ -84,6 +85,16 @@ export function StepFields({
         ))}
         {placed !== undefined && (
           <>
+            {answers.length > 0 && (
+              <label className="check">
+                <input
+                  type="checkbox"
+                  checked={isScored(step)}
+                  onChange={({ target }) => update({ scored: target.checked ? undefined : false })}
+                />
+                {words.scored}
+              </label>
+            )}
             <StepProblems {...placed} />
             <EditRejectionNotice refusal={refusal} />
             <details>

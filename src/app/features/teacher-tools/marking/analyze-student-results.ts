@@ -14,15 +14,22 @@ import type { LogQuestion } from '../../../../teaching/log-questions/log-questio
 import type { SubmittedResultLine } from '../../../../formats/find-result-lines.js';
 import { stableLessonName } from '../../course/progress/legacy-progress.js';
 import { lessonIdOf } from '../../course/progress/progress-storage.js';
+import { resultVersionOf } from '../../course/progress/result-version.js';
 
-/** The lesson or test of a result; undefined for challenges and for lessons made by users. */
+/**
+ * The lesson or test of a result; undefined for challenges and for lessons made by users. A result with texts of its own
+ * is from a teacher's lesson, whose ID other lessons can have too, so its version must also match.
+ */
 export function findLessonOfResult(
-  { about, run }: LessonResult,
+  { about, run, version, answerTexts }: LessonResult,
   runDescriptions: readonly RunDescription[],
 ): RunDescription | undefined {
-  return run === null
-    ? runDescriptions.find((one) => lessonIdOf(one) === stableLessonName(about))
-    : undefined;
+  if (run !== null) return undefined;
+  return runDescriptions.find(
+    (one) =>
+      lessonIdOf(one) === stableLessonName(about) &&
+      (answerTexts === undefined || resultVersionOf(one) === version),
+  );
 }
 
 /** A result line that could be parsed, and its replayed solution if it is for a challenge. */

@@ -1,0 +1,40 @@
+import { resultChecksum } from '../../../../formats/lesson-result.js';
+import {
+  isScored,
+  type MultipleChoiceQuestion,
+} from '../../../../teaching/scenarios/lesson-questions.js';
+import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { builtInLessonOf, questionChecksumOf } from './built-in-lesson.js';
+import { lessonIdOf, questionsOf } from './progress-storage.js';
+
+/**
+ * Returns the version that a lesson's results state. It is the label that the author gave the lesson. In a teacher's
+ * lesson, the default is a short checksum of the multiple-choice questions, or of the other questions if there are none.
+ */
+export function resultVersionOf(runDescription: RunDescription): string | undefined {
+  const { version, lesson } = runDescription;
+  if (builtInLessonOf(runDescription) !== null) return version;
+  // A changed copy must not be marked together with any version of the built-in lesson, whose labels are numbers.
+  if (isBuiltInLesson(lessonIdOf(runDescription)) && /^\d*$/.test(version ?? ''))
+    return `${version ?? 1}-${questionChecksumOf(runDescription).slice(0, 4)}`;
+  const choices = withScoredAsInVersion14(questionsOf(runDescription));
+  const all = lesson?.parts.flatMap(({ steps }) => steps.map(({ ask }) => ask));
+  const questions = choices.length > 0 ? choices : (all ?? []);
+  return version ?? resultChecksum(JSON.stringify(questions)).slice(0, 4);
+}
+
+/**
+ * States a choice of scored questions as file version 14 did, where only the questions that count have the field. A
+ * lesson then keeps its checksum exactly as long as the same questions count.
+ */
+function withScoredAsInVersion14(
+  questions: readonly MultipleChoiceQuestion[],
+): readonly MultipleChoiceQuestion[] {
+  const hasChoice =
+    questions.some(({ scored }) => scored !== undefined) && questions.some(isScored);
+  if (!hasChoice) return questions;
+  return questions.map(({ scored, ...rest }) =>
+    scored === false ? rest : { ...rest, scored: true },
+  );
+}

@@ -1,0 +1,213 @@
+import { readFileSync } from 'node:fs';
+import { createElement } from 'react';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { listMissedQuestions } from '../../../../../src/app/features/course/lesson/missed-questions.js';
+import { goalOfferedBy } from '../../../../../src/app/features/course/lesson/offered-goal.js';
+import { WrongAnswersReview } from '../../../../../src/app/features/course/lesson/wrong-answers-review.js';
+import {
+  builtInLessonOf,
+  questionChecksumOf,
+} from '../../../../../src/app/features/course/progress/built-in-lesson.js';
+import {
+  loadLessonProgress,
+  saveCurrentStep,
+  saveLessonAnswer,
+} from '../../../../../src/app/features/course/progress/progress-storage.js';
+import {
+  findNextLesson,
+  loadBuiltInLessons,
+  loadCourseLessons,
+  loadCourseTests,
+} from '../../../../../src/app/features/course/progress/syllabus.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import {
+  assignmentKeyOf,
+  findLessonOfResult,
+} from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
+import { createRunLink } from '../../../../../src/app/urls/create-run-link.js';
+import { scoreLessonResult, type LessonResult } from '../../../../../src/formats/lesson-result.js';
+import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
+import checksums from '../../../../../src/teaching/scenarios/question-checksums.json';
+import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
+import {
+  documentForLesson,
+  parseScenario,
+  scenarioToJson,
+  type ScenarioDocument,
+} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { documentOf } from '../../../../compat/stored-samples.js';
+import { BrowserTab } from '../../../../support/browser-tab.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
+
+/* A teacher's file can keep the ID of the built-in lesson from which it was copied. */
+
+interface StepJson {
+  ask?: unknown;
+  say?: unknown;
+  chapter?: unknown;
+  scored?: boolean;
+  answers?: { say: unknown; right?: boolean }[];
+  points?: string[];
+}
+
+interface LessonJson {
+  lesson: string;
+  title: unknown;
+  version?: string;
+  seed: number;
+  steps: StepJson[];
+  next: { steps: StepJson[] }[];
+  ending?: unknown;
+}
+
+type Change = (file: LessonJson) => unknown;
+
+function copyOf(path: string, change: Change = () => {}): ScenarioDocument {
+  const file = JSON.parse(
+    readFileSync(`src/teaching/scenarios/${path}.json`, 'utf8'),
+  ) as LessonJson;
+  change(file);
+  return documentOf(parseScenario(file));
+}
+
+const INTRODUCTION = 'lessons/30-minutes';
+const lessonOf = (path: string, change?: Change): RunDescription =>
+  copyOf(path, change).runDescription!;
+const lastSteps = (file: LessonJson): StepJson[] => file.next.at(-1)!.steps;
+const resultOf = (lesson: RunDescription): LessonResult => ({
+  ...buildLessonResult(lesson, String),
+  studentName: 'Ada',
+  word: '',
+  run: null,
+});
+
+const addQuestion: Change = (file) =>
+  lastSteps(file).push({ ask: 'Mine?', answers: [{ say: 'Yes', right: true }, { say: 'No' }] });
+
+const CHANGED_QUESTIONS: readonly (readonly [string, Change])[] = [
+  ['an added question', addQuestion],
+  ['an added written question', (file) => lastSteps(file).push({ ask: 'Why?', points: ['So.'] })],
+  ['a reworded question', (file) => (lastSteps(file)[0]!.ask = 'Mine?')],
+  ['a reworded answer', (file) => (lastSteps(file)[0]!.answers![0]!.say = 'Mine')],
+  ['a question that no longer counts', (file) => (lastSteps(file)[0]!.scored = false)],
+  ['another title', (file) => (file.title = 'CS 425')],
+];
+
+const OTHER_CHANGES: readonly (readonly [string, Change])[] = [
+  ['another background text', (file) => (file.steps[0]!.say = 'Welcome to CS 425.')],
+  ['another seed', (file) => file.seed++],
+  ['one chapter less', (file) => delete file.next[1]!.steps[0]!.chapter],
+  ['no ending', (file) => delete file.ending],
+];
+
+let tab: BrowserTab;
+beforeAll(loadAllLanguages);
+beforeEach(() => void (tab = new BrowserTab()));
+afterEach(() => void vi.unstubAllGlobals());
+
+it('The checksum of every built-in lesson and test is listed', async () => {
+  const listed = new Map<unknown, readonly string[]>(Object.entries(checksums));
+  const missing = [...(await loadBuiltInLessons()), ...(await loadCourseTests())]
+    .map((one) => [one.lesson!.name, questionChecksumOf(one)] as const)
+    .filter(([name, checksum]) => listed.get(name)?.includes(checksum) !== true);
+  expect(missing).toEqual([]);
+});
+
+it('The introduction that a release saved in a tab is still the built-in lesson', () => {
+  const sample = readFileSync('tests/compat/stored-c7e6b734/introduction-middle.json', 'utf8');
+  const { sessionStorage } = JSON.parse(sample) as { sessionStorage: Record<string, string> };
+  const [, file] = JSON.parse(sessionStorage['raftarium.run']!) as [boolean, string];
+  const { runDescription } = documentOf(parseScenario(JSON.parse(file)));
+  expect(builtInLessonOf(runDescription!)).toBe('30-minutes');
+});
+
+describe('The link to the introduction', () => {
+  it('is its address in any of its runs, also after it was saved and opened again', async () => {
+    const description = lessonOf(INTRODUCTION);
+    const saved = scenarioToJson(
+      documentForLesson(description, { ...description.lesson!, part: 2 }),
+    );
+    expect(await createRunLink(documentOf(parseScenario(JSON.parse(JSON.stringify(saved)))))).toBe(
+      'https://raftarium.example/#lesson=30-minutes',
+    );
+  });
+
+  it.each([...CHANGED_QUESTIONS, ...OTHER_CHANGES])('is too long with %s', async (_, change) => {
+    expect(await createRunLink(copyOf(INTRODUCTION, change))).toBeNull();
+  });
+
+  it('contains a copy that is short enough', async () => {
+    const short = copyOf(INTRODUCTION, (file) => (file.next = []));
+    expect(await createRunLink(short)).toContain('#run=');
+  });
+});
+
+describe('A copy of the introduction', () => {
+  it.each(CHANGED_QUESTIONS)('is a teacher’s lesson with %s', async (_, change) => {
+    const [builtIn, copy] = [lessonOf(INTRODUCTION), lessonOf(INTRODUCTION, change)];
+    const result = resultOf(copy);
+    expect(result.answerTexts).toBeDefined();
+    expect(assignmentKeyOf(result)).not.toBe(assignmentKeyOf(resultOf(builtIn)));
+    expect(findLessonOfResult(result, [builtIn, copy])).toBe(copy);
+    expect(listMissedQuestions(copy)).toEqual([]);
+    expect(findNextLesson(await loadCourseLessons(), copy)).toBeUndefined();
+  });
+
+  it.each(OTHER_CHANGES)('is marked with the built-in lesson if it has %s', (_, change) => {
+    expect(resultOf(lessonOf(INTRODUCTION, change))).toMatchObject({
+      about: '30-minutes',
+      correctAnswers: resultOf(lessonOf(INTRODUCTION)).correctAnswers,
+    });
+    expect(resultOf(lessonOf(INTRODUCTION, change))).not.toHaveProperty('version');
+  });
+
+  it('counts an added question, and shares the answers to the others', () => {
+    const builtIn = lessonOf(INTRODUCTION);
+    const right = builtIn
+      .lesson!.parts.at(-1)!
+      .steps.at(-1)!
+      .answers!.findIndex((one) => one.right);
+    saveLessonAnswer(builtIn, 38, right);
+    const copy = lessonOf(INTRODUCTION, addQuestion);
+    saveLessonAnswer(copy, 39, 0);
+    expect([copy, builtIn].map((one) => scoreLessonResult(resultOf(one)))).toEqual([
+      { right: 2, questions: 7 },
+      { right: 1, questions: 6 },
+    ]);
+  });
+
+  it('links a missed question to its own chapter', () => {
+    const copy = lessonOf(INTRODUCTION, (file) => (file.next[0]!.steps[0]!.chapter = 'Mine'));
+    const [own, builtIn] = [copy, lessonOf(INTRODUCTION)].map((lesson) =>
+      listMissedQuestions(lesson).map(({ chapter }) => chapter.name),
+    );
+    expect(own).toEqual(builtIn);
+  });
+
+  it('opens at a step that it has, if the learner was further in the built-in lesson', () => {
+    saveCurrentStep(lessonOf(INTRODUCTION), 20);
+    const short = lessonOf(INTRODUCTION, (file) => (file.next = file.next.slice(0, 1)));
+    expect(loadLessonProgress(short).step).toBe(0);
+  });
+});
+
+it('A changed copy of a lesson with a version has its own table, and no goal', () => {
+  const builtIn = lessonOf('lessons/leader');
+  const copy = lessonOf('lessons/leader', (file) => (file.title = 'Mine'));
+  expect(assignmentKeyOf(resultOf(copy))).not.toBe(assignmentKeyOf(resultOf(builtIn)));
+  const state = tab.page.store.getState();
+  expect([builtIn, copy].map((one) => goalOfferedBy(state, one) !== undefined)).toEqual([
+    true,
+    false,
+  ]);
+});
+
+it.each<[string, Change]>([
+  ['a similar ID', (file) => (file.lesson = 'test-1')],
+  ['its own questions', (file) => (file.steps[0]!.ask = 'Mine?')],
+])('A test with %s does not get the explanations of a built-in test', (_, change) => {
+  const runDescription = lessonOf('tests/test-a', change);
+  const html = renderInPage(tab.page, createElement(WrongAnswersReview, { runDescription }));
+  expect(html).toContain('wrong-answers');
+  expect(html).not.toContain('<button');
+});
