@@ -18,6 +18,8 @@ interface FactTraits {
    * null if the fact neither starts nor advances an episode.
    */
   readonly episode: FactRoleInEpisode | null;
+  /** True if the fact ends a round of stepping, and is then its subject. */
+  readonly isOutcome: boolean;
   /** The log entries that the fact is about. For a rejection, the range is the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** The roles that the fact can play in an explanation. */
@@ -88,7 +90,19 @@ export type FactPurpose =
    * The fact repeats with each heartbeat or retry until something changes. The event list shows a count of the
    * repetitions.
    */
-  | 'recurs';
+  | 'recurs'
+  /** The fact can come again with every heartbeat, for example if the replies are lost. Only the first one is news. */
+  | 'attempts'
+  /** The fact says that a message did not reach its receiver. */
+  | 'fails delivery'
+  /** The fact's text is about the requests that its event sends, and not about the message that caused the event. */
+  | 'presents requests'
+  /** The fact only carries out an earlier decision, so a drafted class does not stop at it. */
+  | 'follows up'
+  /** The fact is an action with which a user can prepare a race between timers. */
+  | 'prepares race'
+  /** The fact is an action that changes election timers, so a drafted class shows the next election in full. */
+  | 'moves timers';
 
 export type ExplainableField =
   | 'cuts'
@@ -121,8 +135,8 @@ type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
 };
 
 /**
- * The default traits. `priority`, `story` and `episode` have no default, so that they must be chosen for each new kind
- * of fact.
+ * The default traits. `priority`, `story`, `episode` and `isOutcome` have no default, so that they must be chosen for
+ * each new kind of fact.
  */
 const defaults = { entries: null, does: [] } as const;
 const election = { ...defaults, topic: 'elections' } as const;
@@ -130,11 +144,11 @@ const log = { ...defaults, topic: 'log' } as const;
 const client = { ...defaults, topic: 'clients' } as const;
 const fault = { ...defaults, topic: 'faults' } as const;
 /** A change of the network or of a setting. */
-const minorFault = { ...fault, priority: 2 } as const;
+const minorFault = { ...fault, isOutcome: false, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
-const majorFault = { ...fault, priority: 11 } as const;
+const majorFault = { ...fault, isOutcome: false, priority: 11 } as const;
 /** A delivery by hand or a forced timer. */
-const trigger = { story: null, does: ['triggers'] } as const;
+const trigger = { story: null, isOutcome: false, does: ['triggers'] } as const;
 
 const STORY_BY_LIVE_FAULT = {
   pause: 'freeze',
@@ -153,6 +167,7 @@ const TRAITS = {
     ...election,
     story: 'election',
     episode: null,
+    isOutcome: true,
     priority: 8,
     does: [
       'sends /request_vote',
@@ -160,19 +175,22 @@ const TRAITS = {
       'sets votedFor',
       'sets candidacy',
       'sets electionTimer',
+      'presents requests',
     ],
   },
   'votes-requested-again': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 4,
-    does: ['sends /request_vote', 'sends /pre_vote', 'recurs'],
+    does: ['sends /request_vote', 'sends /pre_vote', 'recurs', 'follows up'],
   },
   'vote-granted': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 6,
     does: ['decides', 'sets votedFor', 'sets electionTimer'],
   },
@@ -180,6 +198,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 7,
     entries: comparedLastEntry,
     does: ['decides', 'recurs'],
@@ -188,6 +207,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: voteCountPriority,
     does: ['reacts', 'uses reply', 'sets granted'],
   },
@@ -195,6 +215,7 @@ const TRAITS = {
     ...election,
     story: 'elected',
     episode: 'result',
+    isOutcome: true,
     priority: 11,
     does: [
       'reacts',
@@ -209,6 +230,7 @@ const TRAITS = {
     ...election,
     story: ({ role }) => (role === 'leader' ? 'step-down' : null),
     episode: null,
+    isOutcome: ({ role }) => role === 'leader',
     // A leader that steps down matters more than its next step as a follower.
     priority: ({ role }) => ({ follower: 0, candidate: 3, leader: 11 })[role],
     does: ['reacts', 'sets currentTerm', 'sets electionTimer'],
@@ -217,6 +239,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 3,
     does: ['sets leaderId', 'sets electionTimer', 'sets leaderHeardAt'],
   },
@@ -224,6 +247,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: ({ reason }) => (reason === 'older-term' ? 3 : 1),
     does: ['reacts', 'passes', 'recurs'],
   },
@@ -232,32 +256,57 @@ const TRAITS = {
     ...election,
     story: 'other',
     episode: 'action',
+    isOutcome: false,
     priority: 2,
-    does: ['sets electionTimer'],
+    does: ['sets electionTimer', 'prepares race', 'moves timers'],
   },
   // The reset is the news of a heartbeat, but the entries of any other message matter more.
   'timer-reset': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: ({ isHeartbeat }) => (isHeartbeat ? 7 : 5),
   },
-  'timers-met': { ...election, story: null, episode: 'action', priority: 2 },
-  'timers-spread': { ...election, story: null, episode: 'action', priority: 2 },
+  'timers-met': {
+    ...election,
+    story: null,
+    episode: 'action',
+    isOutcome: false,
+    priority: 2,
+    does: ['moves timers'],
+  },
+  'timers-spread': {
+    ...election,
+    story: null,
+    episode: 'action',
+    isOutcome: false,
+    priority: 2,
+    does: ['moves timers'],
+  },
 
   // Pre-vote, CheckQuorum and leadership transfer
   'pre-vote-started': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: true,
     priority: 7,
-    does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer'],
+    does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer', 'presents requests'],
   },
-  'pre-vote-granted': { ...election, story: null, episode: null, priority: 5, does: ['decides'] },
+  'pre-vote-granted': {
+    ...election,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: 5,
+    does: ['decides'],
+  },
   'pre-vote-refused': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 6,
     entries: comparedLastEntry,
     does: ['decides'],
@@ -266,6 +315,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: voteCountPriority,
     does: ['reacts', 'uses reply', 'sets granted'],
   },
@@ -273,14 +323,22 @@ const TRAITS = {
     ...election,
     story: 'step-down',
     episode: 'progress',
+    isOutcome: true,
     priority: 11,
     does: ['answers', 'sets leaderId', 'sets electionTimer'],
   },
-  'transfer-by-hand': { ...election, story: null, episode: 'action', priority: 1 },
+  'transfer-by-hand': {
+    ...election,
+    story: null,
+    episode: 'action',
+    isOutcome: false,
+    priority: 1,
+  },
   'transfer-started': {
     ...election,
     story: 'other',
     episode: 'progress',
+    isOutcome: false,
     priority: 9,
     does: ['sends /append_entries'],
   },
@@ -288,30 +346,40 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 8,
-    does: ['reacts', 'sends /timeout_now'],
+    does: ['reacts', 'sends /timeout_now', 'presents requests'],
   },
   'timeout-now-ignored': {
     ...election,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 4,
     does: ['decides'],
   },
-  'transfer-given-up': { ...election, story: 'other', episode: 'refusal', priority: 8 },
+  'transfer-given-up': {
+    ...election,
+    story: 'other',
+    episode: 'refusal',
+    isOutcome: false,
+    priority: 8,
+  },
 
   'append-refused': {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 7,
     entries: (fact) => ('prevLogIndex' in fact ? singleEntry(fact.node, fact.prevLogIndex) : null),
-    does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs'],
+    does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs', 'attempts'],
   },
   'entries-deleted': {
     ...log,
     story: 'other',
     episode: null,
+    isOutcome: true,
     priority: 7,
     entries: ({ node, from, to }) => ({ node, from, to }),
     does: ['sets log'],
@@ -320,6 +388,7 @@ const TRAITS = {
     ...log,
     story: ({ stored }) => (stored > 0 ? 'store' : null),
     episode: null,
+    isOutcome: false,
     // Storing entries has the same priority as learning of a commit, which comes later in the same event.
     priority: ({ stored, despite }) => {
       if (stored > 0) return 6;
@@ -333,6 +402,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: null,
     does: ['sends /append_entries'],
   },
@@ -340,14 +410,16 @@ const TRAITS = {
     ...log,
     story: null,
     episode: 'progress',
+    isOutcome: false,
     priority: 7,
     entries: entryAtIndex,
-    does: ['decides', 'sends /append_entries', 'sets log', 'serves clients'],
+    does: ['decides', 'sends /append_entries', 'sets log', 'serves clients', 'presents requests'],
   },
   'append-acknowledged': {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: null,
     entries: ({ follower, before, matchIndex }) =>
       matchIndex === before ? null : { node: follower, from: before + 1, to: matchIndex },
@@ -357,39 +429,67 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 4,
-    does: ['reacts', 'uses reply', 'sends /append_entries', 'sets nextIndex', 'recurs'],
+    does: [
+      'reacts',
+      'uses reply',
+      'sends /append_entries',
+      'sets nextIndex',
+      'recurs',
+      'attempts',
+      'presents requests',
+    ],
   },
   'rejection-ignored': {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 3,
-    does: ['reacts', 'passes', 'recurs'],
+    does: ['reacts', 'passes', 'recurs', 'attempts'],
   },
   committed: {
     ...log,
     story: 'commit',
     episode: 'result',
+    isOutcome: true,
     priority: 9,
     entries: entriesAfter,
     does: ['reacts', 'answers', 'sets commitIndex', 'serves clients'],
   },
-  'commit-withheld': { ...log, story: null, episode: null, priority: 9, entries: entryAtIndex },
+  'commit-withheld': {
+    ...log,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: 9,
+    entries: entryAtIndex,
+    does: ['attempts'],
+  },
   'commit-learned': {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 6,
     entries: entriesAfter,
-    does: ['answers', 'sets commitIndex', 'serves clients'],
+    does: ['answers', 'sets commitIndex', 'serves clients', 'follows up'],
   },
-  applied: { ...log, story: null, episode: null, priority: null, entries: entriesAfter },
+  applied: {
+    ...log,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: null,
+    entries: entriesAfter,
+  },
 
   'client-asked': {
     ...client,
     story: 'request',
     episode: 'action',
+    isOutcome: false,
     priority: 1,
     does: ['serves clients'],
   },
@@ -397,6 +497,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 6,
     does: ['sends /request', 'serves clients'],
   },
@@ -404,6 +505,7 @@ const TRAITS = {
     ...client,
     story: (fact) => (readResultOf(fact) === null ? null : 'read'),
     episode: null,
+    isOutcome: false,
     priority: ({ answer, command }) => {
       // Give a successful write no priority, because its commit already covers it. Only the reply has a read's result.
       if ('index' in answer) return keyReadBy(command) === null ? 0 : 1;
@@ -416,6 +518,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'progress',
+    isOutcome: false,
     priority: 7,
     does: ['decides', 'sends /append_entries'],
   },
@@ -423,6 +526,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'progress',
+    isOutcome: false,
     priority: 7,
     does: ['decides', 'sends /append_entries'],
   },
@@ -430,6 +534,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
+    isOutcome: false,
     priority: 8,
     does: ['reacts', 'answers'],
   },
@@ -437,6 +542,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
+    isOutcome: false,
     priority: 8,
     does: ['decides', 'answers'],
   },
@@ -444,18 +550,27 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
+    isOutcome: false,
     priority: 8,
     does: ['decides', 'answers'],
   },
-  'not-leader': { ...client, story: null, episode: null, priority: 0, does: ['decides'] },
-  'stream-set': { ...client, story: 'other', episode: 'action', priority: 2 },
+  'not-leader': {
+    ...client,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: 0,
+    does: ['decides'],
+  },
+  'stream-set': { ...client, story: 'other', episode: 'action', isOutcome: false, priority: 2 },
 
   // Snapshots and sessions
-  'compact-by-hand': { ...log, story: null, episode: 'action', priority: 1 },
+  'compact-by-hand': { ...log, story: null, episode: 'action', isOutcome: false, priority: 1 },
   'snapshot-taken': {
     ...log,
     story: 'snapshot',
     episode: null,
+    isOutcome: false,
     priority: 8,
     entries: lastSnapshotEntry,
     does: ['sets snapshot'],
@@ -464,22 +579,32 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 8,
     entries: lastSnapshotEntry,
-    does: ['reacts', 'sends /install_snapshot'],
+    does: ['reacts', 'sends /install_snapshot', 'attempts', 'presents requests'],
   },
-  'snapshot-refused': { ...log, story: null, episode: null, priority: 7, does: ['decides'] },
+  'snapshot-refused': {
+    ...log,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: 7,
+    does: ['decides', 'attempts'],
+  },
   'snapshot-ignored': {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 7,
-    does: ['decides', 'sets electionTimer', 'sets leaderHeardAt'],
+    does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'attempts'],
   },
   'snapshot-installed': {
     ...log,
     story: 'other',
     episode: null,
+    isOutcome: false,
     priority: 9,
     entries: lastSnapshotEntry,
     does: [
@@ -496,13 +621,15 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 3,
-    does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex'],
+    does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex', 'follows up'],
   },
   'client-registered': {
     ...client,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 3,
     entries: entryAtIndex,
   },
@@ -510,34 +637,48 @@ const TRAITS = {
     ...client,
     story: 'other',
     episode: null,
+    isOutcome: false,
     priority: 10,
     entries: entryAtIndex,
   },
 
   // Members
-  'reconfigure-by-hand': { ...log, story: null, episode: 'action', priority: 1 },
+  'reconfigure-by-hand': { ...log, story: null, episode: 'action', isOutcome: false, priority: 1 },
   configured: {
     ...log,
     story: ({ how }) => (how === 'received' ? null : 'other'),
     episode: null,
+    isOutcome: false,
     priority: ({ how }) => (how === 'received' ? 7 : 10),
     entries: ({ node, index }) => (index > 0 ? singleEntry(node, index) : null),
     does: ['sets configuration'],
   },
-  'configuration-refused': { ...log, story: 'other', episode: 'refusal', priority: 11 },
-  'catch-up-started': { ...log, story: 'other', episode: null, priority: 10 },
-  'caught-up': { ...log, story: 'other', episode: null, priority: 11 },
-  'catch-up-failed': { ...log, story: 'other', episode: 'refusal', priority: 10 },
+  'configuration-refused': {
+    ...log,
+    story: 'other',
+    episode: 'refusal',
+    isOutcome: false,
+    priority: 11,
+  },
+  'catch-up-started': { ...log, story: 'other', episode: null, isOutcome: false, priority: 10 },
+  'caught-up': { ...log, story: 'other', episode: null, isOutcome: false, priority: 11 },
+  'catch-up-failed': { ...log, story: 'other', episode: 'refusal', isOutcome: false, priority: 10 },
 
   // Processes
   panicked: {
     ...fault,
     story: 'crash',
     episode: 'action',
+    isOutcome: true,
     priority: 12,
     does: ['decides', 'answers', 'sets status'],
   },
-  killed: { ...majorFault, story: 'crash', episode: 'action', does: ['answers', 'sets status'] },
+  killed: {
+    ...majorFault,
+    story: 'crash',
+    episode: 'action',
+    does: ['answers', 'sets status', 'prepares race'],
+  },
   wiped: { ...majorFault, story: 'crash', episode: 'action', does: ['sets status'] },
   restarted: {
     ...majorFault,
@@ -545,7 +686,12 @@ const TRAITS = {
     episode: 'action',
     does: ['sets status', 'sets electionTimer'],
   },
-  frozen: { ...majorFault, story: 'freeze', episode: 'action', does: ['sets status'] },
+  frozen: {
+    ...majorFault,
+    story: 'freeze',
+    episode: 'action',
+    does: ['sets status', 'prepares race'],
+  },
   thawed: { ...majorFault, story: 'resume', episode: 'action', does: ['sets status'] },
   'lines-edited': { ...majorFault, story: 'other', episode: 'action' },
   'mistake-set': { ...majorFault, story: 'other', episode: 'action' },
@@ -568,32 +714,46 @@ const TRAITS = {
   reconnected: { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'link-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
   'network-healed': { ...minorFault, story: 'heal', episode: 'action', does: ['sets cuts'] },
-  'latency-set': { ...minorFault, story: 'other', episode: 'action' },
-  'link-set': { ...minorFault, story: 'other', episode: 'action' },
+  'latency-set': { ...minorFault, story: 'other', episode: 'action', does: ['prepares race'] },
+  'link-set': { ...minorFault, story: 'other', episode: 'action', does: ['prepares race'] },
   'settings-changed': { ...minorFault, story: 'other', episode: 'action' },
   'weather-set': { ...minorFault, story: 'other', episode: 'action' },
-  'message-dropped': { ...minorFault, story: 'other', episode: 'action' },
+  'message-dropped': { ...minorFault, story: 'other', episode: 'action', does: ['prepares race'] },
   'message-delayed': { ...minorFault, story: 'other', episode: 'action' },
   'message-duplicated': { ...minorFault, story: 'other', episode: 'action' },
   // A delivery by hand starts no episode, because it only advances the current one, as any arrival does.
   'message-delivered': { ...minorFault, ...trigger, episode: null },
-  'message-held': { ...minorFault, story: null, episode: null, does: ['passes', 'recurs'] },
+  'message-held': {
+    ...minorFault,
+    story: null,
+    episode: null,
+    does: ['passes', 'recurs', 'fails delivery'],
+  },
   'message-lost': {
     ...fault,
     story: null,
     episode: null,
+    isOutcome: false,
     // The cut link was already reported. Reporting each message that it drops would hide all other facts.
     priority: ({ loss }) => (loss === 'cut' ? 0 : 4),
-    does: ['decides', 'reacts', 'passes', 'recurs'],
+    does: ['decides', 'reacts', 'passes', 'recurs', 'fails delivery'],
   },
   'call-refused': {
     ...fault,
     story: null,
     episode: null,
+    isOutcome: false,
     priority: 4,
-    does: ['decides', 'passes', 'recurs'],
+    does: ['decides', 'passes', 'recurs', 'fails delivery'],
   },
-  'call-failed': { ...fault, story: null, episode: null, priority: 0, does: ['reacts', 'recurs'] },
+  'call-failed': {
+    ...fault,
+    story: null,
+    episode: null,
+    isOutcome: false,
+    priority: 0,
+    does: ['reacts', 'recurs', 'fails delivery'],
+  },
 
   // Real processes
   logged: {
@@ -601,6 +761,7 @@ const TRAITS = {
     priority: 7,
     story: ({ act }) => STORY_BY_LOGGED_ACT[act] ?? null,
     episode: null,
+    isOutcome: false,
   },
   'node-seen': {
     ...majorFault,
@@ -660,6 +821,8 @@ export function factTrait<T extends Exclude<keyof FactTraits, 'does'>>(
   const value = traitsOf(fact)[trait];
   return (typeof value === 'function' ? value(fact) : value) as FactTraits[T];
 }
+
+export const isOutcomeFact = (fact: Fact): boolean => factTrait(fact, 'isOutcome');
 
 type Table = typeof TRAITS;
 

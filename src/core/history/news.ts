@@ -5,7 +5,7 @@
 import type { NodeId, RaftNode } from '../raft/node.js';
 import type { Fact, FactOfKind } from '../simulation/facts.js';
 import type { World } from '../simulation/world.js';
-import { factTrait } from './fact-traits.js';
+import { factTrait, hasFactPurpose } from './fact-traits.js';
 import { findTermVotes, type VoteHistory } from './vote-history.js';
 import type { RaftServer } from '../server/raft-server.js';
 
@@ -21,17 +21,6 @@ export const NO_REPETITIONS: Repetitions = { elections: {}, attempts: {} };
 
 /** This many failed elections in a row are news. The second shows that the first will repeat. */
 export const FAILED_ELECTIONS_SHOWN = 2;
-
-/** Facts that can come again with every heartbeat, for example if the replies are lost. */
-const ATTEMPTS: ReadonlySet<Fact['kind']> = new Set([
-  'append-refused',
-  'next-index-lowered',
-  'rejection-ignored',
-  'commit-withheld',
-  'snapshot-sent',
-  'snapshot-refused',
-  'snapshot-ignored',
-] as const);
 
 const repeatsElections = ({ elections }: Repetitions, id: NodeId): boolean =>
   (elections[id] ?? 0) > FAILED_ELECTIONS_SHOWN;
@@ -78,7 +67,7 @@ export function rememberFact(known: Repetitions, fact: Fact): Repetitions {
     default:
       break;
   }
-  if (ATTEMPTS.has(fact.kind)) return withAttempt(known, fact);
+  if (hasFactPurpose(fact, 'attempts')) return withAttempt(known, fact);
   const isAction = factTrait(fact, 'episode') === 'action' && fact.kind !== 'client-asked';
   return isAction ? NO_REPETITIONS : known;
 }
@@ -124,15 +113,11 @@ export const changesAnyServer = (before: World, after: World): boolean =>
 const outlineOf = ({ status, node: { leadership, log, commitIndex } }: RaftServer): string =>
   [status, leadership === null, log.length, log.last()?.term, commitIndex].join();
 
-/** A kind of fact that is not listed here is always news, so a new kind is never hidden by mistake. */
+/** A fact is news unless it is listed here or its traits say otherwise, so a new kind is never hidden by mistake. */
 function isNews(fact: Fact, votes: VoteHistory, known: Repetitions): boolean {
   switch (fact.kind) {
     case 'heartbeat-sent':
     case 'votes-requested-again':
-    case 'message-lost':
-    case 'message-held':
-    case 'call-refused':
-    case 'call-failed':
       return false;
     case 'append-accepted':
       return fact.stored > 0;
@@ -157,12 +142,6 @@ function isNews(fact: Fact, votes: VoteHistory, known: Repetitions): boolean {
         !repeatsElections(known, fact.candidate) || !lacksMajority(votes, fact.term, fact.candidate)
       );
     default:
-      return !ATTEMPTS.has(fact.kind);
+      return !hasFactPurpose(fact, 'attempts') && !hasFactPurpose(fact, 'fails delivery');
   }
 }
-
-/** True for a fact that ends a round of stepping, and is then its subject. */
-export const isOutcomeFact = (fact: Fact): boolean =>
-  startsElection(fact) ||
-  (fact.kind === 'term-adopted' && fact.role === 'leader') ||
-  ['became-leader', 'committed', 'stepped-down', 'entries-deleted', 'panicked'].includes(fact.kind);

@@ -1,3 +1,4 @@
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import {
   configurationOf,
@@ -180,7 +181,7 @@ function arrivingExchange({ exchanges }: World, { event }: World): Exchange | un
 /** The action of a node that receives the arriving message; null if the message was for another node or got lost. */
 function receiveAction(exchange: Exchange, facts: readonly Fact[], node: RaftNode): Action | null {
   const { phase, from, to, reply } = exchange;
-  if (facts.some(({ kind }) => UNDELIVERED_KINDS.includes(kind))) return null;
+  if (facts.some((fact) => hasFactPurpose(fact, 'fails delivery'))) return null;
   if (phase === 'request' && to === node.id) {
     return {
       ev: 'request',
@@ -193,13 +194,6 @@ function receiveAction(exchange: Exchange, facts: readonly Fact[], node: RaftNod
     ? { ev: 'reply', peer: to, ...requestOf(exchange), res: reply.body }
     : null;
 }
-
-const UNDELIVERED_KINDS: readonly Fact['kind'][] = [
-  'message-lost',
-  'message-held',
-  'call-refused',
-  'call-failed',
-];
 
 /** Reconstructs a node's reply from the event's facts, which works even if the caller has crashed. */
 function replyOf({ path }: Exchange, facts: readonly Fact[], { currentTerm: term }: RaftNode) {

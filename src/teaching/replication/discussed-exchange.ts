@@ -1,3 +1,4 @@
+import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { CLIENT_SENDER_ID, type Exchange } from '../../core/simulation/exchange.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
@@ -5,16 +6,6 @@ import { findHeartbeatsWithNews } from '../explain/event-details.js';
 import { findExchangeOfEvent, findSentExchanges } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { findSnapshotBypass } from '../explain/snapshot-bypass.js';
-
-/** Facts whose text is about the requests that their event sends, and not about the message that caused the event. */
-const SENDING_FACTS: ReadonlySet<Fact['kind'] | undefined> = new Set([
-  'election-started',
-  'pre-vote-started',
-  'entry-stored',
-  'next-index-lowered',
-  'snapshot-sent',
-  'timeout-now-sent',
-] as const);
 
 /** Lists the messages between servers that an event's text is about. The first is the main one. */
 export function discussedExchangesOf(before: World, after: World): readonly Exchange[] {
@@ -33,7 +24,8 @@ export function discussedExchangesOf(before: World, after: World): readonly Exch
   const ordered = preferring(named, ({ lost }) => lost !== 'cut').toSorted(
     (a, b) => arrivalOf(a) - arrivalOf(b),
   );
-  return (SENDING_FACTS.has(fact?.kind) ? [...ordered, handled] : [handled, ...ordered]).filter(
+  const isAboutSent = fact !== undefined && hasFactPurpose(fact, 'presents requests');
+  return (isAboutSent ? [...ordered, handled] : [handled, ...ordered]).filter(
     (one): one is Exchange => one !== undefined && one.from !== CLIENT_SENDER_ID,
   );
 }

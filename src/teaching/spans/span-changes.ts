@@ -1,6 +1,6 @@
 import { factPriority, isTriggerFact } from '../../core/history/fact-priority.js';
-import { hasFactPurpose } from '../../core/history/fact-traits.js';
-import { isOutcomeFact, isRefusedVote } from '../../core/history/news.js';
+import { hasFactPurpose, isOutcomeFact } from '../../core/history/fact-traits.js';
+import { isRefusedVote } from '../../core/history/news.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';

@@ -18,16 +18,12 @@ function isRoutine(fact: Fact): boolean {
   if (factPriority(fact) === 0 || isTriggerFact(fact) || hasFactPurpose(fact, 'passes'))
     return true;
   switch (fact.kind) {
-    case 'commit-learned':
-    case 'snapshot-acknowledged':
-    case 'votes-requested-again':
-      return true;
     case 'leader-recognised':
       return fact.rule === 'followers-1';
     case 'next-index-lowered':
       return fact.hint === undefined;
     default:
-      return factTrait(fact, 'episode') === 'action';
+      return hasFactPurpose(fact, 'follows up') || factTrait(fact, 'episode') === 'action';
   }
 }
 

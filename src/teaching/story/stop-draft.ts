@@ -5,11 +5,10 @@
 import { isAtNews } from '../../core/history/activity.js';
 import { ageOf } from '../../core/history/event-age.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
-import { factTrait } from '../../core/history/fact-traits.js';
+import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import { isOutcomeInTitle } from '../episodes/episode.js';
 import { findLatestAction, QUICK_REPEAT_MS } from '../episodes/latest-action.js';
 import { rolesAndLogsOf } from '../scenarios/outcome-time.js';
@@ -20,12 +19,6 @@ import { areSimilarStops, withoutRepeats, type DraftedStop } from './repeated-st
 import { trailNoteOf } from './server-notes.js';
 import { listSettingsOfInstant } from './staged-settings.js';
 import { canShareStop } from './stop-notes.js';
-
-const TIMER_SETTINGS: ReadonlySet<Fact['kind']> = new Set([
-  'timer-set',
-  'timers-met',
-  'timers-spread',
-]);
 
 /** After timers are set, these decisions are shown again, because the race between the timers is the point. */
 const DECISIONS_OF_RACE = ['election-started', 'rivals', 'vote-granted', 'timer-reset'];
@@ -96,7 +89,7 @@ export class StopDraft {
     // The page after a resend shows what its receiver does with the entries.
     if (stop !== null && kinds.includes('resend')) this.#shown.delete('append-accepted');
     for (const kind of kinds) this.#shown.add(kind);
-    if (facts.some(({ kind }) => TIMER_SETTINGS.has(kind)))
+    if (facts.some((fact) => hasFactPurpose(fact, 'moves timers')))
       for (const kind of DECISIONS_OF_RACE) this.#shown.delete(kind);
     this.#hasFault ||= isAtFault(moment);
     const isStaged = isAtNews(moment) && moment.world.events <= this.#lastHandEvent;

@@ -1,7 +1,7 @@
+import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange } from '../../../core/simulation/exchange.js';
-import type { Fact } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import { findComingReset, type TimerReset } from '../../../teaching/episodes/timer-result.js';
 import {
@@ -66,23 +66,14 @@ function allowsOffers(state: AppState, isRecorded: boolean): boolean {
   return !isRecorded && liveSource === null && !isScripted && tool?.name !== 'by-hand';
 }
 
-/** The actions with which a user prepares a race between timers, in any order. */
-const RACE_PREPARATIONS: ReadonlySet<Fact['kind']> = new Set([
-  'timer-set',
-  'latency-set',
-  'link-set',
-  'killed',
-  'frozen',
-  'message-dropped',
-]);
-
 const comingResets = new WeakMap<World, TimerReset | null>();
 
 /** Returns the reset that would spoil the race that the user is preparing in a paused run, or null. */
 export function timerResetToWarnOf(state: AppState, isRecorded: boolean): TimerReset | null {
   const { world } = state.moment;
   const isPreparing =
-    isByUser(world.event) && world.event.facts.some(({ kind }) => RACE_PREPARATIONS.has(kind));
+    isByUser(world.event) &&
+    world.event.facts.some((fact) => hasFactPurpose(fact, 'prepares race'));
   if (!isPreparing || state.playing || state.isScratch === true || !allowsOffers(state, isRecorded))
     return null;
   if (!comingResets.has(world)) comingResets.set(world, findComingReset(world));

@@ -5,8 +5,8 @@
  *
  * Rounds are counted from the latest point that no round can cross, so they depend only on the run.
  */
+import { isOutcomeFact } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
-import { isOutcomeFact } from '../../../core/history/news.js';
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { BranchHistory } from '../state/playhead.js';
