@@ -25,7 +25,9 @@ function acceptedVerdict(
 ) {
   // Label an accepted heartbeat only if it is the latest event. A label for an earlier heartbeat would distract from
   // the highlighted decision, unless both servers decide to follow a new leader.
-  const isLabelled = event === highlight.latest || [event, highlight.latest].every(meetsNewLeader);
+  const isLabelled =
+    event.after.events === highlight.latest.after.events ||
+    [event, highlight.latest].every(meetsNewLeader);
   if (fact.entries === 0) return isLabelled ? heartbeatVerdict(fact, event) : [];
   if (fact.stored === 0) return [phrase('has-them-already', fact)];
   const { annotations, exchange } = event;

@@ -21,6 +21,7 @@ import type {
   DeletionAnnotation,
   RunEvent,
 } from './annotation-types.js';
+import { includesEvent, isSameEvent } from './same-event.js';
 
 /** How long annotations and struck-out entries stay visible, in ms as `ageOf` counts them. */
 export const ANNOTATION_LIFETIME_MS = { annotation: 40, strike: 200 } as const;
@@ -178,7 +179,8 @@ export const eventsLike = (latest: RunEvent, recent: RecentEvents): RecentEvents
     (event) =>
       event.fact.kind === latest.fact.kind &&
       topicOf(event) === topicOf(latest) &&
-      (event === latest || (!isHeartbeat(latest.fact) && isStillShown(event, latest.after))),
+      (isSameEvent(event, latest) ||
+        (!isHeartbeat(latest.fact) && isStillShown(event, latest.after))),
   );
 
 /** Builds the highlight that shows exactly these events. `latest` is the last of them. */
@@ -279,10 +281,10 @@ export function highlightDurationMs(recent: RecentEvents, world: World): number 
     return isSameDecision ? HIGHLIGHT_ANIMATION_MS.short : durationMs;
   if (isSameDecision) return 0;
   const { events } = highlightAt(recent, world, world.time) ?? { events: [latest] };
-  const earlier = recent.filter((event) => event !== latest && event.durationMs > 0);
-  const isJoined = earlier.some((event) => events.includes(event));
+  const earlier = recent.filter((event) => !isSameEvent(event, latest) && event.durationMs > 0);
+  const isJoined = earlier.some((event) => includesEvent(events, event));
   const isRepeated = earlier.some(
-    (event) => event.fact.kind === fact.kind && !events.includes(event),
+    (event) => event.fact.kind === fact.kind && !includesEvent(events, event),
   );
   const fullMs = isJoined ? Math.min(durationMs, HIGHLIGHT_ANIMATION_MS.short) : durationMs;
   return isRepeated ? Math.max(HIGHLIGHT_ANIMATION_MS.glance, fullMs / 2) : fullMs;

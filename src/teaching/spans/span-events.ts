@@ -6,6 +6,7 @@ import type { RunEvent } from '../annotations/annotation-types.js';
 import { isCurrent, lastPausingHighlightAt, type RecentEvents } from '../annotations/highlight.js';
 import { recentFacts } from '../explain/recent-facts.js';
 import { hasMajorNews } from './span-changes.js';
+import { includesEvent } from '../annotations/same-event.js';
 
 /** The part of a branch that has already happened. */
 export interface PastMoments {
@@ -37,7 +38,7 @@ export function findRecentSpan(recent: RecentEvents, world: World, time: number)
   return recent.filter((event) =>
     event.after.events > since
       ? hasMajorNews(event) && isCurrent(event, recent, world, time)
-      : highlight?.events.includes(event),
+      : includesEvent(highlight?.events ?? [], event),
   );
 }
 

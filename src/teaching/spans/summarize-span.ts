@@ -16,6 +16,7 @@ import {
 } from '../explain/failed-election.js';
 import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
 import { isBookkeeping, isMajorChange, listSpanChanges, type SpanChange } from './span-changes.js';
+import { includesEvent } from '../annotations/same-event.js';
 
 export interface SpanSummary {
   /** The span's events, oldest first. */
@@ -71,7 +72,9 @@ function chooseSubject(
   const main = mainChangeOf(changes);
   if (main === undefined) return subjectOfRoutine(events);
   const decision = changes.filter((change) => change === main || areRivalVotes(change, main));
-  const own = events.filter((event) => decision.some((change) => change.events.includes(event)));
+  const own = events.filter((event) =>
+    decision.some((change) => includesEvent(change.events, event)),
+  );
   return { events: own, changes: own.length > 1 ? decision : [], failure: null };
 }
 
@@ -139,7 +142,7 @@ function listOtherChanges(
   // The headline of a single event says everything that happened in that event.
   const others =
     subject.changes.length === 0 && subject.failure === null
-      ? listSpanChanges(events.filter((event) => !subject.events.includes(event)))
+      ? listSpanChanges(events.filter((event) => !includesEvent(subject.events, event)))
       : changes.filter((change) => !subject.changes.includes(change));
   const hasMajorNews = subject.failure !== null || changes.some(isMajorChange);
   return hasMajorNews ? others.filter((change) => !isBookkeeping(change)) : others;

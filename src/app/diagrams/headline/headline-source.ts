@@ -6,7 +6,7 @@ import type { RecordingFinding } from '../../../teaching/scenarios/run-descripti
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
-import { predictionStateOf, type AppState } from '../../store/state/app-state.js';
+import type { AppState } from '../../store/state/app-state.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { editedStopToKeep, stopToHintAt } from '../../store/playback/stop-hint.js';
 import { pausesToExplainEditedRule } from '../../store/playback/visible-highlight.js';
@@ -21,6 +21,8 @@ import { isAtCounterexampleStart } from './counterexample-headline.js';
 import { currentFinding } from './finding-headline.js';
 import { findLeaderAttemptStatus, type LeaderAttemptStatus } from './leader-attempt-headline.js';
 import { latestLoggedFact } from './logged-headline.js';
+import { isAtMoment } from '../../store/state/moment-id.js';
+import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 
 export interface HeadlineSource {
   /** What the headline area shows: a notice, a tool, an author's text, or the run's own headline. */
@@ -113,8 +115,7 @@ function chooseKind(state: AppState) {
   if ((stop?.title ?? stop?.why) !== undefined && !isInvestigating) return 'stop';
   if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
   if (tool?.name === 'partition') return 'tool';
-  const pending = predictionStateOf(tool)?.pending;
-  if (pending?.answer === null && pending.moment === moment) return 'question';
+  if (predictionAtPlayhead(state)?.answer === null) return 'question';
   if (viewpoint !== null) return 'node-view';
   if (causalChain?.entry?.events === moment.world.events) return 'entry';
   if (moment.safety.violations.length > 0) return stop?.explains ? 'stop' : 'broken';
@@ -124,7 +125,7 @@ function chooseKind(state: AppState) {
     return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
   if (slide === 'title') return 'description';
   if (stop !== null && stop.place !== 'start') return 'stop';
-  const isAtDescription = state.describedMoment === moment && state.lastStop === null;
+  const isAtDescription = isAtMoment(state, state.describedMoment) && state.lastStop === null;
   const isAtStart = stop !== null || isAtDescription;
   if (isAtStart && !state.playing && tool === null) return 'description';
   return state.showsGreeting && tool?.name !== 'by-hand' ? 'greeting' : 'run';

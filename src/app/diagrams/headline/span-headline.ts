@@ -34,6 +34,7 @@ import type { HeadlineContent } from './episode-headline.js';
 import { eventContextPhrases, lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
 import { isShortTitle, withShortTitle } from './short-title.js';
+import { includesEvent, isSameEvent } from '../../../teaching/annotations/same-event.js';
 
 interface SpanHeadlineOptions {
   readonly showsCommands: boolean;
@@ -136,7 +137,7 @@ function describeOtherNews(
   { events, subject, otherChanges }: SpanSummary,
   words: Words,
 ): readonly string[] {
-  const others = events.filter((event) => event !== subject?.events.at(-1));
+  const others = events.filter((event) => !isSameEvent(event, subject?.events.at(-1)));
   const decisions = groupIntoSentences(otherChanges).flatMap((group) => [
     ...formatChanges(group, words),
     ...formatAll(rejectionPhrases(group), words),
@@ -150,7 +151,7 @@ function describeOtherNews(
 }
 
 const sharesEvent = (a: SpanChange, b: SpanChange): boolean =>
-  a.events.some((event) => b.events.includes(event));
+  a.events.some((event) => includesEvent(b.events, event));
 
 /** True if the same servers made two changes in the same events, and both can be written as clauses. */
 const canJoin = (a: SpanChange, b: SpanChange): boolean =>

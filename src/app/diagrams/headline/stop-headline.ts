@@ -9,6 +9,7 @@ import type { HeadlineContent } from './episode-headline.js';
 import { wordsForReader } from '../../../i18n/words-for-reader.js';
 import { draftedHeadline } from './drafted-headline.js';
 import { headlineForMoment } from './headline-content.js';
+import type { StoryEvent } from '../../../teaching/scenarios/story-items.js';
 
 /** Returns the text that is displayed at the current stop. Returns null between stops and at the start. */
 export function stopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
@@ -29,18 +30,20 @@ function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent
   return headlineForMoment(
     state.moment,
     words,
-    stop.event && [asFactOf(state.moment, stop.event.fact)],
+    stop.event && [factOfStop(state.moment, stop.event)],
   );
 }
 
 /**
- * Returns a moment's own copy of a fact, if its event has one. A stop can have its fact from another replay, and the
- * headline gives details only for the facts of its moment.
+ * Returns a stop's fact as the moment has it, if the stop is about the moment's event. The stop can come from another
+ * replay, and the headline gives details only for the facts of its moment.
  */
-function asFactOf({ world }: Moment, fact: Fact): Fact {
-  const json = JSON.stringify(fact);
-  return world.event.facts.find((own) => JSON.stringify(own) === json) ?? fact;
+function factOfStop({ world }: Moment, { event, fact }: StoryEvent): Fact {
+  const facts = event === world.events ? world.event.facts : [];
+  return facts.findLast((own) => own.kind === fact.kind && nodeOf(own) === nodeOf(fact)) ?? fact;
 }
+
+const nodeOf = (fact: Fact): unknown => 'node' in fact && fact.node;
 
 /** Replaces parts of a headline. The section of the paper belongs to the explanation, and is removed with it. */
 function withText(base: HeadlineContent, text: StopText, { language }: Words): HeadlineContent {

@@ -13,6 +13,7 @@ import {
   type CheckSymbolPosition,
 } from '../subject/annotation-places.js';
 import type { RowLayout } from './row-layout.js';
+import { isSameEvent } from '../../../teaching/annotations/same-event.js';
 
 /** The horizontal extent of a column, in px from the left of the rows. */
 export interface ColumnSpan {
@@ -230,7 +231,7 @@ export function placeHighlight(highlight: Highlight, geometry: LogGeometry): Pla
     events: highlight.events.map((annotated) => ({
       ...placeAnnotations(annotated, geometry),
       event: annotated.after.events,
-      isLatest: annotated === highlight.latest,
+      isLatest: isSameEvent(annotated, highlight.latest),
     })),
   };
 }

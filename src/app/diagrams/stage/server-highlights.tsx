@@ -9,6 +9,7 @@ import type { NodePlacement, StageGeometry } from './geometry.js';
 import { pointOnCircle } from './messages/message-lanes.js';
 import { crownPlacementOn } from './disc-drawing.js';
 import { TIMEOUT_RAYS_SIZE_EM } from './labels/label-candidates.js';
+import { isSameEvent } from '../../../teaching/annotations/same-event.js';
 
 interface Props {
   readonly highlight: Highlight | null;
@@ -40,7 +41,7 @@ export function TimeoutAndStepDownEffects({ highlight, geometry }: Props) {
       <Annotation
         key={spot.id}
         {...{ spot, geometry }}
-        isMoving={found.event === highlight?.latest}
+        isMoving={isSameEvent(found.event, highlight?.latest)}
       />
     );
   });

@@ -12,6 +12,8 @@ import { headlineSourceOf } from '../headline/headline-source.js';
 import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
 import { findRoundMessages } from './round-messages.js';
+import { isAtQuestion } from '../../store/state/prediction-at-playhead.js';
+import { isSameEvent } from '../../../teaching/annotations/same-event.js';
 
 /** The animation loop asks on every frame. */
 const cache = new WeakMap<AppState, readonly Exchange[]>();
@@ -34,7 +36,8 @@ export function subjectMessagesOf(state: AppState): readonly Exchange[] {
 function messagesOfText(state: AppState): readonly Exchange[] {
   const { tool, moment } = state;
   const pending = predictionStateOf(tool)?.pending;
-  if (pending?.moment === moment && pending.question.exchange) return [pending.question.exchange];
+  if (pending && isAtQuestion(state, pending) && pending.question.exchange)
+    return [pending.question.exchange];
   const isWanted = authorsMessageFilter(state);
   if (pictureNeedsOf(state).messages !== undefined)
     return [...moment.world.exchanges.filter(isInFlight), ...arrivedMessagesOf(state)].filter(
@@ -112,7 +115,7 @@ export function findSpanOfHighlight(state: AppState): SpanSummary | null {
   const { span, isAtStop } = state;
   if (isAtStop && currentStop(state)?.explains !== 'event') return null;
   const main = span?.subject?.events.at(-1);
-  return main !== undefined && main === visibleHighlight(state)?.latest ? span : null;
+  return main !== undefined && isSameEvent(main, visibleHighlight(state)?.latest) ? span : null;
 }
 
 /** True at a generated stop that announces a split vote. Its tallies show that, and the last refusal does not. */

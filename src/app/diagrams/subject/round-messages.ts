@@ -8,6 +8,7 @@ import { findReceivedExchange } from '../../../teaching/explain/find-exchange-of
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import { hasNews } from '../../../teaching/spans/span-changes.js';
 import type { SpanSubject, SpanSummary } from '../../../teaching/spans/summarize-span.js';
+import { includesEvent } from '../../../teaching/annotations/same-event.js';
 
 export interface RoundMessages {
   /** The subject's events that are shown by the message that arrived in them. The main one is first. */
@@ -37,7 +38,7 @@ function divideMessages(events: readonly RunEvent[], subject: SpanSubject): Roun
   const shown = listProminentEvents(events, subject, end);
   const arrivals = shown.filter((event) => listSentMessages(event, end).length === 0);
   const quiet = withoutAnsweredRequests(events)
-    .filter((event) => hasNews(event) && !arrivals.includes(event))
+    .filter((event) => hasNews(event) && !includesEvent(arrivals, event))
     .flatMap((event) => receivedIn(event) ?? [])
     .filter((message) => message.phase === 'reply' || findAnswer(message, end) === undefined);
   return { arrivals, sent: shown.flatMap((event) => listSentMessages(event, end)), quiet };
@@ -54,7 +55,7 @@ function listProminentEvents(
   const main = subject.events.at(-1) as RunEvent;
   const support = listSupport(main, events);
   const all = withoutAnsweredRequests(
-    events.filter((event) => subject.events.includes(event) || support.includes(event)),
+    events.filter((event) => includesEvent([...subject.events, ...support], event)),
   )
     // The votes that a loser got do not show why it lost.
     .filter(({ fact }) => subject.failure === null || fact.kind !== 'vote-counted' || !fact.granted)

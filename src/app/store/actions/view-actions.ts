@@ -21,10 +21,11 @@ import type {
   TimeWindow,
 } from '../state/app-state.js';
 import { showsReplication, mainViewOf } from '../modes/authored-picture.js';
+import { isAtMoment, momentIdOf } from '../state/moment-id.js';
 
-export function visibleSenderNote({ senderNote, branch, moment }: AppState): string | null {
-  const isHere = senderNote?.branch === branch.id && senderNote.events === moment.world.events;
-  return isHere ? senderNote.text : null;
+export function visibleSenderNote(state: AppState): string | null {
+  const { senderNote } = state;
+  return senderNote !== null && isAtMoment(state, senderNote) ? senderNote.text : null;
 }
 
 export const visibleQuestion = ({ sheet, openQuestion }: AppState): AppState['openQuestion'] =>
@@ -61,7 +62,7 @@ export function createViewActions(
 
     /** Makes the scenario's description the headline of the visible moment. */
     showDescription(): void {
-      set({ describedMoment: get().moment });
+      set({ describedMoment: momentIdOf(get()) });
     },
 
     /** Sets the scenarios that led to the open one. Opening a run clears this list. */
@@ -129,8 +130,7 @@ export function createViewActions(
 
     /** Adds a note to the visible moment; null removes it. */
     setSenderNote(text: string | null): void {
-      const { branch, moment } = get();
-      set({ senderNote: text ? { text, branch: branch.id, events: moment.world.events } : null });
+      set({ senderNote: text ? { text, ...momentIdOf(get()) } : null });
     },
 
     /** Sets the selection. If one node's view is shown, selecting another node switches to that node's view. */

@@ -1,5 +1,6 @@
 import { currentLessonStep } from './lesson-view.js';
 import { lessonProgressOf, predictionStateOf, type AppState } from '../state/app-state.js';
+import { predictionAtPlayhead } from '../state/prediction-at-playhead.js';
 
 /**
  * True while a question is unanswered, so that the space bar does not reveal the answer. Always false for a lecturer.
@@ -10,10 +11,7 @@ export function isAwaitingQuizAnswer(state: AppState): boolean {
 
 /** True while Predict or a lesson asks a question that has no answer yet. */
 export function hasOpenQuestion(state: AppState): boolean {
-  const { tool, moment } = state;
-  const predicting = predictionStateOf(tool);
-  if (predicting)
-    return predicting.pending?.answer === null && predicting.pending.moment === moment;
+  if (predictionStateOf(state.tool)) return predictionAtPlayhead(state)?.answer === null;
   return hasOpenLessonQuestion(state);
 }
 

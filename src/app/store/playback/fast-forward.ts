@@ -9,6 +9,7 @@ import { isBug } from '../../../teaching/annotations/annotate-event.js';
 import type { AnnotatedEvent } from '../../../teaching/annotations/annotation-types.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../state/playback-speeds.js';
+import { isSameEvent } from '../../../teaching/annotations/same-event.js';
 
 /** A plan for speeding up the routine first part of the stretch between two scenario stops. */
 export interface FastForwardPlan {
@@ -129,7 +130,8 @@ function withoutRoutine(
   const kept: HighlightPause[] = [];
   for (const { event, ms } of highlights) {
     const { time } = event.after;
-    if (time >= until || event === lastCommit || isEssential(event, stop)) kept.push({ event, ms });
+    if (time >= until || isSameEvent(event, lastCommit) || isEssential(event, stop))
+      kept.push({ event, ms });
     else if (changesCluster(event) && time !== kept.at(-1)?.event.after.time)
       kept.push({ event, ms: Math.min(ms, CLUSTER_CHANGE_MS) });
   }

@@ -371,5 +371,6 @@ export class PlayheadController {
       showsGreeting: false,
       loadProgress: null,
     });
+    this.store.getState().tool?.onSeek?.();
   }
 }

@@ -37,6 +37,7 @@ import type { LiveClusterSource } from './live-cluster-source.js';
 import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { Headline } from '../../../i18n/phrases.js';
+import type { MomentId, MomentOnBranch } from './moment-id.js';
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -156,7 +157,7 @@ interface ToolHandlers {
   readonly onAdvance?: (how: 'play' | 'step') => boolean;
   /** Handles a step back. False if the run should go back as usual. */
   readonly onStepBack?: () => boolean;
-  /** Called after the playhead has jumped, for example by a step back. */
+  /** Called after the playhead has jumped, for example by a step back or to another run. */
   readonly onSeek?: () => void;
   /** Called after a command has started a detour. */
   readonly onDetourStart?: () => void;
@@ -194,9 +195,8 @@ export interface PredictionState {
 }
 
 /** A question with its moment and the user's answer. */
-export interface PredictionQuestionState {
+export interface PredictionQuestionState extends MomentOnBranch {
   readonly question: PredictionQuestion;
-  readonly moment: Moment;
   /** The user's prediction. It is 'shown' if they revealed the outcome instead, and null while the question is open. */
   readonly answer: DecisionOutcome | 'shown' | null;
 }
@@ -257,10 +257,8 @@ export type MainViewName = 'cluster' | 'replication' | 'space-time';
 export type LogViewName = 'logs' | 'values';
 
 /** A note that the sender of a link attached to one moment of a branch. */
-export interface SenderNote {
+export interface SenderNote extends MomentId {
   readonly text: string;
-  readonly branch: number;
-  readonly events: number;
 }
 
 /** The position and panel tab to which Exit returns after a detour, which is a branch on which the user experiments. */
@@ -365,7 +363,7 @@ export interface RunState {
    */
   readonly modeStack: readonly StackedMode[];
   /** The opening moment of a scenario, at which its description is the headline. */
-  readonly describedMoment: Moment | null;
+  readonly describedMoment: MomentId | null;
   /** The scenarios that the user watched before this one by following the suggestion at each end, oldest first. */
   readonly earlierScenarios: readonly ScenarioName[];
   /**
@@ -395,11 +393,7 @@ export interface RunState {
   readonly loadNotes: LoadWarnings | null;
   readonly senderNote: SenderNote | null;
   /** The end of the run at which a link opened. Playback pauses there once the user has chosen to watch the run. */
-  readonly sharedEnd: {
-    readonly branch: number;
-    readonly events: number;
-    readonly pauses: boolean;
-  } | null;
+  readonly sharedEnd: (MomentId & { readonly pauses: boolean }) | null;
   readonly leaderAttempt: MakeLeaderAttempt | null;
   readonly undoHistory: UndoHistory;
 }

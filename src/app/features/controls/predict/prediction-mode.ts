@@ -18,7 +18,7 @@ import {
   type Tool,
   type PredictionQuestionState,
 } from '../../../store/state/app-state.js';
-import { predictionAtPlayhead } from '../../../store/state/prediction-at-playhead.js';
+import { isAtQuestion, predictionAtPlayhead } from '../../../store/state/prediction-at-playhead.js';
 import type { Raftarium } from '../../../store/store.js';
 import { loadMembers } from '../members/lazy.js';
 import { questionHeadlineOf } from './question-headline.js';
@@ -95,7 +95,8 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
     headlineAt: questionHeadlineOf,
     highlightTargetAt(moment) {
       const { pending } = prediction;
-      return pending?.moment === moment && pending.answer === null
+      return pending?.answer === null &&
+        isAtQuestion({ branch: raftarium.branch(), moment }, pending)
         ? { servers: [pending.question.node] }
         : undefined;
     },
@@ -113,7 +114,8 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
     },
     stopAt(moment) {
       const { pending } = prediction;
-      if (pending?.moment === moment) {
+      const branch = raftarium.branch();
+      if (pending !== null && isAtQuestion({ branch, moment }, pending)) {
         // Continuing without an answer reveals the outcome.
         if (pending.answer === null) setPending({ ...pending, answer: 'shown' });
         return 'after';
@@ -122,11 +124,11 @@ function createPredictionTool(raftarium: Raftarium, prediction: PredictionState)
         void askQuorumQuiz(raftarium);
         return 'before';
       }
-      const after = raftarium.run().peek(raftarium.branch().id, moment);
+      const after = raftarium.run().peek(branch.id, moment);
       const question = predictionQuestionFor(moment.world, after.world);
       if (question === null) return null;
       if (!isWorthAsking(question, masteredInRun(prediction, raftarium))) return null;
-      setPending({ question, moment, answer: null });
+      setPending({ question, branch, moment, answer: null });
       raftarium.selectTab('story');
       return 'before';
     },

@@ -1,5 +1,6 @@
 import type { Raftarium } from '../../../store/store.js';
 import { moveRingDrag, type RingDrag } from './ring-drag.js';
+import { isAtMoment, momentIdOf } from '../../../store/state/moment-id.js';
 
 interface DragListeners {
   readonly onMove: (drag: RingDrag) => void;
@@ -22,11 +23,12 @@ export function followRingDrag(
   const listeners = new AbortController();
   const { signal } = listeners;
   const cancel = (): void => end(null);
+  const place = () => ({ branch: raftarium.branch(), moment: raftarium.playhead().moment });
   const releaseClock = raftarium.holdClockForMenu(cancel);
-  const { moment, time } = raftarium.playhead();
+  const { time } = raftarium.playhead();
+  const startedAt = momentIdOf(place());
   const unsubscribe = raftarium.store.subscribe(() => {
-    const now = raftarium.playhead();
-    if (now.moment !== moment || now.time !== time) cancel();
+    if (!isAtMoment(place(), startedAt) || raftarium.playhead().time !== time) cancel();
   });
 
   function end(result: RingDrag | null): void {

@@ -1,7 +1,6 @@
 import { useCallback, useEffect, useId, useRef, useState } from 'react';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
-import type { World } from '../../../../core/simulation/world.js';
 import { nodeInspectorWords } from '../../../../i18n/catalogs/node-inspector.js';
 import type { DiagramSelection } from '../../../store/state/app-state.js';
 import {
@@ -16,6 +15,7 @@ import { MsInput } from '../../../ui/ms-input.js';
 import { PlayheadText } from '../../../ui/playhead-text.js';
 import { canSetTimer } from '../../controls/timers/can-set-timer.js';
 import { electionTimerText } from './election-timer-text.js';
+import { isAtMoment, momentIdOf, type MomentId } from '../../../store/state/moment-id.js';
 
 /** The table row with the time left on every server's election timer. A timer that can be set is a field. */
 export function TimerRow(): Markup {
@@ -25,8 +25,10 @@ export function TimerRow(): Markup {
   const ids = useNodeIds();
   const errorId = useId();
   // An error is shown only until the run moves on.
-  const [error, setError] = useState<{ readonly id: NodeId; readonly world: World } | null>(null);
-  const invalidId = useAppState(({ moment }) => (moment.world === error?.world ? error.id : null));
+  const [error, setError] = useState<{ readonly id: NodeId; readonly at: MomentId } | null>(null);
+  const invalidId = useAppState((state) =>
+    error && isAtMoment(state, error.at) ? error.id : null,
+  );
   return (
     <tbody className="timer-row">
       <tr>
@@ -39,7 +41,7 @@ export function TimerRow(): Markup {
             id={id}
             errorId={id === invalidId ? errorId : undefined}
             onValidityChange={(isValid) =>
-              setError(isValid ? null : { id, world: raftarium.store.getState().moment.world })
+              setError(isValid ? null : { id, at: momentIdOf(raftarium.store.getState()) })
             }
           />
         ))}
