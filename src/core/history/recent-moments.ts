@@ -5,6 +5,7 @@ import type { UserCommandAtEvent } from './run-source.js';
 export const MAX_RECENT_MOMENTS = 384;
 
 interface Successor {
+  readonly before: Moment;
   readonly action: UserCommandAtEvent | undefined;
   readonly moment: Moment;
 }
@@ -14,17 +15,16 @@ interface Successor {
  * several times. An event depends only on its moment and on the user's action, so no edit of a run outdates it.
  */
 export class RecentMoments {
-  /** The successors, in the order in which they were simulated. */
-  readonly #successors = new Map<Moment, Successor>();
+  /** A ring buffer, indexed by the number of the event. Evicting from a `Map` slowed long runs by a fifth. */
+  readonly #successors = Array.from<Successor | undefined>({ length: MAX_RECENT_MOMENTS });
 
   /** Returns the next moment, which results from the user's action if there is one. */
   after(before: Moment, action?: UserCommandAtEvent): Moment {
-    const known = this.#successors.get(before);
-    if (known !== undefined && known.action === action) return known.moment;
+    const slot = before.world.events % MAX_RECENT_MOMENTS;
+    const known = this.#successors[slot];
+    if (known?.before === before && known.action === action) return known.moment;
     const moment = action ? momentAfterCommand(before, action.timed) : nextMoment(before);
-    this.#successors.set(before, { action, moment });
-    if (this.#successors.size > MAX_RECENT_MOMENTS)
-      this.#successors.delete(this.#successors.keys().next().value!);
+    this.#successors[slot] = { before, action, moment };
     return moment;
   }
 }
