@@ -52,7 +52,8 @@ export default defineConfig<object, { other: OtherBrowser }>({
   ...(previewUrl === undefined && {
     webServer: {
       // If another checkout has the port, Vite takes the next one.
-      command: 'npx vite build && npx vite preview --host localhost --port 47831',
+      // Vite's lock would refuse this server beside `npm run preview`.
+      command: 'npx vite build && npx vite preview --bypass-lock --host localhost --port 47831',
       // Playwright puts the named group into the environment, as PREVIEW_PORT.
       wait: { stdout: /localhost:(?<preview_port>\d+)/ },
       env: { NO_COLOR: '1', FORCE_COLOR: '0' },

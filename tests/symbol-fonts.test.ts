@@ -20,7 +20,9 @@ function stringsIn(path: string, source: string): readonly string[] {
   if (path.endsWith('.css')) return [source.replaceAll(/\/\*.*?\*\//gs, '')];
   const strings: string[] = [];
   new Visitor({
-    Literal: ({ value }) => void (typeof value === 'string' && strings.push(value)),
+    Literal: ({ value }) => {
+      if (typeof value === 'string') strings.push(value);
+    },
     TemplateElement: ({ value }) => void strings.push(value.cooked ?? ''),
     JSXText: ({ value }) => void strings.push(value),
   }).visit(parseSync(path, source).program);

@@ -38,13 +38,14 @@ import { senderOfDroppableMessages } from '../store/playback/drop-offer.js';
 import { DropMessagesButton } from './headline/drop-messages-button.js';
 import { LogView } from './log-view.js';
 import { MainView } from './main-view.js';
+import type { Preferences } from '../store/state/preferences.js';
 import '../features/course/scenarios/scenarios.css';
 import './layout/presenter-window.css';
 
 const SHEETS = ['lessons', 'scenarios', 'break-it', 'setup'] as const;
 
 /** The kinds of headline that ask the lecturer to do something. They appear as on the projector, with their buttons. */
-const INTERACTIVE_KINDS: ReadonlySet<HeadlineKind> = new Set([
+const INTERACTIVE_KINDS: ReadonlySet<HeadlineKind> = new Set<HeadlineKind>([
   'tool',
   'members',
   'broken',
@@ -57,7 +58,8 @@ const INTERACTIVE_KINDS: ReadonlySet<HeadlineKind> = new Set([
  * portal, so it needs no network.
  */
 export function PresenterWindow({ popup }: { readonly popup: Window }) {
-  const { raftarium, ...app } = useApp();
+  const app = useApp();
+  const { raftarium } = app;
   const words = useLocalizedCatalog(presenterWords);
   const { theme, language, text } = useAppState((state) => state.preferences);
   const { sheets } = useWords();
@@ -66,10 +68,8 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
   const [container, setContainer] = useState<HTMLElement | null>(null);
   const { document: popupDocument } = popup;
   const popupApp = useMemo(
-    () => ({ ...app, raftarium, root: popupDocument.documentElement }),
-    // The frame loop stays the same for as long as the page.
-    // oxlint-disable-next-line react/exhaustive-deps
-    [raftarium, popupDocument],
+    () => ({ ...app, root: popupDocument.documentElement }),
+    [app, popupDocument],
   );
 
   useLayoutEffect(() => {
@@ -82,6 +82,8 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     const stopUndoKeys = installUndoKeys(raftarium, popupDocument);
     const close = () => raftarium.setPresenterWindow(null);
     popup.addEventListener('pagehide', close);
+    // The diagrams measure themselves, so they must not be rendered before the popup has its root and styles.
+    // oxlint-disable-next-line react/set-state-in-effect
     setContainer(root);
     return () => {
       stopStyles();
@@ -92,13 +94,10 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
     };
   }, [popup, popupDocument, raftarium]);
 
-  useLayoutEffect(() => {
-    const { documentElement: root } = popupDocument;
-    root.dataset['theme'] = theme;
-    root.lang = language === 'zh' ? 'zh-CN' : 'en';
-    root.style.setProperty('--text-scale', `${text}`);
-    popupDocument.title = words.presenterWindow.title;
-  }, [popupDocument, theme, language, text, words]);
+  useLayoutEffect(
+    () => applyAppearance(popupDocument, { theme, language, text }, words.presenterWindow.title),
+    [popupDocument, theme, language, text, words],
+  );
 
   // Flag the main page while the popup is open, so that the projector shows only the run.
   useEffect(() => {
@@ -143,6 +142,18 @@ export function PresenterWindow({ popup }: { readonly popup: Window }) {
       container,
     )
   );
+}
+
+function applyAppearance(
+  popupDocument: Document,
+  { theme, language, text }: Pick<Preferences, 'theme' | 'language' | 'text'>,
+  title: string,
+): void {
+  const { documentElement: root } = popupDocument;
+  root.dataset['theme'] = theme;
+  root.lang = language === 'zh' ? 'zh-CN' : 'en';
+  root.style.setProperty('--text-scale', `${text}`);
+  popupDocument.title = title;
 }
 
 /** Shows the notes, and the panel while it has a tool's choices or the lecturer has opened it. */

@@ -34,7 +34,7 @@ import {
   type RulePresetName,
   type SimulationSettings,
 } from '../simulation/settings.js';
-import { areValidMembers, type InitialDisk } from '../simulation/world.js';
+import { areValidMembers, type InitialDisk, type Origin } from '../simulation/world.js';
 import {
   numberValidator,
   booleanValidator,
@@ -259,7 +259,7 @@ export const originValidatorFor = (fileVersion: number) =>
   objectValidator({
     seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
     edits: validatorWithDefault({}, editsValidator),
-    cluster: validatorWithDefault(
+    cluster: validatorWithDefault<Omit<Origin, 'seed'>>(
       RUN_FILE_DEFAULTS.cluster,
       withOptionalLeaderField(
         fileVersion,

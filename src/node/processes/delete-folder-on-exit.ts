@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { Socket } from 'node:net';
+import { Socket } from 'node:net';
 
 /** Deletes a folder after this program and its children have ended, even after `kill -9`. */
 export function deleteFolderOnExit(folder: string): void {
@@ -8,5 +8,5 @@ export function deleteFolderOnExit(folder: string): void {
     stdio: ['pipe', 'ignore', 'ignore'],
   });
   child.unref();
-  (child.stdin as Socket).unref();
+  if (child.stdin instanceof Socket) child.stdin.unref();
 }

@@ -14,7 +14,6 @@ import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { openTraceFiles } from '../../../src/app/store/runs/open-traces.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { JudgeFinding } from '../../../src/external/judge/finding.js';
-import type { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import {
   formatFinding,
   formatFindingRule,
@@ -25,6 +24,7 @@ import { loadAllLanguages, loadedWords, type Language } from '../../../src/i18n/
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { renderInPage } from '../../support/render-in-page.js';
 import { textOfClass } from '../../support/rendered-replication.js';
+import { recordedRunOf } from '../../support/recorded-run.js';
 
 beforeAll(loadAllLanguages);
 afterEach(() => void vi.unstubAllGlobals());
@@ -38,9 +38,8 @@ async function openSample(name: string, event?: number): Promise<Raftarium> {
   return page;
 }
 
-const runOf = (page: Raftarium): RecordedRun => page.run() as RecordedRun;
 const findingOf = (page: Raftarium): JudgeFinding =>
-  runOf(page).findingAt(page.playhead().moment.world.events)!;
+  recordedRunOf(page).findingAt(page.playhead().moment.world.events)!;
 
 /** Joins texts without their spaces, because markup and line-breaking rules change those. */
 const compact = (...texts: readonly (string | undefined)[]): string =>
@@ -124,7 +123,7 @@ describe('A finding', () => {
   it('is not the headline of the same event on the corrected branch', async () => {
     const page = await openSample('half');
     const { events } = page.playhead().moment.world;
-    openCorrectedBranch(page, runOf(page), findingOf(page).step, 'Corrected');
+    openCorrectedBranch(page, recordedRunOf(page), findingOf(page).step, 'Corrected');
     page.seekEvent(events);
     expect([page.branch().id, page.playhead().moment.world.events, isShown(page)]).toEqual([
       1,

@@ -179,8 +179,9 @@ async function createDrivenBrowser(
 }
 
 function createDrivenPage(send: SendCommand): DrivenPage {
-  const performActions = async (source: object) =>
-    void (await send('actions', { actions: [source] }));
+  const performActions = async (source: object) => {
+    await send('actions', { actions: [source] });
+  };
   return {
     goto: (url) => send('url', { url }),
     evaluate: (script: unknown, arg?: unknown) =>

@@ -553,7 +553,10 @@ describe('checkNode', () => {
       if (++started === 10) throw new Error('no port');
       most = Math.max(most, ++running);
       const node = await startNode(servers, onCall);
-      node.stop = () => Promise.resolve(void running--);
+      node.stop = () => {
+        running--;
+        return Promise.resolve();
+      };
       return node;
     };
     await expect(check(start, { concurrency: 3 })).rejects.toThrow('no port');

@@ -3,7 +3,7 @@ import { showsTextAlone } from '../../store/modes/authored-picture.js';
 import type { AppState } from '../../store/state/app-state.js';
 
 /** These headlines explain something. The others ask the user to act or to answer, often in their last sentence. */
-const EXPLAINING_KINDS: ReadonlySet<HeadlineKind> = new Set([
+const EXPLAINING_KINDS: ReadonlySet<HeadlineKind> = new Set<HeadlineKind>([
   'run',
   'broken',
   'entry',

@@ -28,7 +28,7 @@ import { currentPageMode } from '../../store/modes/page-modes.js';
  * While the code for these kinds of headline loads, the current event's headline is not shown as a placeholder. It is
  * unrelated to an author's text, and in one server's view it could reveal what that server cannot know.
  */
-const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set([
+const KINDS_WITHOUT_PLACEHOLDER: ReadonlySet<HeadlineKind> = new Set<HeadlineKind>([
   'description',
   'stop',
   'class-slide',

@@ -39,7 +39,9 @@ const squareAround = ({ x, y }: NodePlacement, reach: number): Box => ({
 function findOverlaps(geometry: StageGeometry): readonly string[] {
   const { spots, outerRadius } = geometry;
   const found: string[] = [];
-  const check = (holds: boolean, what: string) => void (holds || found.push(what));
+  const check = (holds: boolean, what: string) => {
+    if (!holds) found.push(what);
+  };
   for (const spot of spots) {
     check(isWithin(squareAround(spot, outerRadius), geometry), `${spot.id} beyond an edge`);
   }

@@ -15,6 +15,7 @@ import { openUserFiles } from '../../../../src/app/features/explore/open-files/o
 import { restoreSavedBrowserTab } from '../../../../src/app/navigation/restore-browser-tab.js';
 import type { SavedBrowserTab } from '../../../../src/app/store/runs/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { recordedRunOf } from '../../../support/recorded-run.js';
 
 const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 const savedTab = (run: SavedBrowserTab['run']) => ({
@@ -138,7 +139,7 @@ describe('A trace of another Raft implementation', () => {
     { tags: 'slow' },
     async () => {
       const { raftarium, run } = await openTexts(sample('vote-forgotten'));
-      const worstRule = () => (raftarium.run() as typeof run).worstFinding?.rule;
+      const worstRule = () => recordedRunOf(raftarium).worstFinding?.rule;
       await setTraceNoDisk(raftarium, run, true);
       expect(worstRule()).toBeUndefined();
       await setTraceNoDisk(raftarium, run, false);
@@ -208,7 +209,7 @@ describe('A trace of another Raft implementation', () => {
       const text = `${sample('half')}${sample('right')}`;
       expect(await openUserFiles(before, [new File([text], 'two.ndjson')])).toBe(true);
       const cluster = 1;
-      await goToTraceCluster(before, before.run() as RecordedRun, cluster);
+      await goToTraceCluster(before, recordedRunOf(before), cluster);
       before.seekEvent(7);
       before.dispatch({ do: 'kill', node: 'S2' });
       before.seekBy(500);

@@ -1,6 +1,5 @@
 import type { SimulationCommand } from '../../../../core/simulation/command.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import type { ClusterAttachment } from '../../../store/live-cluster/cluster-attachment.js';
 import type { LiveClusterSource } from '../../../store/state/live-cluster-source.js';
 
 export type ActionName = keyof Words['actions']['names'];
@@ -19,8 +18,7 @@ export function disableIfUnsupportedLive(
   action: Action,
   liveSource: LiveClusterSource | null,
 ): Action {
-  // `ClusterAttachment` is imported only as a type, so that a simulated run does not load its code.
-  const refusal = (liveSource as ClusterAttachment | null)?.refusalOf(action.command);
+  const refusal = liveSource?.refusalOf?.(action.command);
   const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);
   return { ...action, impossible };
 }

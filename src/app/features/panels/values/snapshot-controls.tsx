@@ -3,7 +3,6 @@ import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
 import type { RaftServer } from '../../../../core/server/raft-server.js';
 import { initialMembersOf } from '../../../../core/simulation/initial-members.js';
 import { findLeader, findServer, rulesOf, type World } from '../../../../core/simulation/world.js';
-import type { ClusterAttachment } from '../../../store/live-cluster/cluster-attachment.js';
 import {
   useApp,
   useLocalizedCatalog,
@@ -28,12 +27,10 @@ interface Props {
 export function SnapshotControls({ world, initialId }: Props) {
   const words = useLocalizedCatalog(stateMachineWords);
   const isOn = rulesOf(world).compacts();
-  // Cast instead of using `instanceof`, so that a simulated run does not load the code of `ClusterAttachment`.
   const isAllowed = useAppState(
     ({ liveSource }) =>
       liveSource === null ||
-      (isOn &&
-        (liveSource as ClusterAttachment).supportsCommand({ do: 'compact', node: initialId })),
+      (isOn && liveSource.supportsCommand?.({ do: 'compact', node: initialId }) === true),
   );
   if (useIsRecorded() || !isAllowed) return null;
   return (

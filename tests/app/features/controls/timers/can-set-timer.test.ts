@@ -21,7 +21,13 @@ it.each<[string, number, RunMaker]>([
   ['with a paused server', 2, (page) => page.dispatch({ do: 'freeze', node: 'S1' })],
   ['while planning a partition', 0, (page) => startPartitionTool(page, [['S1'], ['S2', 'S3']])],
   ['in an export', 0, (page) => page.store.setState({ isScratch: true })],
-  ['in the first lesson', 0, async (page) => void (await openLessonByName(page, 'one-two'))],
+  [
+    'in the first lesson',
+    0,
+    async (page) => {
+      await openLessonByName(page, 'one-two');
+    },
+  ],
 ])('%s, %i timers can be set', async (_, count, makeRun) => {
   const page = await pageWith(makeRun);
   const state = page.store.getState();
