@@ -5,7 +5,7 @@ import { addCrashOfLeader } from '../tests/browser/support/class-editor-steps.js
 import {
   followStep,
   GUIDE_STEPS,
-  watchIntroduction,
+  watchGreeting,
 } from '../tests/browser/support/getting-started-steps.js';
 import { RaftariumPage } from '../tests/browser/support/raftarium-page.js';
 import { words } from '../tests/support/words.js';
@@ -53,7 +53,7 @@ try {
 }
 
 async function saveGuidePictures(app: RaftariumPage): Promise<void> {
-  await watchIntroduction(app);
+  await watchGreeting(app);
   for (const step of GUIDE_STEPS) {
     await followStep(app, step);
     if (step.picture !== undefined) await saveScreenshot(app, step.picture);
@@ -88,7 +88,7 @@ async function saveReplication(app: RaftariumPage): Promise<void> {
 
 /** Does the README's three things to try, with a long wait before each, and saves their Space-time diagram. */
 async function saveSpaceTime(app: RaftariumPage): Promise<void> {
-  await watchIntroduction(app);
+  await watchGreeting(app);
   await app.pauseButton.click();
   await app.advance(WAIT_MS);
   // Go to a fixed time, because the time of the click on Pause varies.

@@ -4,7 +4,7 @@ import {
   followStep,
   GUIDE_STEPS,
   TIMER_STEPS,
-  watchIntroduction,
+  watchGreeting,
 } from './support/getting-started-steps.js';
 import { RaftariumPage } from './support/raftarium-page.js';
 
@@ -17,7 +17,7 @@ test('a first-time visitor sees every headline that the getting-started guide qu
 
   // The `app` fixture saves preferences, which a first-time visitor does not have.
   const app = new RaftariumPage(page);
-  await watchIntroduction(app);
+  await watchGreeting(app);
   // A reader lets the page play for a while, so the later steps must also work in the past.
   await app.advance(2000);
   for (const step of GUIDE_STEPS) await test.step(step.headline, () => followStep(app, step));
@@ -29,7 +29,7 @@ test('a first-time visitor sees every headline that the getting-started guide qu
 test('the three things that the README suggests work during playback', async ({ page }) => {
   const app = new RaftariumPage(page);
   const slowPlayback = { timeout: 90_000 };
-  await watchIntroduction(app);
+  await watchGreeting(app);
 
   // The election and the replication would take a long time at the first speed.
   for (let faster = 0; faster < 2; faster++) await page.keyboard.press('+');

@@ -275,7 +275,7 @@ test.describe('A newcomer', () => {
     await expect(app.nodes()).toHaveCount(3);
   });
 
-  test('sees no introduction or invitation in an iframe', async ({ page }) => {
+  test('sees no greeting or invitation in an iframe', async ({ page }) => {
     await page.route('**/around.html', (route) =>
       route.fulfill({
         contentType: 'text/html',

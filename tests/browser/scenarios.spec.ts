@@ -297,7 +297,7 @@ test('A scenario keeps nothing of the previous scenario or of a detour', async (
   });
 });
 
-test('At a stop of a recording, the Story shows that stop rather than the introduction', async ({
+test('At a stop of a recording, the Story shows that stop rather than the opening text', async ({
   app,
   page,
 }) => {

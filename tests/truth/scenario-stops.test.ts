@@ -96,7 +96,7 @@ it('No scenario or lesson gives the number of copies as the whole reason for a c
   expect(texts.filter((text) => !namesTerm.test(text))).toEqual([]);
 });
 
-it('A scenario’s introduction mentions forced timeouts, which the displayed timers do not show', () => {
+it('A scenario’s opening text mentions forced timeouts, which the displayed timers do not show', () => {
   const names = Object.values(SCENARIOS_BY_TOPIC).flat();
   const forced = names.filter((name) => {
     const { agenda = [], from = 0 } = JSON.parse(

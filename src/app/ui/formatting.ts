@@ -6,8 +6,8 @@ const TERM_BANDS = [['bottom'], ['top'], ['top', 'bottom']] as const;
 
 /** Returns the edges at which an entry has a band, which sets its term apart from others of the same colour. Terms 1 to 6 have none. */
 export function termBands(term: number): readonly ('top' | 'bottom')[] {
-  const round = Math.floor((term - 1) / TERM_COLOR_COUNT);
-  return TERM_BANDS[(round - 1) % TERM_BANDS.length] ?? [];
+  const cycle = Math.floor((term - 1) / TERM_COLOR_COUNT);
+  return TERM_BANDS[(cycle - 1) % TERM_BANDS.length] ?? [];
 }
 
 /** Returns the CSS class for a term's hue. Terms cycle through six hues, and term 0 is grey. */

@@ -3,7 +3,7 @@
  * so no view has to search the run. All times are in ms.
  *
  *     news news      news                                  cause news
- *     |-active-|  |-active-|   one round   |---- quiet stretch ----|
+ *     |-active-|  |-active-| one heartbeat |---- quiet stretch ----|
  *
  * The wait for an election timeout is neither active nor quiet.
  */
@@ -84,7 +84,7 @@ export function updateActivity(
   return isElectionComing(activity, world, votes) ? activity : withStretchBegun(activity, world);
 }
 
-/** True if an election timer has not been reset by the latest round of heartbeats, and its expiry would be news. */
+/** True if an election timer has not been reset by the latest heartbeats, and its expiry would be news. */
 function isElectionComing(
   { repeatedAt, repetitions }: Activity,
   { servers }: World,

@@ -95,7 +95,7 @@ export function estimateClockOffset(
 /** Sets clocks forward until no message arrives before it was sent, as far as possible. */
 function enforceCausality(clocks: readonly number[], delays: Delays): readonly number[] {
   const offsets = [...clocks];
-  for (let round = 0; round < offsets.length; round++) {
+  for (let pass = 0; pass < offsets.length; pass++) {
     delays.forEach((row, from) =>
       row.forEach((delay, to) => {
         if (delay === undefined) return;

@@ -10,7 +10,7 @@ import { hasKeyIn } from '../headline-keys.js';
 
 const followersIn = (requests: readonly AppendExchange[]) => requests.map(({ to }) => to);
 
-/** Describes the entries or the new commit index in a round of heartbeats. Returns null if it carries neither. */
+/** Describes the entries or the new commit index in a leader's heartbeats. Returns null if they carry neither. */
 function heartbeatNewsPhrases(node: NodeId, event: EventSummary) {
   const { timerAt: at, sentWithNews: requests = [] } = event;
   if (at === undefined) return null;

@@ -43,7 +43,7 @@ export const enCauses = {
   timer: (to: number, ms: number) => `The timer ran out ${formatDelay(ms)}, causing event ${to}.`,
   causeKinds: {
     act: (to: number) => `This action caused event ${to}.`,
-    candidacy: (to: number) => `Event ${to} is part of this round of voting.`,
+    candidacy: (to: number) => `Event ${to} is part of this election.`,
     vote: (to: number) => `This is one of the votes behind event ${to}.`,
     copy: (to: number) => `This is one of the copies that the leader counts in event ${to}.`,
     entry: (to: number) => `Event ${to} is about this entry.`,
@@ -54,7 +54,7 @@ export const enCauses = {
     'term-in-the-way': (to: number) => `This higher term decides the outcome of event ${to}.`,
     'vote-in-the-way': (to: number) => `This earlier vote decides the outcome of event ${to}.`,
     'entry-in-the-way': (to: number) => `This existing entry is in the way in event ${to}.`,
-    'election-over': (to: number) => `This ends the round of voting before event ${to}.`,
+    'election-over': (to: number) => `This ends the election before event ${to}.`,
     'last-contact': (to: number) =>
       `This is the last known or assumed contact with a leader before event ${to}.`,
     contact: (to: number) => `This is the last contact with this follower before event ${to}.`,

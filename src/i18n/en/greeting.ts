@@ -1,7 +1,7 @@
 import type { GreetingPhrase } from '../describe/greeting.js';
 import { defineEnglishTemplates } from './grammar.js';
 
-/** Texts for the first-visit introduction. */
+/** Texts for the greeting. */
 export const enGreeting = defineEnglishTemplates<GreetingPhrase>()({
   purpose: 'Raft keeps the same data on several servers, even when one crashes.',
   'they-elect': 'First, they elect a leader. Watch {node}.',

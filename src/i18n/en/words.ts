@@ -191,7 +191,7 @@ export const en = {
 
   logView: { title: 'Logs or values', names: { logs: 'Logs', values: 'Values' } },
 
-  /** The introduction for newcomers: what Raft is for, and what the cluster is doing. */
+  /** The greeting for newcomers: what Raft is for, and what the cluster is doing. */
   greeting: {
     story: enGreeting,
     pressPlay: 'Press Play.',
@@ -199,7 +199,7 @@ export const en = {
     continueLesson: 'Continue learning Raft',
   },
 
-  /** The introduction to a counterexample that has not started to play. */
+  /** The opening text of a counterexample that has not started to play. */
   counterexample: {
     ofBug: (name: string) => `This run shows the bug “${name}”.`,
     ofEdits: (count: number) =>

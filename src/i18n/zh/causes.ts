@@ -26,7 +26,7 @@ export const zhCauses: CausesWords = {
   timer: (to, ms) => `${formatDelay(ms)}，计时器到期，引出事件 ${to}。`,
   causeKinds: {
     act: (to) => `这个操作引起了事件 ${to}。`,
-    candidacy: (to) => `事件 ${to} 属于这一轮投票。`,
+    candidacy: (to) => `事件 ${to} 属于这次选举。`,
     vote: (to) => `这是促成事件 ${to} 的选票之一。`,
     copy: (to) => `这是领导者在事件 ${to} 中计入的副本之一。`,
     entry: (to) => `事件 ${to} 涉及这个条目。`,
@@ -36,7 +36,7 @@ export const zhCauses: CausesWords = {
     'term-in-the-way': (to) => `这个更高的任期决定了事件 ${to} 的结果。`,
     'vote-in-the-way': (to) => `先前投出的这一票决定了事件 ${to} 的结果。`,
     'entry-in-the-way': (to) => `事件 ${to} 的起因是日志里已有的这个条目。`,
-    'election-over': (to) => `那一轮投票在这里结束，早于事件 ${to}。`,
+    'election-over': (to) => `那次选举在这里结束，早于事件 ${to}。`,
     'last-contact': (to) => `这是事件 ${to} 之前与领导者的最近一次联系（已知或假定）。`,
     contact: (to) => `这是事件 ${to} 之前与这个跟随者的最近一次联系。`,
     'old-contact': (to) => `到事件 ${to} 时，这次联系已过期：请求发出后经过的时间已达到选举超时。`,

@@ -1,7 +1,7 @@
 import type { GreetingPhrase } from '../describe/greeting.js';
 import { defineChineseTemplates } from './grammar.js';
 
-/** Texts for the first-visit introduction. */
+/** Texts for the greeting. */
 export const zhGreeting = defineChineseTemplates<GreetingPhrase>()({
   purpose: 'Raft 让多台服务器保存同样的数据，一台宕机也没关系',
   'they-elect': '它们先选出一个领导者。请看 {node}。',

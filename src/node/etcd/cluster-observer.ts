@@ -193,7 +193,7 @@ export class EtcdClusterObserver {
   }
 
   /**
-   * Reports the election timeout that a PreVote request implies (D§9.6), unless the request belongs to a round that has
+   * Reports the election timeout that a PreVote request implies (D§9.6), unless the request belongs to a pre-vote that has
    * just begun.
    */
   #reportPreVote(tracker: EtcdMemberTracker, { term }: EtcdMessage): void {

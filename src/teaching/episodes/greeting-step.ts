@@ -3,7 +3,7 @@ import type { RaftServer } from '../../core/server/raft-server.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import type { Episode } from './episode-types.js';
 
-/** A step of the first-visit introduction: an election, one write, a crash of the leader, and its outcome. */
+/** A step of the greeting: an election, one write, a crash of the leader, and its outcome. */
 export type GreetingStep =
   /** `node` is the server that times out first, and wins. */
   | { readonly kind: 'election'; readonly node: NodeId }
@@ -29,7 +29,7 @@ export type GreetingStep =
 const deadlineOf = ({ node }: RaftServer) => node.electionTimer?.deadline ?? Infinity;
 
 /**
- * Returns the current step of the first-visit introduction. It assumes that the only fault is a crash of the leader.
+ * Returns the current step of the greeting. It assumes that the only fault is a crash of the leader.
  */
 export function greetingStepOf(episode: Episode, world: World): GreetingStep {
   const { servers } = world;

@@ -70,7 +70,7 @@ export const isViableElectionStart = (
   isConnectedToMajority(world, fact.node);
 
 /**
- * Returns the election timeout that began the latest round of voting. Returns null if it began the first round soon
+ * Returns the election timeout that began the latest election. Returns null if it began the first election soon
  * after the action, because such a timeout is an expected result of the action.
  */
 function findUnexpectedTimeout(
@@ -80,9 +80,9 @@ function findUnexpectedTimeout(
 ): TimedFact | null {
   if (world.weather !== null) return null;
   const { electionTimeout, latency } = world.settings;
-  const roundMs = electionTimeout[1] + latency[1];
+  const electionMs = electionTimeout[1] + latency[1];
   let timeout: TimedFact | null = null;
-  let roundEndsAt = (action?.at ?? 0) + roundMs;
+  let electionEndsAt = (action?.at ?? 0) + electionMs;
   let term = Infinity;
   const startsLaterTerm = (fact: Fact): boolean =>
     fact.kind === 'election-started' &&
@@ -91,12 +91,12 @@ function findUnexpectedTimeout(
     isConnectedToMajority(world, fact.node);
   for (const timed of later) {
     const { fact, at } = timed;
-    if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') roundEndsAt = at;
-    else if ((isViableElectionStart(world, fact) && at >= roundEndsAt) || startsLaterTerm(fact))
-      [timeout, roundEndsAt] = [timed, at + roundMs];
-    const opensRound =
+    if (isRefusedVote(fact) || factTrait(fact, 'episode') === 'result') electionEndsAt = at;
+    else if ((isViableElectionStart(world, fact) && at >= electionEndsAt) || startsLaterTerm(fact))
+      [timeout, electionEndsAt] = [timed, at + electionMs];
+    const opensElection =
       fact.kind === 'election-started' && timed.event === (timeout ?? action)?.event;
-    if (opensRound || fact.kind === 'vote-refused') ({ term } = fact);
+    if (opensElection || fact.kind === 'vote-refused') ({ term } = fact);
   }
   return timeout;
 }

@@ -67,7 +67,7 @@ export function findTimerResult(moment: Moment): TimerResult | null {
   );
 }
 
-/** This covers several rounds of heartbeats in the largest cluster. */
+/** This covers several heartbeat intervals in the largest cluster. */
 const MAX_EVENTS_AHEAD = 200;
 
 /** Plays ahead to find the set timers that a leader will reset before they run out, and before another leader is elected. */
@@ -134,7 +134,7 @@ function findReset(facts: readonly EventFact[], world: World): TimerReset | null
   };
 }
 
-/** Explains the one round of voting in `facts`. Returns null if anything but timeouts and delays played a part. */
+/** Explains the one election in `facts`. Returns null if anything but timeouts and delays played a part. */
 function findRace(moment: Moment, after: number, facts: readonly TimedFact[]): TimerResult | null {
   const outcome = findElectionOutcome(moment, after);
   if (outcome === undefined || outcome.event > moment.world.events) return null;

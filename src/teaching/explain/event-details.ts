@@ -39,7 +39,7 @@ export function findEventDetails(fact: Fact, world: World): EventDetails {
 }
 
 /**
- * Returns the round of AppendEntries requests that a leader has just sent, one to each follower. The time alone cannot
+ * Returns the AppendEntries requests that a leader has just sent, one to each follower. The time alone cannot
  * identify them, because earlier requests can have the same time while the clock stands still.
  */
 function appendRequestsSentBy(leader: NodeId, world: World): readonly AppendExchange[] {

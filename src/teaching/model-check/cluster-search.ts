@@ -26,15 +26,15 @@ interface SearchBudget {
   /** The depth of the exhaustive search. Each further step takes 5 to 10 times as long. */
   readonly steps: number;
   readonly stepsWithFaults: number;
-  /** The random runs of one round, in the model and on the simulation. */
+  /** The random runs of one batch, in the model and on the simulation. */
   readonly modelRuns: number;
   readonly simulatedRuns: number;
-  /** The runs of one round for each race of the cluster's capabilities. */
+  /** The runs of one batch for each race of the cluster's capabilities. */
   readonly raceRuns: number;
 }
 
-/** The random runs are divided into rounds, so that no size and no method has to wait long for its turn. */
-export const RANDOM_ROUNDS = 10;
+/** The random runs are divided into batches, so that no size and no method has to wait long for its turn. */
+export const RANDOM_BATCHES = 10;
 
 /** Three servers get the most, because nearly every bug shows there. A change of members needs a fourth server. */
 function budgetFor(nodes: number, hasCapabilities: boolean): SearchBudget {
@@ -115,7 +115,7 @@ export class ClusterSearch {
   }
 
   /** Plays the next random runs, first in the model and then on the simulation. */
-  *playRandomRound(): Generator<void, Counterexample | null> {
+  *playRandomBatch(): Generator<void, Counterexample | null> {
     return (
       (yield* this.playModelRuns()) ??
       (yield* this.#playRaces()) ??
@@ -184,7 +184,7 @@ export class ClusterSearch {
     return null;
   }
 
-  /** Plays the model's share of a round, up to the first counterexample. */
+  /** Plays the model's share of a batch, up to the first counterexample. */
   *playModelRuns(): Generator<void, Counterexample | null> {
     for (let i = 0; i < this.#budget.modelRuns; i++) {
       if (this.#unconfirmedRuns >= MAX_CONFIRMATION_ATTEMPTS) break;

@@ -3,12 +3,12 @@
  *
  * It runs the real server code in a simplified model (model-state.ts), where one move is an action plus the messages
  * that follow from it. The model leaves some behaviour out, so the search also plays random runs on the simulation itself.
- * Rounds of random runs alternate with the levels of a breadth-first search of short runs.
+ * Batches of random runs alternate with the levels of a breadth-first search of short runs.
  * A counterexample is reported only if it occurs in the simulation, with real timers.
  * The search is bounded, so finding nothing does not prove that the edits are safe.
  */
 import { isValidClusterSize } from '../../core/simulation/world.js';
-import { ClusterSearch, RANDOM_ROUNDS } from './cluster-search.js';
+import { ClusterSearch, RANDOM_BATCHES } from './cluster-search.js';
 import type { Counterexample } from './confirm-in-simulation.js';
 import type { Stall } from './confirm-stall.js';
 import type { ModelCheckQuery } from './model-check-query.js';
@@ -48,7 +48,7 @@ export const defaultClusterSizesIncluding = (size: number): readonly number[] =>
 export const MAX_EXHAUSTIVE_STEPS = 6;
 
 /** How often the random search goes on after a counterexample that is too long for the exhaustive search. */
-const MAX_SHORTENING_ROUNDS = 12;
+const MAX_SHORTENING_PASSES = 12;
 
 /**
  * Searches for the shortest run that breaks a safety property. On the way, it looks for a node that crashes and for a
@@ -85,14 +85,14 @@ class CounterexampleSearch {
   }
 
   *run(): Generator<void, void> {
-    for (let round = 1; round <= RANDOM_ROUNDS; round++) {
-      yield* this.#takeTurns((search) => search.playRandomRound());
-      if (round === 1) yield* this.#takeTurns((search) => search.playMeasuredRuns());
+    for (let batch = 1; batch <= RANDOM_BATCHES; batch++) {
+      yield* this.#takeTurns((search) => search.playRandomBatch());
+      if (batch === 1) yield* this.#takeTurns((search) => search.playMeasuredRuns());
       if (this.#unsafeRun !== null) return yield* this.#shortenRandomRun(this.#unsafeRun);
       yield* this.#takeTurns((search) =>
-        search.searchLevel(round, verdictOf(this.result) === 'nothing-found'),
+        search.searchLevel(batch, verdictOf(this.result) === 'nothing-found'),
       );
-      if (this.#unsafeRun !== null) return yield* this.#shorten(round - 1);
+      if (this.#unsafeRun !== null) return yield* this.#shorten(batch - 1);
     }
   }
 
@@ -121,7 +121,7 @@ class CounterexampleSearch {
   *#shortenRandomRun(first: Counterexample): Generator<void, void> {
     const search = this.#searches[this.#searched.nodes.indexOf(first.origin.nodes ?? 0)]!;
     let best = first;
-    for (let i = 0; i < MAX_SHORTENING_ROUNDS && best.steps.length > MAX_EXHAUSTIVE_STEPS; i++) {
+    for (let i = 0; i < MAX_SHORTENING_PASSES && best.steps.length > MAX_EXHAUSTIVE_STEPS; i++) {
       const other = yield* search.playModelRuns();
       if (other === null || other.steps.length >= best.steps.length) continue;
       best = other;

@@ -6,7 +6,7 @@ import { applyMove, modelNodeAt, type ModelState } from './model-state.js';
 import { nodeStateKey } from './state-hash.js';
 
 /** The limit on attempts to commit. It is enough to replace an old leader, catch up on terms, win and commit. */
-const MAX_ROUNDS = 6;
+const MAX_ATTEMPTS = 6;
 
 /**
  * Yields each majority (as node indexes) that cannot commit from this state, no matter which of its nodes starts the
@@ -48,14 +48,14 @@ function sortByLog(state: ModelState, positions: readonly number[]): readonly nu
 }
 
 /**
- * True if a majority commits a new entry within `MAX_ROUNDS`. In each round, the leader gets a write and sends
+ * True if a majority commits a new entry within `MAX_ATTEMPTS`. In each attempt, the leader gets a write and sends
  * heartbeats, or the candidate times out if there is no leader.
  */
 function canCommit(start: ModelState, majority: readonly number[], candidate: number): boolean {
   const group = majority.reduce((bits, at) => bits | (1 << at), 0);
   const timeOut = hasLeaderStickiness(start.cluster.rules) ? 'silence' : 'time-out';
   let state = start;
-  for (let round = 0; round < MAX_ROUNDS; round++) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const leader = findLeaderAmong(state, majority);
     const actions: readonly ModelAction[] =
       leader === undefined ? [{ what: timeOut }] : [{ what: 'request' }, { what: 'beat' }];

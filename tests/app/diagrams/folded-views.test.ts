@@ -43,7 +43,7 @@ describe('The timeline', () => {
     expect(drawn.at(-1)![1]).toBeLessThan(0.6 * playheadPosition(page));
   });
 
-  it('gives a day of waiting less room than a round of heartbeats', () => {
+  it('gives a day of waiting less room than a heartbeat interval', () => {
     const folding = foldingOf(giveTalk({ ...README_TALK, actions: [] }, 600));
     expect(folding(86_400_000) - folding(600)).toBeLessThan(60);
   });

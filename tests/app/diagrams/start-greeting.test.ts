@@ -39,7 +39,7 @@ const playTo = (raftarium: Raftarium, step: GreetingStep['kind']) =>
 
 const suggestionOf = ({ store }: Raftarium) => suggestedAction(store.getState());
 
-describe('The first-visit introduction', () => {
+describe('The greeting', () => {
   it('opens one or two seconds before the first timeout', () => {
     const raftarium = openAsNewcomer();
     const realMs = playUntil(raftarium, () => raftarium.playhead().moment.world.events > 0);

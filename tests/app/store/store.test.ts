@@ -133,7 +133,7 @@ describe('The store', () => {
       returningVisitorPreferences,
     );
     stepUntil(raftarium, () => findLeader(worldOf(raftarium)) !== null);
-    // Between two rounds of heartbeats there is time for an election.
+    // Between two heartbeats there is time for an election.
     stepUntil(raftarium, () => worldOf(raftarium).exchanges.length === 0);
     const leader = findLeader(worldOf(raftarium))?.id ?? '';
     const others = ['S1', 'S2', 'S3'].filter((id) => id !== leader);

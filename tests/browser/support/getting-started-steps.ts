@@ -93,8 +93,8 @@ export const TIMER_STEPS: readonly GuideStep[] = [
   },
 ];
 
-/** Opens the page as a first-time visitor, and watches until the introduction's write is committed. */
-export async function watchIntroduction(app: RaftariumPage): Promise<void> {
+/** Opens the page as a first-time visitor, and watches until the greeting's write is committed. */
+export async function watchGreeting(app: RaftariumPage): Promise<void> {
   await app.open('/');
   await expect(app.feed).toContainText('is committed', { timeout: 90_000 });
 }

@@ -21,7 +21,7 @@ const cut = (to: string) => ({ do: 'cut', from: 'S3', to }) as const;
 const TIMEOUTS = { settings: { electionTimeout: [200, 200] } } as const;
 
 describe('A quiet stretch', () => {
-  it('begins one round of heartbeats after the last news', () => {
+  it('begins one heartbeat interval after the last news', () => {
     expect(stretchesOf([79])).toEqual([]);
     expect(stretchesOf([80])).toEqual([{ newsAt: 30, from: 130, causeAt: Infinity, to: Infinity }]);
   });

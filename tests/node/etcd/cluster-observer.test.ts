@@ -115,7 +115,7 @@ describe('The observer of an etcd cluster', () => {
     ]);
   });
 
-  it('groups a round of heartbeats even if there is a delay between them', () => {
+  it('groups the heartbeats to all followers even if there is a delay between them', () => {
     deliver({ type: 'Heartbeat' });
     // After the hold-up, the timers fire first, and then the sockets are read.
     setTimeout(() => deliver({ type: 'Heartbeat', to: 'S3' }), 30);

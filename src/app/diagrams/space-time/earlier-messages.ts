@@ -5,7 +5,7 @@ import type { SpaceTimeData } from '../../../teaching/explain/space-time-data.js
 import type { TimeWindow } from '../../store/state/app-state.js';
 import { hasTooManyMessages, type StepMessageHighlights } from './element-placement.js';
 
-/** About one round of heartbeats. */
+/** About one heartbeat interval. */
 const NEAR_MS = 100;
 
 const isNear = (exchange: Exchange, time: number): boolean =>

@@ -20,7 +20,7 @@ export interface SpaceTimeFolding {
 const WAIT_SCALE = 0.2;
 const BAND_LENGTH = 24;
 /** The present starts over after this many ms, and keeps the last `KEPT_MS`. The older events thus stand still. */
-const ROUND_MS = 100;
+const CYCLE_MS = 100;
 const KEPT_MS = 30;
 /** A wait that has not ended is shortened this many ms ahead, which is as far as the picture slides between renders. */
 const AHEAD_MS = 25;
@@ -40,11 +40,11 @@ export function foldSpaceTime(
 ): SpaceTimeFolding {
   const begun = folds.filter(({ newsAt }) => newsAt <= now);
   const open = begun.find(({ to }) => to > now);
-  const rounds = open && Math.max(0, Math.floor((now - open.from - KEPT_MS) / ROUND_MS));
-  const presentAt = open === undefined ? now + AHEAD_MS : open.from + (rounds ?? 0) * ROUND_MS;
+  const cycles = open && Math.max(0, Math.floor((now - open.from - KEPT_MS) / CYCLE_MS));
+  const presentAt = open === undefined ? now + AHEAD_MS : open.from + (cycles ?? 0) * CYCLE_MS;
   const bands = begun
     .map((fold): TimeWindow => [fold.from, fold === open ? presentAt : fold.causeAt])
-    .filter(([from, to]) => to - from >= ROUND_MS);
+    .filter(([from, to]) => to - from >= CYCLE_MS);
   const waits = gapsBetween([
     ...periods.map(({ from, to }): TimeWindow => [from, to]),
     ...unfolded,
@@ -63,7 +63,7 @@ export function foldSpaceTime(
   return {
     folding: createFolding(ranges.toSorted((a, b) => a.from - b.from)),
     bands: bands.map(onAxis),
-    present: rounds ? onAxis([presentAt, presentAt + ROUND_MS + KEPT_MS]) : null,
+    present: cycles ? onAxis([presentAt, presentAt + CYCLE_MS + KEPT_MS]) : null,
   };
 }
 

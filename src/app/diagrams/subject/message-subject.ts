@@ -71,7 +71,7 @@ function messagesOfSpan(span: SpanSummary, main: AnnotatedEvent): readonly Excha
 function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
   const { kind, events: described } = headlineSourceOf(state);
-  // An introduction is about the whole run.
+  // An opening text is about the whole run.
   if (kind === 'description' || isAtStopAboutSplit(state)) return [];
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.

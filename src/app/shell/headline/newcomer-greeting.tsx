@@ -10,7 +10,7 @@ import { HeadlineText } from '../../diagrams/headline/headline-text.js';
 import { suggestsFirstLesson } from './first-lesson-suggestion.js';
 
 /**
- * The first-visit introduction. It explains what Raft is for and what to watch, asks the user to crash the leader, and
+ * The greeting on a first visit. It explains what Raft is for and what to watch, asks the user to crash the leader, and
  * describes the outcome.
  */
 export function NewcomerGreeting() {

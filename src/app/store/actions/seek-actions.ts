@@ -24,7 +24,7 @@ export function createSeekActions(controller: PlayheadController) {
       controller.moveTo(advancePlayheadTo(playhead, until, moments, startTimeSlice()));
     },
 
-    /** Seeks to a simulated time in ms, and shows the first-visit introduction. */
+    /** Seeks to a simulated time in ms, and shows the greeting. */
     showGreetingAt(time: number): void {
       this.seekBy(time - controller.playhead.time);
       set({ showsGreeting: true });

@@ -38,7 +38,7 @@ import type { HighlightTarget } from '../../../teaching/scenarios/highlight-targ
 import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
-import { canSteppingStopAt, isQuietEndOfRound } from './step-events.js';
+import { canSteppingStopAt, isRoutineLastArrival } from './step-events.js';
 import { senderOfLeftoverEntries } from './drop-offer.js';
 
 /** How long playback pauses, in real ms, to let the user drop the entries that are still in flight after a crash or a snapshot. */
@@ -229,7 +229,9 @@ export class HighlightFinder {
     }
     // A step that comes to rest explains the state of the cluster, and no earlier message.
     const isResting =
-      isKnownMove && last?.after.events === world.events && isQuietEndOfRound(last.before, moment);
+      isKnownMove &&
+      last?.after.events === world.events &&
+      isRoutineLastArrival(last.before, moment);
     return isResting ? [] : findRecentSpan(recent, world, time);
   }
 

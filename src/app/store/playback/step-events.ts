@@ -80,7 +80,7 @@ export const isProductiveEvent: EventTest = (before, moment) =>
 export const isSignificantEvent: EventTest = (before, moment) =>
   moment.world.event.facts.some(isDecision) || isProductiveEvent(before, moment);
 
-export const isHeartbeatRound = ({ event }: World): boolean =>
+export const sendsHeartbeats = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');
 
 /** True if the last message in flight has arrived in an event. */
@@ -98,12 +98,12 @@ const sentExchangeIds = (before: World, after: World): readonly number[] =>
  * depend on later events.
  */
 export const canSteppingStopAt: EventTest = (before, moment) =>
-  isHeartbeatRound(moment.world) ||
+  sendsHeartbeats(moment.world) ||
   sentExchangeIds(before, moment.world).length > 0 ||
   isSignificantEvent(before, moment);
 
 /** True if stepping can rest at this event only because it leaves nothing in flight. The event itself is no news. */
-export const isQuietEndOfRound: EventTest = (before, moment) =>
+export const isRoutineLastArrival: EventTest = (before, moment) =>
   emptiesNetwork(before, moment.world) && !isSignificantEvent(before, moment);
 
 /** True if an event passes a test, or sends a message whose arrival or reply does. */

@@ -3,7 +3,8 @@
  *
  * 1. A significant event, which makes a decision or changes a variable. Holding back is a decision too.
  * 2. An event that sends a message which leads to a significant event.
- * 3. The end of a round of heartbeats, if no news is coming. If the rounds overlap, their beginnings are steps instead.
+ * 3. The last reply to a leader's heartbeats, if no news is coming. If the next heartbeats leave before that reply
+ *    arrives, their sending is the step instead.
  * 4. A scenario's stop.
  * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
  *
@@ -26,7 +27,7 @@ import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
 import type { Fold } from './folds.js';
 import {
   emptiesNetwork,
-  isHeartbeatRound,
+  sendsHeartbeats,
   isOrCauses,
   isProductiveEvent,
   isSignificantEvent,
@@ -55,11 +56,11 @@ const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops
   !stops.some(({ at }) => moment.world.time <= at && at <= lookaheadEndOf(moment.world)) &&
   playWhileQuiet(moment, peek) !== null;
 
-/** True if all messages arrive before the next round of heartbeats, so that stepping can rest without any in flight. */
-function endsBeforeNextRound(round: Moment, { peek }: BranchHistory): boolean {
-  for (let moment = round; peek(moment) !== moment; moment = peek(moment)) {
+/** True if all messages arrive before the next heartbeats leave, so that stepping can rest without any in flight. */
+function endsBeforeNextHeartbeats(sent: Moment, { peek }: BranchHistory): boolean {
+  for (let moment = sent; peek(moment) !== moment; moment = peek(moment)) {
     const { world } = peek(moment);
-    if (isHeartbeatRound(world)) return false;
+    if (sendsHeartbeats(world)) return false;
     if (emptiesNetwork(moment.world, world)) return true;
   }
   return false;
@@ -67,7 +68,7 @@ function endsBeforeNextRound(round: Moment, { peek }: BranchHistory): boolean {
 
 const isRestingPlace = (before: World, moment: Moment, branch: BranchHistory): boolean =>
   emptiesNetwork(before, moment.world) ||
-  (isHeartbeatRound(moment.world) && !endsBeforeNextRound(moment, branch));
+  (sendsHeartbeats(moment.world) && !endsBeforeNextHeartbeats(moment, branch));
 
 const isWorthShowing = (
   before: World,

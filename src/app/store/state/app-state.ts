@@ -435,7 +435,7 @@ export interface AppState extends RunState {
   /** The description of a run whose logs and strip did not fit in Replication. This too is only known after rendering. */
   readonly tooLargeForReplication: RunDescription | null;
   readonly playing: boolean;
-  /** True while the first-visit introduction is shown. The visitor's first action ends it. */
+  /** True while the greeting is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;
   /** True if the visit began on the home page, which offers the introductory lesson. */
   readonly offersFirstLesson: boolean;

@@ -19,6 +19,6 @@ export function currentEpisode(state: AppState): EpisodeReport {
   return report;
 }
 
-/** Returns the current step of the first-visit introduction, or null if it is not shown. */
+/** Returns the current step of the greeting, or null if it is not shown. */
 export const currentGreetingStep = (state: AppState): GreetingStep | null =>
   state.showsGreeting ? greetingStepOf(currentEpisode(state).episode, state.moment.world) : null;

@@ -20,7 +20,7 @@ export interface Preferences {
   /** True if Inspect shows full details: a message's JSON, and all of a server's state. */
   readonly inspectDetails: boolean;
   /**
-   * True if the page opens with the first-visit introduction, which offers a lesson. Accepting that offer sets it to
+   * True if the page opens with the greeting, which offers a lesson. Accepting that offer sets it to
    * false.
    */
   readonly newcomer: boolean;

@@ -5,7 +5,7 @@ import { followersOf } from '../quorum.js';
 import { FIGURE_2_RULES } from '../rules.js';
 import type { StepContext } from '../step-context.js';
 
-/** Reports a round of heartbeats, unless the leader has no followers. */
+/** Reports the sending of heartbeats, unless the leader has no followers. */
 export function reportHeartbeat(ctx: StepContext): void {
   const { id, currentTerm } = ctx.node;
   if (followersOf(ctx.node).length > 0)

@@ -35,7 +35,7 @@ import type { SentRequestInterceptor } from './sent-requests.js';
 type ReplyTo<Request> = Request extends VoteExchange ? RequestVoteReply : AppendReply;
 
 /** The number of round trips with a follower after which a leader has had every chance to act. */
-const ROUNDS = 20;
+const ROUND_TRIPS = 20;
 
 /** The node under test, with the steps that cases have in common. Times are in ms. */
 export class TestedNode {
@@ -360,11 +360,11 @@ export class TestedNode {
     const replies = () =>
       this.sent.appends(term).filter(({ to, reply }) => to === follower && reply !== null).length;
     const until = this.now + 3 * this.longestTimeout;
-    for (let round = 0; round < ROUNDS || this.now < until; round++) {
+    for (let trip = 0; trip < ROUND_TRIPS || this.now < until; trip++) {
       const before = replies();
       if (!(await this.waitFor(() => isReached() || replies() > before)))
         throw new UnexpectedStepDownError();
-      // Wait briefly, so that a burst of requests counts as one round.
+      // Wait briefly, so that a burst of requests counts as one round trip.
       if (await this.waitFor(isReached, this.shortestTimeout / 8)) return true;
     }
     return false;

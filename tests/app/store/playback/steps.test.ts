@@ -117,7 +117,7 @@ it('Single messages never skip a change to a variable', { tags: 'slow' }, () => 
   fc.assert(property, { numRuns: sampleSize(10, 40) });
 });
 
-it('In an idle cluster, each step goes to the end of the next round of heartbeats', () => {
+it('In an idle cluster, each step goes to the last reply to the next heartbeats', () => {
   const page = createRaftarium({ seed: 1, settings: { latency: [10, 10] } }, preferences);
   page.seekBy(1000);
   const times = stepForward(page).map(({ time }) => time);

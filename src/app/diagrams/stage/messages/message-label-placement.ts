@@ -50,7 +50,7 @@ const OVERLAP_FADE_EM = [0.03, 0.15] as const;
 /** A label fades out while it gets this much nearer to a server's label than to its message. */
 const TEXT_LEAD_FADE_EM = [0.01, 0.2] as const;
 
-const ROUNDS = 4;
+const PASSES = 4;
 /**
  * The fractions of a flight at which a label's side is evaluated. The start counts twice, because playback often pauses
  * there.
@@ -134,7 +134,7 @@ export function placeLabel(
   pushApart(box, own, gap, 1, side);
   const moveClearOf = (others: readonly MovableBox[]) => {
     const { x, y } = box;
-    for (let round = 0; round < ROUNDS; round++) {
+    for (let pass = 0; pass < PASSES; pass++) {
       for (const other of others) pushApart(box, other, gap, 1, side);
       pushOffObstacles(box, obstacles, outerRadius + gap, () => side);
     }

@@ -3,7 +3,7 @@
  *
  * Each message starts on its lane, at the point that its flight has reached. Each iteration then pushes overlapping
  * messages apart, pushes them off servers and texts, and pulls back any that strayed too far from their link. This
- * repeats until nothing moves, or `MAX_ROUNDS` is reached. When the user steps to an event that a message caused, the
+ * repeats until nothing moves, or `MAX_PASSES` is reached. When the user steps to an event that a message caused, the
  * messages sent by that event take the nearest free positions instead.
  */
 import { sum } from 'd3';
@@ -51,8 +51,8 @@ const CUT_CLEARANCE_EM = 1.5;
  * The maximum number of iterations that push messages apart. If they still overlap after that, there is too little
  * room.
  */
-const MAX_ROUNDS = 24;
-/** A smaller overlap than this, in px, needs no further round. */
+const MAX_PASSES = 24;
+/** A smaller overlap than this, in px, needs no further pass. */
 const TOLERANCE_PX = 0.05;
 /**
  * How far a message may be pushed from its link, in em. Beyond that it would seem to be on another link, so it overlaps
@@ -168,11 +168,11 @@ function separate(bodies: readonly MessageBody[], obstacles: StageObstacles): vo
   const { em, disc } = obstacles.geometry;
   const gap = SEPARATION_EM * em;
   let isCrowded = true;
-  for (let round = 0; isCrowded && round < MAX_ROUNDS; round++) {
+  for (let pass = 0; isCrowded && pass < MAX_PASSES; pass++) {
     isCrowded = false;
     // Even out the weights in later iterations, or an easily pushed message could stay stuck between a heavier message
     // and a server's disc.
-    const extra = (round / MAX_ROUNDS) ** 3;
+    const extra = (pass / MAX_PASSES) ** 3;
     for (let i = 0; i < bodies.length; i++) {
       for (let j = 0; j < i; j++) {
         const a = bodies[i] as MessageBody;

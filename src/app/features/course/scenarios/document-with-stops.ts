@@ -18,7 +18,7 @@ import { pictureToSave } from '../../../store/modes/authored-picture.js';
 
 /**
  * Returns the page's current branch as a scenario with exactly these stops, which must be in time order. It starts at
- * the first of them and ends at the last. The text of a start replaces the scenario's introduction.
+ * the first of them and ends at the last. The text of a start replaces the scenario's opening text.
  */
 export function documentWithStops(
   page: Raftarium,
@@ -34,7 +34,7 @@ export function documentWithStops(
   // A script needs no recorded future, which Space-time would give away.
   const isScripted = actions.length === 0 && (run.origin.agenda ?? []).length > 0;
   const events = Math.max(eventsAt(isScripted ? start : last), (actions.at(-1)?.after ?? -1) + 1);
-  const intro = { ...introductionOf(state.runDescription), ...(first.place === 'start' && first) };
+  const intro = { ...openingTextOf(state.runDescription), ...(first.place === 'start' && first) };
   const between = stops.slice(0, -1).filter(({ place }) => place !== 'start');
   return {
     run: {
@@ -72,7 +72,7 @@ export function momentAtPoint(run: Run, id: number, point: RunPoint): Moment {
 }
 
 /** Returns the text at a run's start. It has no `title` if the run's own title is shown there. */
-export function introductionOf(description: RunDescription | null): StopText {
+export function openingTextOf(description: RunDescription | null): StopText {
   const { name = null, title = null, watch = null, headline } = description ?? {};
   if (name === null || isBuiltInChallenge(name))
     return {

@@ -25,12 +25,12 @@ export function shownHeadlineOf(state: AppState, words: Words): HeadlineContent 
       tool?.headlineAt?.(state) ?? { title: titleOfRunDescription(runDescription, words.language) }
     );
   if (kind === 'stop' || kind === 'description')
-    return stopHeadlineOf(state, words) ?? introductionOf(runDescription, words.language);
+    return stopHeadlineOf(state, words) ?? openingTextOf(runDescription, words.language);
   return (kind !== 'broken' && stopHeadlineOf(state, words)) || currentHeadline(state, words);
 }
 
 /** Introduces a scenario, a challenge or a recording until it is played or stepped. */
-function introductionOf(description: RunDescription | null, language: Language): Headline {
+function openingTextOf(description: RunDescription | null, language: Language): Headline {
   const { descriptions, challengeDescriptions, recorded } = scenarioWords[language];
   const { name = null, title = null, recording, headline, challenge, watch } = description ?? {};
   if (recording !== undefined) return { title: recorded.descriptions[recording].about };

@@ -76,7 +76,7 @@ function TraceReport({ run }: RunProps) {
   const isUnjudged = verdict.comparedSteps === 0;
   return (
     <section className="trace-report">
-      <Introduction />
+      <RecordingDescription />
       <ClusterPicker run={run} />
       <NoDiskSwitch run={run} />
       {worstFinding !== null && <FirstFinding run={run} finding={worstFinding} />}
@@ -113,7 +113,7 @@ function TraceReport({ run }: RunProps) {
 }
 
 /** The description of a recording that comes with the page. */
-function Introduction() {
+function RecordingDescription() {
   const { watch, ownEntries, verdict } = useLocalizedCatalog(traceReportWords);
   const name = useAppState(({ runDescription }) => runDescription?.recording);
   if (name === undefined) return null;

@@ -157,11 +157,11 @@ export async function openOffscreenPage(
 }
 
 /** The most waits for a picture's layout. It only guards against a page that never stops changing. */
-const MAX_LAYOUT_ROUNDS = 5;
+const MAX_LAYOUT_PASSES = 5;
 
 /** Waits until the page stops changing. A part that measures itself can resize the next one, which takes another frame. */
 async function waitUntilSettled(body: HTMLElement): Promise<void> {
-  for (let round = 0; round < MAX_LAYOUT_ROUNDS; round++) {
+  for (let pass = 0; pass < MAX_LAYOUT_PASSES; pass++) {
     const before = body.innerHTML;
     await waitUntilDrawn();
     if (body.innerHTML === before) return;

@@ -11,7 +11,7 @@ import { textDraftKey } from '../../../store/state/drafts.js';
 import type { Raftarium } from '../../../store/store.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { LOGS_HASH_PREFIX } from '../../../urls/page-urls.js';
-import { introductionOf } from '../../course/scenarios/document-with-stops.js';
+import { openingTextOf } from '../../course/scenarios/document-with-stops.js';
 import { createId, withItem, withoutItem } from '../../presenting/my-classes/stored-class.js';
 import { chosenPictureOf } from '../../sharing/export/scratch-page.js';
 import type { ClassEditor, ClassEntry, EditorNotice } from './class-editor.js';
@@ -163,7 +163,7 @@ export async function putRunBack(editor: ClassEditor, { id, item }: ClassEntry):
     chosenPictureOf(editor.page.store.getState()),
   );
   const change = lastSharedPoint(before.branch().actions, after.branch().actions);
-  const intro = introductionOf(before.store.getState().runDescription);
+  const intro = openingTextOf(before.store.getState().runDescription);
   const edited = stopsOf(before).map((stop) =>
     stop.place === 'start' ? { ...stop, ...intro } : stop,
   );

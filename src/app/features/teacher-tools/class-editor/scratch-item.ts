@@ -16,7 +16,7 @@ import type { AppState, SenderNote } from '../../../store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
 import {
   documentWithStops,
-  introductionOf,
+  openingTextOf,
   momentAtPoint,
 } from '../../course/scenarios/document-with-stops.js';
 import { openClassItem } from '../../presenting/class/open-class-item.js';
@@ -104,7 +104,7 @@ export function turnNoteIntoStop(
   const stop =
     stops.find((one) => momentAtPoint(run, id, one).world.events === events) ??
     newStopAt(scratch, { at: run.at(id, events).world.time, events });
-  const written = stop.place === 'start' ? introductionOf(runDescription).why : stop.why;
+  const written = stop.place === 'start' ? openingTextOf(runDescription).why : stop.why;
   const why = `${text}\n${localizeText(written ?? '', preferences.language)}`
     .trim()
     .slice(0, STOP_TEXT_LIMITS.why);

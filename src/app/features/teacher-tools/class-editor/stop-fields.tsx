@@ -9,7 +9,7 @@ import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { CopyPictureButton } from '../../sharing/hand-out/copy-picture-button.js';
-import { introductionOf } from '../../course/scenarios/document-with-stops.js';
+import { openingTextOf } from '../../course/scenarios/document-with-stops.js';
 import { useLocalizedText, useRunTitle } from '../../course/scenarios/words.js';
 import type { ClassEditor } from './class-editor.js';
 import { renameItem } from './item-actions.js';
@@ -41,7 +41,7 @@ function useStartText(): {
   readonly isRunTitle: boolean;
 } {
   const description = useAppState((state) => state.runDescription);
-  const { title = null, why = null } = introductionOf(description);
+  const { title = null, why = null } = openingTextOf(description);
   const runTitle = useRunTitle(description);
   return {
     title: useLocalizedText(title) ?? runTitle,

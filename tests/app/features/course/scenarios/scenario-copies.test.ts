@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { introductionOf } from '../../../../../src/app/features/course/scenarios/document-with-stops.js';
+import { openingTextOf } from '../../../../../src/app/features/course/scenarios/document-with-stops.js';
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
 import { shownHeadlineOf } from '../../../../../src/app/features/course/scenarios/shown-headline.js';
 import { itemOfCurrentRun } from '../../../../../src/app/features/teacher-tools/class-editor/current-run-item.js';
@@ -49,6 +49,6 @@ it('A copy of a scenario is introduced by its own texts', async () => {
   page.showDescription();
   const state = page.store.getState();
   const texts = { title: 'Mine', why: 'Look.' };
-  expect(introductionOf(state.runDescription)).toEqual(texts);
+  expect(openingTextOf(state.runDescription)).toEqual(texts);
   expect(shownHeadlineOf(state, en)).toMatchObject(texts);
 });
