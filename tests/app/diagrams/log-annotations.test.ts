@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { layOutPanelColumns } from '../../../src/app/diagrams/log/panel-columns.js';
-import { placeHighlight } from '../../../src/app/diagrams/log/annotation-geometry.js';
+import {
+  badgesUnderRow,
+  placeHighlight,
+} from '../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
+import { sideOfNextIndexName } from '../../../src/app/diagrams/log/row-markers.js';
 import { layOutVerdicts } from '../../../src/app/diagrams/log/verdict-layout.js';
 import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
@@ -54,6 +58,29 @@ it.each([
   const counting: Highlight = { ...highlight!, latest, events: [latest] };
   const badges = placeHighlight(counting, geometry).events.flatMap((event) => event.badges);
   expect(badges.map((badge) => badge.sign)).toEqual([sign, sign]);
+});
+
+it('finds a tick in the gap above its own row, and in no other gap', () => {
+  const count: QuorumCountAnnotation = {
+    kind: 'count',
+    node: 'S1',
+    column: 1,
+    counted: ['S1', 'S3'],
+    isEnough: true,
+  };
+  const latest = { ...highlight!.latest, annotations: [count] };
+  const placed = placeHighlight({ ...highlight!, latest, events: [latest] }, geometry);
+  const counts = servers.map((_, row) => badgesUnderRow(placed, row, geometry)?.length ?? 0);
+  expect(counts).toEqual([0, 1, 0, 0, 0]);
+});
+
+it.each([
+  ['after its triangle', 100, [], 'after'],
+  ['before a triangle at the end of the row', 380, [], 'before'],
+  ['on the side that has no cross', 100, [{ left: 120, width: 10 }], 'before'],
+  ['nowhere if a cross would cover it', 380, [{ left: 350, width: 10 }], null],
+])('puts the name of nextIndex %s', (_, x, badges, side) => {
+  expect(sideOfNextIndexName(x, 80, 400, badges)).toBe(side);
 });
 
 function nextHighlight(kind: string, before: Moment): Highlight {

@@ -259,3 +259,17 @@ export function widestFreePart(whole: ColumnSpan, taken: readonly ColumnSpan[]):
   });
   return greatest(parts, ({ width }) => width) ?? whole;
 }
+
+/** Returns the badges of the next row that rise into the gap under a row, in px from its first cell. */
+export function badgesUnderRow(
+  highlight: PlacedHighlight | null,
+  row: number,
+  { rows, spans }: LogGeometry,
+): readonly ColumnSpan[] | undefined {
+  const halfGap = (rows.row - rows.cell) / 2;
+  const badges = (highlight?.events ?? [])
+    .flatMap((event) => event.badges)
+    .filter(({ y }) => Math.abs(y - (row + 1) * rows.row) <= halfGap)
+    .map(({ x, radius }) => ({ left: x - radius - spans.cells.left, width: 2 * radius }));
+  return badges.length === 0 ? undefined : badges;
+}

@@ -38,6 +38,8 @@ interface Props extends LogRowProps, LessonAids {
   readonly behind?: number;
   /** The empty slots that annotations outline in this row, in px from its first cell. */
   readonly emptySlots?: readonly ColumnSpan[] | undefined;
+  /** The next row's ticks and crosses that rise into the gap under this row. */
+  readonly badgesBelow?: readonly ColumnSpan[] | undefined;
   /** A text for screen readers at the end of the row. */
   readonly note?: string | undefined;
   readonly isCutOff?: boolean;
@@ -130,6 +132,7 @@ export const LogRow = memo(function LogRow(props: Props) {
           <MatchAndNextIndexMarkers
             {...{ marks, namesMarks, columns, length }}
             follower={id}
+            badges={props.badgesBelow}
             slidesFrom={annotations.find((annotation) => annotation.kind === 'next-index')?.before}
           />
         )}

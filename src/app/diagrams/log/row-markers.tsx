@@ -55,6 +55,21 @@ interface MatchAndNextProps extends FollowerProps {
   readonly length: number;
   /** The previous nextIndex. It is set while the triangle is animated from there to the new nextIndex. */
   readonly slidesFrom?: number | undefined;
+  /** The ticks and crosses in the same gap, which the name of nextIndex must avoid. */
+  readonly badges?: readonly ColumnSpan[] | undefined;
+}
+
+/** Returns the side of the nextIndex triangle at `x` that has room for its name, if any. Lengths are in px. */
+export function sideOfNextIndexName(
+  x: number,
+  nameWidth: number,
+  rowWidth: number,
+  badges: readonly ColumnSpan[] = [],
+): 'after' | 'before' | null {
+  const isFree = (from: number, to: number): boolean =>
+    badges.every(({ left, width }) => to <= left || left + width <= from);
+  if (x + nameWidth <= rowWidth && isFree(x, x + nameWidth)) return 'after';
+  return isFree(x - nameWidth, x) ? 'before' : null;
 }
 
 /**
@@ -62,7 +77,7 @@ interface MatchAndNextProps extends FollowerProps {
  * Their labels name the follower, because the gap also borders the next row.
  */
 export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
-  const { marks, namesMarks, follower, columns, length, slidesFrom } = props;
+  const { marks, namesMarks, follower, columns, length, slidesFrom, badges } = props;
   const { leader, match, next } = marks;
   const words = useWords().log;
   const em = useLogEm();
@@ -75,7 +90,10 @@ export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
       : (columns.x(index - 1) + columns.x(index)) / 2;
   const nextName = words.markOf(words.next, follower);
   const nameWidth = (NAME_OFFSET_EM + textWidth(nextName, SMALL_TEXT_EM, 'bold')) * em;
-  const sideAt = (x: number) => (x + nameWidth > columns.x(Infinity) ? 'before' : 'after');
+  const side =
+    namesMarks && next !== undefined
+      ? sideOfNextIndexName(xOf(next), nameWidth, columns.x(Infinity), badges)
+      : null;
   return (
     <>
       {match !== undefined && (
@@ -94,7 +112,7 @@ export function MatchAndNextIndexMarkers(props: MatchAndNextProps) {
           title={`nextIndex ${next}`}
         >
           <NextTriangle />
-          {namesMarks && <b className={sideAt(xOf(next))}>{nextName}</b>}
+          {side !== null && <b className={side}>{nextName}</b>}
         </span>
       )}
     </>
