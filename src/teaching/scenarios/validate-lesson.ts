@@ -105,7 +105,7 @@ export function validateLessonStep(
     ['one-answer', answers?.length === 1],
     ['not-one-right', answers !== undefined && answers.filter(({ right }) => right).length !== 1],
     ['only-says', !hasQuestion && action === undefined && step.bet !== true],
-    ['not-in-all-languages', new Set(textsOf(step).map(languagesOf)).size > 1],
+    ['not-in-all-languages', new Set(textsOf(step).flatMap(languagesOf)).size > 1],
   ];
   return problems.filter(([, applies]) => applies).map(([fault]) => fault);
 }
@@ -125,5 +125,6 @@ function textsOf({
   return all.filter((one) => one !== undefined && one !== '') as LocalizedText[];
 }
 
-const languagesOf = (text: LocalizedText) =>
-  typeof text === 'string' ? '' : Object.keys(text).toSorted().join(' ');
+/** Lists a text's languages as one string. A plain string serves every language, so it lacks none. */
+const languagesOf = (text: LocalizedText): readonly string[] =>
+  typeof text === 'string' ? [] : [Object.keys(text).toSorted().join(' ')];

@@ -56,6 +56,14 @@ const example = JSON.parse(/```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '') as {
 };
 
 describe('The course', () => {
+  it('has no untranslated text in any step', () => {
+    const untranslated = /"(say|ask|do|seen|reply|chapter|nextLabel)":"[^"]+"/g;
+    const steps = LESSON_NAMES.flatMap((name) =>
+      lessonIn(fileOf(name)).parts.flatMap((part) => part.steps),
+    );
+    expect(JSON.stringify(steps).match(untranslated)).toBeNull();
+  });
+
   it('lists every lesson file', () => {
     expect(LESSON_NAMES.map((name) => `${name}.json`).toSorted()).toEqual(
       readdirSync(FOLDER).toSorted(),
@@ -263,5 +271,11 @@ describe('A lesson', () => {
     const changed = { ...example, ...(agenda && { agenda }), steps: [{ ...step, ...changes }] };
     const { parts } = lessonIn(JSON.parse(JSON.stringify(changed)));
     expect(problemsIn(parts[0]!)[0]).toContain(fault);
+  });
+
+  it('may have a plain string among its translated texts, as the editor adds one', () => {
+    const answers = [wrong, right, { say: 'They restart it' }];
+    const { parts } = lessonIn({ ...example, steps: [{ ...step, answers }] });
+    expect(problemsIn(parts[0]!)).toEqual([[]]);
   });
 });
