@@ -2,7 +2,7 @@
  * The fixed places of each server's caption and ballots. They depend on the stage alone, never on the state of the run,
  * and all servers get the same sizes.
  */
-import { cross, least } from 'd3';
+import { least } from 'd3';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { CAPTION_SIZES_EM, firstLinesOf } from '../caption-layout.js';
 import {
@@ -29,6 +29,8 @@ const GAP_EM = { others: 0.25, own: 0.12 } as const;
 const BLANK_PITCH_EM = { large: 1.35, small: 1 } as const;
 /** A row up to this width still belongs to its server at a glance if it does not touch the caption. */
 const SHORT_ROW_EM = 5.5;
+/** The cost of each server that has no place for a label. A caption counts double, because it is shown more often. */
+const MISSING_COST = { caption: 2, ballots: 1 } as const;
 
 const placesByGeometry = new WeakMap<StageGeometry, Map<boolean, ServerLabelPlaces>>();
 
@@ -50,8 +52,9 @@ function findLargestPlaces(geometry: StageGeometry, hasNotes: boolean): ServerLa
     [role],
     [tiny],
   ];
-  const countMissing = ({ captions, ballots }: ServerLabelPlaces): number =>
-    cross(spots, [captions, captions, ballots]).filter(([{ id }, boxes]) => !boxes[id]).length;
+  const countMissing = (boxes: LabelBoxes): number => spots.filter(({ id }) => !boxes[id]).length;
+  const costOf = ({ captions, ballots }: ServerLabelPlaces): number =>
+    MISSING_COST.caption * countMissing(captions) + MISSING_COST.ballots * countMissing(ballots);
   const tried: ServerLabelPlaces[] = [];
   for (const sizes of captionSizes) {
     const captions = placeCaptions(sizes, geometry);
@@ -62,12 +65,12 @@ function findLargestPlaces(geometry: StageGeometry, hasNotes: boolean): ServerLa
         ballotShape,
         ballots: placeBallots(ballotShape, captions, geometry),
       };
-      if (countMissing(places) === 0) return places;
+      if (costOf(places) === 0) return places;
       smallest = places;
     }
     tried.push(smallest!);
   }
-  const best = least(tried, countMissing)!;
+  const best = least(tried, costOf)!;
   // A candidate without room for both shows its ballots in the place of its caption.
   return { ...best, ballots: { ...best.captions, ...best.ballots } };
 }
