@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { placeCauseLabel } from '../../../src/app/diagrams/space-time/cause-label-placement.js';
-import { CollisionMap } from '../../../src/app/diagrams/space-time/collision-map.js';
+import {
+  CollisionMap,
+  lineIntersectsBox,
+} from '../../../src/app/diagrams/space-time/collision-map.js';
 import {
   NO_STEP,
   placeSpaceTimeElements,
@@ -41,20 +44,22 @@ function sideOf(label: Box | null): string {
   return `${row} ${x > 300 ? 'right' : x + width < 300 ? 'left' : 'centre'}`;
 }
 
-describe('An event’s label', () => {
-  const markerAt = (x: number, kind: 'election' | 'leader' = 'election') => ({
-    event: { at: 0, event: 0, node: 'S2', kind, term: 1 } satisfies SpaceTimeNodeEvent,
-    point: { x, y: 200 },
-    box: { x: x - 7, y: 193, width: 14, height: 14 },
-  });
-  const sideAmong = (markers = [markerAt(300)], collisions = collisionsWith(), edge = 600) =>
-    sideOf(placeEventLabel(markers, 0, 'times out', layout, collisions, edge));
-  function crossedAbove(): CollisionMap {
-    const collisions = collisionsWith();
-    collisions.addLine({ from: { x: 0, y: 185 }, to: { x: 600, y: 185 } });
-    return collisions;
-  }
+const markerAt = (x: number, kind: 'election' | 'leader' = 'election') => ({
+  event: { at: 0, event: 0, node: 'S2', kind, term: 1 } satisfies SpaceTimeNodeEvent,
+  point: { x, y: 200 },
+  box: { x: x - 7, y: 193, width: 14, height: 14 },
+});
 
+function crossedAbove(): CollisionMap {
+  const collisions = collisionsWith();
+  collisions.addLine({ from: { x: 0, y: 185 }, to: { x: 600, y: 185 } });
+  return collisions;
+}
+
+const sideAmong = (markers = [markerAt(300)], collisions = collisionsWith(), edge = 600) =>
+  sideOf(placeEventLabel(markers, 0, 'times out', layout, collisions, edge));
+
+describe('An event’s label', () => {
   it('precedes a marker that ends something, and follows one that begins a leader’s period', () => {
     expect(sideAmong()).toBe('above left');
     expect(sideAmong([markerAt(300, 'leader')])).toBe('above right');
@@ -121,26 +126,35 @@ describe('The label of the message that caused a step', () => {
   });
 });
 
-describe('In Space-time’s picture of an election', () => {
-  function draw(step: StepMessageHighlights = NO_STEP) {
-    const run = new Run({
-      seed: 1,
-      settings: { latency: [10, 10] },
-      agenda: [{ at: 10, command: { do: 'time-out', node: 'S1' } }],
-    });
-    for (let moment = run.at(0, 0); moment.world.time < 50;) moment = run.next(0, moment);
-    const traffic = collectSpaceTimeData(run, run.branch(0), 0, 60);
-    const words = { ...en, spaceTime: enSpaceTime };
-    return placeSpaceTimeElements(traffic, layout, (at) => 8 * at, words, 0, 600, step);
-  }
+function draw(step: StepMessageHighlights = NO_STEP, pxPerMs = 8, lanes = layout) {
+  const run = new Run({
+    seed: 1,
+    settings: { latency: [10, 10] },
+    agenda: [{ at: 10, command: { do: 'time-out', node: 'S1' } }],
+  });
+  for (let moment = run.at(0, 0); moment.world.time < 50;) moment = run.next(0, moment);
+  const traffic = collectSpaceTimeData(run, run.branch(0), 0, 60);
+  const words = { ...en, spaceTime: enSpaceTime };
+  return placeSpaceTimeElements(traffic, lanes, (at) => pxPerMs * at, words, 0, 600, step);
+}
 
-  it('no label overlaps another label or a lane', () => {
-    const { flights, events, timers } = draw();
+describe('In Space-time’s picture of an election', () => {
+  it.each([400, 90])('no label overlaps another or a lane, at a height of %i px', (height) => {
+    const lanes = layOutSpaceTime(layout.ids, { width: 700, height }, 10);
+    const { flights, events, timers } = draw(NO_STEP, 8, lanes);
     const labels = [...[...flights, ...events].flatMap(({ label }) => label ?? []), ...timers];
-    const boxes = [...labels, ...layout.middles.map((y) => rowAt(y - 1, 2))];
-    expect(labels.length).toBeGreaterThan(4);
+    const boxes = [...labels, ...lanes.middles.map((y) => rowAt(y - 1, 2))];
+    expect(labels.length).toBeGreaterThan(1);
     for (const label of labels)
       expect(boxes.filter((box) => boxesCollide(box, label))).toEqual([label]);
+  });
+
+  it('no message crosses a label', () => {
+    const { flights, events } = draw(NO_STEP, 4);
+    const labels = [...flights, ...events].flatMap(({ label }) => label ?? []);
+    expect(labels).not.toEqual([]);
+    for (const { line } of flights)
+      expect(labels.filter((label) => lineIntersectsBox(line, label))).toEqual([]);
   });
 
   it('a message’s label keeps away from the glyphs of other messages', () => {

@@ -115,9 +115,10 @@ describe('A label', () => {
   });
 });
 
+const besideBoth = (x: number) => [BOTTOM, TOP].map((box) => fixed('caption', { ...box, x }));
+
 describe('A label with several forms', () => {
   const forms = [{ width: 8, height: 1 }, { width: 3, height: 1 }, SMALL];
-  const besideBoth = (x: number) => [BOTTOM, TOP].map((box) => fixed('caption', { ...box, x }));
 
   it('takes the longest if there is room', () => {
     expect(placed(movable('group', { forms }))?.formIndex).toBe(0);

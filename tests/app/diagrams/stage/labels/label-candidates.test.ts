@@ -107,10 +107,10 @@ describe('The best place for a server’s label', () => {
   });
 });
 
-describe('A label on a server’s ring', () => {
-  const heightsOn = (stage: StageGeometry) =>
-    placesOf('ring', 'S1', stage).map((box) => boxCenterOf(box).y);
+const heightsOn = (stage: StageGeometry) =>
+  placesOf('ring', 'S1', stage).map((box) => boxCenterOf(box).y);
 
+describe('A label on a server’s ring', () => {
   it('is at the bottom, or else at the top', () => {
     expect(heightsOn(stageWith([300, 200]))).toEqual([225, 175]);
   });
@@ -124,8 +124,15 @@ describe('A label on a server’s ring', () => {
   });
 });
 
+const isOnLink = (stage: StageGeometry) =>
+  placesOf('link', 'S1 S2', stage).some((box) => boxCenterOf(box).y === 200);
+
+const pair = stageWith([100, 200], [500, 200]);
+
+const gapToMiddle = (at: LabelAnchor['at']) =>
+  min(placesOf(at, 'S1 S2', pair), (box) => distanceToBox(box, { x: 300, y: 200 }));
+
 describe('A link’s label', () => {
-  const pair = stageWith([100, 200], [500, 200]);
   const triangle = stageWith([100, 300], [500, 300], [300, 50]);
 
   it('is near the middle of its link, and outside the ring where it leaves room for messages', () => {
@@ -139,14 +146,10 @@ describe('A link’s label', () => {
   });
 
   it('may cover its link only if messages have room to pass', () => {
-    const isOnLink = (stage: StageGeometry) =>
-      placesOf('link', 'S1 S2', stage).some((box) => boxCenterOf(box).y === 200);
     expect([isOnLink(pair), isOnLink(stageWith([100, 200], [230, 200]))]).toEqual([true, false]);
   });
 
   it('never covers the slashes of a cut', () => {
-    const gapToMiddle = (at: LabelAnchor['at']) =>
-      min(placesOf(at, 'S1 S2', pair), (box) => distanceToBox(box, { x: 300, y: 200 }));
     expect(gapToMiddle('link')).toBe(0);
     expect(gapToMiddle('cut-link')).toBeGreaterThan(9);
   });

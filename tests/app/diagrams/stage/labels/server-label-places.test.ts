@@ -1,10 +1,15 @@
 import { cross, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { CAPTION_SIZES_EM } from '../../../../../src/app/diagrams/stage/caption-layout.js';
 import {
+  CAPTION_SIZES_EM,
+  firstLinesOf,
+} from '../../../../../src/app/diagrams/stage/caption-layout.js';
+import {
+  boxCenterOf,
   boxesCollide,
   type StageGeometry,
 } from '../../../../../src/app/diagrams/stage/geometry.js';
+import { createIsBesideServer } from '../../../../../src/app/diagrams/stage/labels/label-candidates.js';
 import { serverLabelPlacesOf } from '../../../../../src/app/diagrams/stage/labels/server-label-places.js';
 import { layOutStage } from '../../../../../src/app/diagrams/stage/stage-layout.js';
 import { stageWith } from '../../../../support/plain-stage.js';
@@ -62,6 +67,15 @@ describe('A caption', () => {
     expect(captionSizesOn(stage)).toEqual(['narrow', 'narrow']);
   });
 
+  it('still belongs to its server if it is cut down to its role', () => {
+    const stage = clusterOn(3, 390, 200);
+    const { captions } = serverLabelPlacesOf(stage, false);
+    const isBeside = stage.spots.map((spot) =>
+      createIsBesideServer(spot, stage)(firstLinesOf(captions[spot.id]!, 1, stage.em)),
+    );
+    expect(isBeside).toEqual([true, true, true]);
+  });
+
   it('shrinks to make room for the ballots', () => {
     const stage = { ...stageWith([35, 18]), height: 36 };
     expect(captionSizesOn(stage)).toEqual(['role']);
@@ -78,6 +92,7 @@ describe('A row of ballots', () => {
   it('is on the other side of the server if there is no room below', () => {
     const { caption, row } = placesOfS1(aloneOn(300, 40));
     expect(150 - (row.x + row.width)).toBeCloseTo(caption.x - 150);
+    expect(boxCenterOf(row).y).toBeCloseTo(boxCenterOf(caption).y);
     expect(row.anchor).toBe('end');
   });
 
@@ -95,6 +110,10 @@ describe('A row of ballots', () => {
   it('takes any free place beside its server if it is short', () => {
     const { caption, row } = placesOfS1(aloneOn(100, 20));
     expect([caption, row.x]).toEqual([undefined, 83.5]);
+  });
+
+  it('becomes shorter rather than leave its usual places', () => {
+    expect(serverLabelPlacesOf(clusterOn(5, 700, 400), false).ballotShape.isNamed).toBe(false);
   });
 
   it('takes the place of the caption if there is room for only one of them', () => {
@@ -123,10 +142,19 @@ describe('A row of ballots', () => {
   });
 });
 
-it('The captions and ballots of neighbouring servers keep a gap', () => {
-  const stage = stageWith([60, 40], [60, 62], [60, 84]);
-  const { captions, ballots } = serverLabelPlacesOf({ ...stage, outerRadius: 8 }, false);
-  const boxesOf = (id: string) => [captions[id]!, ballots[id]!];
-  const neighbours = cross(boxesOf('S2'), ['S1', 'S3'].flatMap(boxesOf));
-  expect(neighbours.filter(([a, b]) => boxesCollide(a, b, 2.5))).toEqual([]);
+describe.each([
+  [9, 390, 150],
+  [7, 300, 200],
+  [5, 300, 110],
+])('Among %i servers on %i by %i px', (servers, width, height) => {
+  it('the captions and ballots of different servers keep a gap', () => {
+    const stage = clusterOn(servers, width, height);
+    const { captions, ballots } = serverLabelPlacesOf(stage, false);
+    const labels = [captions, ballots].flatMap((boxes) => Object.entries(boxes));
+    const touching = cross(labels, labels).filter(
+      ([[a, boxA], [b, boxB]]) => a < b && boxesCollide(boxA!, boxB!, 0.24 * stage.em),
+    );
+    expect(labels.length).toBeGreaterThan(servers);
+    expect(touching).toEqual([]);
+  });
 });

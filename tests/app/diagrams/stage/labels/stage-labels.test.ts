@@ -64,12 +64,12 @@ it('A client’s label is small on a crowded stage, and large for a long command
   expect(findLabel('client', [], long, crowded)?.forms).toBe(LONG_CLIENT_SIZES_EM);
 });
 
-describe('A group’s note', () => {
-  const notesOf = (...groups: string[][]) =>
-    labelsAfter([], { groups: groups.map((ids) => namedServerGroup('A', ids, 'cool')) }).filter(
-      ({ kind }) => kind === 'group',
-    );
+const notesOf = (...groups: string[][]) =>
+  labelsAfter([], { groups: groups.map((ids) => namedServerGroup('A', ids, 'cool')) }).filter(
+    ({ kind }) => kind === 'group',
+  );
 
+describe('A group’s note', () => {
   it('is beside a server that is in no other group, if it has one', () => {
     const notes = notesOf(['S1', 'S2'], ['S2', 'S3'], ['S2']);
     expect(notes.map(({ owner }) => owner.ids)).toEqual([['S1'], ['S3'], ['S2']]);
@@ -102,18 +102,20 @@ it('A note keeps its size when its count or its text changes', () => {
   expect(measureNoteLayout([short], [long]).width).toBe(measureNoteLayout([long]).width);
 });
 
-describe('The label of a fault', () => {
-  const slow = (from: string, to: string): Move => ({
-    do: 'link',
-    from,
-    to,
-    latency: [100, 100],
-    loss: 0.3,
-  });
-  const labelAfter = (...moves: Move[]) => faultLabels(playMoves(moves).world, en)[0]!;
-  const formsAfter = (...moves: Move[]) =>
-    labelAfter(...moves).forms.map(({ lines }) => lines.map((line) => 'text' in line && line.text));
+const slow = (from: string, to: string): Move => ({
+  do: 'link',
+  from,
+  to,
+  latency: [100, 100],
+  loss: 0.3,
+});
 
+const labelAfter = (...moves: Move[]) => faultLabels(playMoves(moves).world, en)[0]!;
+
+const formsAfter = (...moves: Move[]) =>
+  labelAfter(...moves).forms.map(({ lines }) => lines.map((line) => 'text' in line && line.text));
+
+describe('The label of a fault', () => {
   it('is on the ring for a clock, and no higher than its text', () => {
     expect(labelAfter({ do: 'clock', node: 'S2', rate: 2 })).toMatchObject({
       owner: { at: 'ring', ids: ['S2'] },

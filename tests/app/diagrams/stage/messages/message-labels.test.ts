@@ -49,10 +49,24 @@ function blocker(x: number, y: number, halfWidth: number, halfHeight: number): P
   return { ...messageAt(x, y, 'unrelated'), along: 0, box: { x, y, halfWidth, halfHeight } };
 }
 
-describe('In a stopped picture, a message’s label', () => {
-  const labelOf = (placed: PlacedStageMessage[], texts: Box[] = [], text = 'yes') =>
-    placeStillLabels([[{ message: placed[0]!.message, text }]], placed, { geometry, texts })[0];
+const labelOf = (placed: PlacedStageMessage[], texts: Box[] = [], text = 'yes') =>
+  placeStillLabels([[{ message: placed[0]!.message, text }]], placed, { geometry, texts })[0];
 
+const sideWithTextAt = (y: number) =>
+  Math.sign(
+    labelOf(
+      [messageAt(300, 200), blocker(325, 200, 10, 2)],
+      [{ x: 250, y, width: 100, height: 10 }],
+    )!.box.y - 200,
+  );
+
+const sideWithTrailAt = (y: number) =>
+  Math.sign(labelOf([messageAt(300, 200), messageAt(370, y)])!.box.y - 200);
+
+const labelInCrowd = (size: number) =>
+  labelOf([messageAt(300, 200), blocker(300, 200, size, size)]);
+
+describe('In a stopped picture, a message’s label', () => {
   it('is next to its message and off its trail, on one line and without a connector', () => {
     const own = messageAt(300, 200);
     const { box, lines, connector } = labelOf([own])!;
@@ -80,19 +94,10 @@ describe('In a stopped picture, a message’s label', () => {
   });
 
   it('keeps away from a server’s label', () => {
-    const sideWithTextAt = (y: number) =>
-      Math.sign(
-        labelOf(
-          [messageAt(300, 200), blocker(325, 200, 10, 2)],
-          [{ x: 250, y, width: 100, height: 10 }],
-        )!.box.y - 200,
-      );
     expect([sideWithTextAt(167), sideWithTextAt(223)]).toEqual([1, -1]);
   });
 
   it('is not across the trail of another message', () => {
-    const sideWithTrailAt = (y: number) =>
-      Math.sign(labelOf([messageAt(300, 200), messageAt(370, y)])!.box.y - 200);
     expect([sideWithTrailAt(182), sideWithTrailAt(218)]).toEqual([1, -1]);
   });
 
@@ -103,10 +108,20 @@ describe('In a stopped picture, a message’s label', () => {
   });
 
   it('has a connector if it is further away, and is left out if it would be too far', () => {
-    const labelInCrowd = (size: number) =>
-      labelOf([messageAt(300, 200), blocker(300, 200, size, size)]);
     expect(labelInCrowd(25)?.connector?.[1]).toEqual({ x: 300, y: 200 });
     expect(labelInCrowd(65)).toBeUndefined();
+  });
+
+  it('is left out if its connector would cross another message', () => {
+    const rival = { ...blocker(300, 200, 25, 25), message: messageAt(0, 0, 'answer').message };
+    expect(labelOf([messageAt(300, 200, 'cause'), rival])).toBeUndefined();
+  });
+
+  it('moves off its own trail if there is room elsewhere', () => {
+    const walls = [-1, 1].map((side) => blocker(300, 200 + side * 30, 15, 20));
+    expect(
+      labelOf([messageAt(300, 200), ...walls, blocker(311, 200, 3, 3)])?.box.x,
+    ).toBeGreaterThan(300);
   });
 
   it('is left out if it would be nearer to a server’s label', () => {
@@ -144,6 +159,11 @@ describe('In a stopped picture, a message’s label', () => {
   });
 });
 
+function chosenAmong(...texts: Box[]) {
+  const message = request();
+  return chooseLabel([{ message, text: 'yes' }], [message], { geometry, texts });
+}
+
 describe('The label of a moving message', () => {
   const BELOW = { x: 0, y: 1 };
   function labelAmong(others: PlacedStageMessage[], texts: Box[] = [], y = 200) {
@@ -169,14 +189,17 @@ describe('The label of a moving message', () => {
     expect(labelAmong([], [text]).opacity).toBe(0);
   });
 
+  it('fades out if it ends up far from its message', () => {
+    const own = messageAt(50, 220);
+    const label = { message: own.message, text: 'yes', side: BELOW };
+    const opacityWith = (outerRadius: number) =>
+      placeLabel(label, [own], { geometry: { ...geometry, outerRadius }, texts: [] }).opacity;
+    expect([opacityWith(39), opacityWith(45)]).toEqual([1, 0]);
+  });
+
   it('fades out if the edge of the stage pushes it onto its message', () => {
     expect(labelAmong([], [], 385).opacity).toBe(0);
   });
-
-  function chosenAmong(...texts: Box[]) {
-    const message = request();
-    return chooseLabel([{ message, text: 'yes' }], [message], { geometry, texts });
-  }
 
   it('is on the right of its course, unless the left has more room during the flight', () => {
     expect(chosenAmong()?.side.y).toBe(1);
@@ -189,17 +212,17 @@ describe('The label of a moving message', () => {
   });
 });
 
-describe('The message that gets a label', () => {
-  function rankAfter(moves: Move[], ofSubject: (to: string) => boolean = () => false, nodes = 3) {
-    const { world } = playWithLeader(moves, { nodes });
-    const ids = world.servers.map(({ id }) => id);
-    const stage = layOutStage(ids, { width: 700, height: 400 }, 14);
-    const subject = world.exchanges.filter(({ to }) => ofSubject(to));
-    return rankMessagesToLabel(stageMessagesOf(stage, world.exchanges), world, subject).map(
-      ({ from, to }) => `${from.id} → ${to.id}`,
-    );
-  }
+function rankAfter(moves: Move[], ofSubject: (to: string) => boolean = () => false, nodes = 3) {
+  const { world } = playWithLeader(moves, { nodes });
+  const ids = world.servers.map(({ id }) => id);
+  const stage = layOutStage(ids, { width: 700, height: 400 }, 14);
+  const subject = world.exchanges.filter(({ to }) => ofSubject(to));
+  return rankMessagesToLabel(stageMessagesOf(stage, world.exchanges), world, subject).map(
+    ({ from, to }) => `${from.id} → ${to.id}`,
+  );
+}
 
+describe('The message that gets a label', () => {
   it('is not a heartbeat, unless that is the subject', () => {
     expect(rankAfter([72])).toEqual([]);
     expect(rankAfter([72], (to) => to === 'S3')).toEqual(['S1 → S3']);
