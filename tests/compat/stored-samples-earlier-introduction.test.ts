@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createElement } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { openLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
 import { findEarlierIntroduction } from '../../src/app/features/course/progress/earlier-introduction.js';
@@ -10,7 +11,7 @@ import {
   saveLessonAnswer,
 } from '../../src/app/features/course/progress/progress-storage.js';
 import { loadLessonFile } from '../../src/app/features/course/progress/syllabus.js';
-import { createRaftarium } from '../../src/app/store/store.js';
+import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderInPage } from '../support/render-in-page.js';
@@ -108,9 +109,13 @@ describe.each(Object.entries(PROGRESS_BY_SAMPLE))('the student in %s', (sample, 
   });
 });
 
-async function firstScreenText(): Promise<string> {
+const goToStep = (page: Raftarium, step: number): void =>
+  openLessonStep(page, page.store.getState().runDescription!, step);
+
+async function firstScreenText(act?: (page: Raftarium) => unknown): Promise<string> {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   await openLessonByName(page, '30-minutes');
+  await act?.(page);
   const props = { headline: null, children: null };
   const html = renderInPage(page, createElement(LessonCard, props));
   return html.replaceAll(/<[^>]*>/g, '');
@@ -141,6 +146,27 @@ describe('The new introduction', () => {
     const localStorage = { 'raftarium.lessons': JSON.stringify({ write }) };
     stubBrowserStorage(JSON.stringify({ localStorage }));
     expect(findEarlierIntroduction()?.answered).toEqual(answered);
+  });
+
+  it.each([
+    [{ step: 5 }, 'write'],
+    [{ step: 6 }, 'majority'],
+    [{ step: 0, reached: 6 }, 'majority'],
+    [{ step: 0, done: true }, 'majority'],
+  ])('continues in a begun lesson only until its excerpt is over: %j', (fields, next) => {
+    const write = { began: 1, done: false, answers: { 0: 0 }, ...fields };
+    const localStorage = { 'raftarium.lessons': JSON.stringify({ write }) };
+    stubBrowserStorage(JSON.stringify({ localStorage }));
+    expect(findEarlierIntroduction()?.next).toBe(next);
+  });
+
+  it.each<[string, (page: Raftarium) => unknown]>([
+    ['after its first step', (page) => goToStep(page, 1)],
+    ['in front of an audience', (page) => page.setPresenting(true)],
+    ['in another lesson', (page) => openLessonByName(page, 'one-two')],
+  ])('does not mention earlier answers %s', async (_, act) => {
+    stubBrowserStorage(readSample('path-middle.json'));
+    expect(await firstScreenText(act)).not.toContain('This introduction is new');
   });
 
   it('mentions no earlier introduction to a student who takes the same lessons today', async () => {

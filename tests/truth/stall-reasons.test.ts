@@ -112,6 +112,12 @@ describe('The reason for a stall', () => {
       { kind: 'no-winner', keepsTerm: false, isTimeoutTooShort: true },
     ],
     [
+      'timers are slower than the fastest replies',
+      { 'count-vote': 'false' },
+      { settings: { electionTimeout: [100, 120], latency: [10, 60] } },
+      { kind: 'no-winner', isTimeoutTooShort: false },
+    ],
+    [
       'followers depose every leader',
       { 'append-resets-timer': 'false' },
       {},
@@ -129,6 +135,12 @@ describe('The reason for a stall', () => {
       { commit: 'false' },
       writing(),
       { kind: 'uncommitted-entry', index: 2, entryTerm: 2, copies: 2, obstacles: [] },
+    ],
+    [
+      'the leader has only an entry from an older term',
+      {},
+      { ...writing(), agenda: [] },
+      { kind: 'uncommitted-entry', index: 1, entryTerm: 1, copies: 3, obstacles: [] },
     ],
     ['a copy is not recorded', { 'match-index': '0' }, writing(), copying('not-recorded')],
     [

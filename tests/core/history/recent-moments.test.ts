@@ -31,3 +31,15 @@ it('A moment has a different successor on a branch that acts there', () => {
   expect(run.peek(id, fork).world.event.kind).toBe('command');
   expect(run.peek(0, fork).world).toEqual(moments[11]!.world);
 });
+
+it('Two branches keep their own moments after the fork, although their numbers are the same', () => {
+  const { run, moments } = play(20);
+  const fork = moments[10]!;
+  const { id } = run.addAction(0, fork, {
+    at: fork.world.time,
+    command: { do: 'kill', node: 'S1' },
+  });
+  const statusOn = (branch: number) =>
+    run.peek(branch, run.peek(branch, fork)).world.servers[0]?.status;
+  expect([id, 0, id].map(statusOn)).toEqual(['down', 'up', 'down']);
+});

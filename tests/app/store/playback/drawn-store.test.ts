@@ -50,6 +50,29 @@ describe('While a round plays,', () => {
     expect(frames.filter(({ copies, replies }) => replies !== copies - 1)).toEqual([]);
   });
 
+  it('the marks of the earlier step stay until the first server changes', () => {
+    const page = pageInElection();
+    const frames = framesOfStep(page, () => {
+      const state = page.drawnStore.getState();
+      const hasVote = nodesOf(state).filter(({ votedFor }) => votedFor !== null).length > 1;
+      return `${hasVote ? 'a vote' : 'no vote'}, ${state.highlight?.latest.fact.kind ?? 'no marks'}`;
+    });
+    expect([...new Set(frames)]).toEqual([
+      'no vote, election-started',
+      'a vote, no marks',
+      'a vote, vote-granted',
+    ]);
+  });
+
+  it('backwards, the diagrams change only at the end', () => {
+    const page = pageInElection();
+    framesOfStep(page, () => null);
+    page.stepOver(-1);
+    page.advanceStepAnimation(450);
+    expect(page.store.getState().isAnimatingStep).toBe(true);
+    expect(page.drawnStore.getState()).toBe(page.store.getState());
+  });
+
   it('the rest of the page changes only once, after about a second', () => {
     const page = pageInElection();
     const { span } = page.store.getState();

@@ -1,9 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { createElement } from 'react';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { visibleLogCheck } from '../../../../../src/app/diagrams/log/check-question.js';
+import { LogPanel } from '../../../../../src/app/diagrams/log/log-panel.js';
 import {
   clientQueueAt,
   visibleClients,
 } from '../../../../../src/app/diagrams/stage/clients/use-visible-clients.js';
+import { Stage } from '../../../../../src/app/diagrams/stage/stage.js';
 import {
   activeLessonStep,
   answerLessonQuestion,
@@ -14,12 +17,16 @@ import {
 import { partsHiddenByLesson, showsCrown } from '../../../../../src/app/store/modes/lesson-view.js';
 import { visibleHighlight } from '../../../../../src/app/store/playback/visible-highlight.js';
 import { createRaftarium } from '../../../../../src/app/store/store.js';
+import { loadLanguage } from '../../../../../src/i18n/languages.js';
 import { findMajorityOverlap } from '../../../../../src/teaching/annotations/majority-overlap.js';
 import { fileVersionOfDescription } from '../../../../../src/teaching/scenarios/file-versions.js';
 import file from '../../../../../src/teaching/scenarios/lessons/30-minutes.json' with { type: 'json' };
 import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
+import { renderWithRoom } from '../../../../support/render-with-room.js';
+import { textOfClass } from '../../../../support/rendered-replication.js';
 
 const story = documentOf(parseScenario(file)).runDescription!;
 
@@ -45,6 +52,8 @@ function openStep(number: number) {
 const hidesCommit = (step: number) =>
   partsHiddenByLesson(openStep(step).state()).includes('commit');
 
+beforeAll(() => loadLanguage('en'));
+
 it('A step does not highlight the previous step’s last event again', () => {
   const { page, state, answer } = openStep(25);
   const start = state().moment.world.events;
@@ -65,6 +74,14 @@ describe('The repair in the introduction', () => {
     expect(visibleLogCheck(state())).toEqual({ ...question, passes: null });
     answer();
     expect(visibleLogCheck(state())).toEqual({ ...question, passes: false });
+  });
+
+  it('writes the question below the logs, and its result only after the answer', () => {
+    const { page, answer } = openStep(29);
+    const text = () => textOfClass(renderInPage(page, createElement(LogPanel)), 'verdicts-below');
+    expect(text()).toBe('S2 → S3 entry 6, from term 5?');
+    answer();
+    expect(text()).toBe('S2 → S3 entry 6, from term 5? no');
   });
 
   it('steps back to the match, and keeps the mark of the “no”', () => {
@@ -114,6 +131,15 @@ describe('The introduction', () => {
       stored: ['S1', 'S2'],
       voted: ['S2', 'S3'],
     });
+  });
+
+  it('marks the server in both majorities only after the question about it', () => {
+    const { page, answer } = openStep(28);
+    const marked = () =>
+      renderWithRoom(page, createElement(Stage)).match(/(?<=aria-label=")S\d(?=[^"]*in both)/g);
+    expect(marked()).toBeNull();
+    answer();
+    expect(marked()).toEqual(['S2']);
   });
 
   it('shows the crown and the commit column from the steps that explain them', () => {

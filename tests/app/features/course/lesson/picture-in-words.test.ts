@@ -1,5 +1,6 @@
 import { createElement, type ReactElement } from 'react';
 import { describe, expect, it } from 'vitest';
+import { LogPanel } from '../../../../../src/app/diagrams/log/log-panel.js';
 import { describeSelectionChange } from '../../../../../src/app/diagrams/stage/selection-announcement.js';
 import { SelectableNode } from '../../../../../src/app/diagrams/stage/node-disc.js';
 import { StageScreenReaderLists } from '../../../../../src/app/diagrams/stage/screen-reader-lists.js';
@@ -22,6 +23,7 @@ import { loadLanguage } from '../../../../../src/i18n/languages.js';
 import type { LessonName } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';
+import { renderWithRoom } from '../../../../support/render-with-room.js';
 
 async function openLesson(name: LessonName = '30-minutes'): Promise<Raftarium> {
   const page = createRaftarium(DEFAULT_RUN_ORIGIN, returningVisitorPreferences);
@@ -150,6 +152,26 @@ describe('A screen reader in Raft in 30 minutes', () => {
     const timeLeft = (id: string): number =>
       Number(new RegExp(`${id}, Follower, x=3, election in (\\d+) ms`).exec(facts)?.[1]);
     expect(timeLeft('S2')).toBeLessThan(timeLeft('S3'));
+  });
+
+  it('hears that an entry is committed only once the lesson has explained that', async () => {
+    const page = await openLesson();
+    const cellsAt = (step: number) => {
+      openStep(page, step);
+      return renderWithRoom(page, createElement(LogPanel))
+        .match(/index \d+: [^"]*/g)!
+        .join();
+    };
+    expect(cellsAt(19)).not.toContain('committed');
+    expect(cellsAt(21)).toContain('committed');
+  });
+
+  it('hears no logs with a question whose picture is the cluster alone', async () => {
+    const page = await openLesson();
+    openStep(page, 28);
+    const facts = textOf(page, createElement(QuestionFacts));
+    expect(facts).toContain('S2, Leader');
+    expect(facts).not.toContain('entries');
   });
 
   it('hears the logs and the sides with a question, but not which side is a majority', async () => {

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { spanHeadline } from '../../../src/app/diagrams/headline/span-headline.js';
+import type { Origin } from '../../../src/core/simulation/world.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { replaySpan } from '../../../src/teaching/spans/span-events.js';
+import { summarizeSpan } from '../../../src/teaching/spans/summarize-span.js';
+import { heal, isolate, timeOut } from '../../support/short-runs.js';
+import { byHand, originOfLogs, stageRun, type StagedMove } from '../../support/staged-run.js';
+
+/** Plays the moves, and summarizes a span in which these messages are then delivered by hand. */
+function spanOf(moves: StagedMove[], delivered: string[], origin: Partial<Origin> = { nodes: 5 }) {
+  const run = stageRun([...moves, ...delivered.map((ends) => byHand(ends))], origin);
+  const { tip } = run.branch(0);
+  const past = { at: (events: number) => run.at(0, events), peek: run.peek.bind(run, 0) };
+  return summarizeSpan(replaySpan(past, tip.world.events - delivered.length, tip));
+}
+
+const headlineOf = (...span: Parameters<typeof spanOf>) =>
+  spanHeadline(spanOf(...span), en, { showsCommands: true });
+
+const RIVALS = [timeOut('S1'), timeOut('S2')];
+
+describe('Votes for several candidates', () => {
+  it('share the title if they are in one term', () => {
+    expect(headlineOf(RIVALS, ['S1 → S3', 'S2 → S4']).title).toBe(
+      'In term 1, S3 votes for S1, while S4 votes for S2.',
+    );
+  });
+
+  it('do not share it if they are in different terms', () => {
+    const moves = [isolate('S2'), timeOut('S2'), 30, heal, ...RIVALS];
+    const { title, why } = headlineOf(moves, ['S1 → S3', 'S2 → S4']);
+    expect(title).toBe('S4 sees term 2 and votes for S2.');
+    expect(why).toContain('S3 votes for S1 in term 1.');
+  });
+
+  it('move into the text if there are three candidates', () => {
+    const moves = [...RIVALS, timeOut('S3')];
+    const { title, why } = headlineOf(moves, ['S1 → S4', 'S2 → S5', 'S3 → S6'], { nodes: 7 });
+    expect(title).toBe('S4, S5 and S6 vote for different candidates in term 1.');
+    expect(why).toMatch(/^S4 votes for S1.* S5 votes for S2.* S6 votes for S3/);
+  });
+});
+
+describe('A server that refuses a vote', () => {
+  const origin = originOfLogs('1/1,1/1,1/1,1/1,1');
+
+  it('keeps its timer running', () => {
+    expect(headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S5'], origin).why).toContain(
+      'The election timers of S3 and S4 keep running.',
+    );
+  });
+
+  it('does not, if it votes for another candidate in the same span', () => {
+    const { why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S3'], origin);
+    expect(why).toContain('S4’s election timer keeps running.');
+    expect(why).not.toMatch(/S3’s election timer|timers of/);
+  });
+});
+
+const whyOf = (delivered: string[], givesLoneRule: boolean) =>
+  spanHeadline(spanOf(RIVALS, delivered), en, { showsCommands: true, givesLoneRule }).why;
+
+describe('The rule behind a title', () => {
+  it('is left to a caller that explains the title itself', () => {
+    expect(whyOf(['S1 → S3', 'S1 → S4'], true)).toMatch(/^A server votes once/);
+    expect(whyOf(['S1 → S3', 'S1 → S4'], false)).toBe('');
+  });
+
+  it('is always given before other news, which would otherwise seem to be the reason', () => {
+    expect(whyOf(['S1 → S3', 'S1 → S4', 'S2 → S3'], false)).toMatch(
+      /^A server votes once.* S3 refuses to vote for S2/,
+    );
+  });
+});
+
+const subjectOf = (...delivered: string[]) =>
+  spanOf(RIVALS, delivered, originOfLogs('1/1/1,1/1,1/1,1')).subject?.events.map(
+    ({ fact }) => 'node' in fact && fact.node,
+  );
+
+describe('Of two equally important decisions, the subject is', () => {
+  it('the one that more servers make', () => {
+    expect(subjectOf('S1 → S3', 'S1 → S4', 'S2 → S5')).toEqual(['S3', 'S4']);
+  });
+
+  it('otherwise the later one', () => {
+    expect(subjectOf('S1 → S3', 'S2 → S5')).toEqual(['S5']);
+  });
+});

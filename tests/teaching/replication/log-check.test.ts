@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { findLogCheck } from '../../../src/teaching/replication/log-check.js';
+import { crash, playMoves, playWithLeader, timeOut, write } from '../../support/short-runs.js';
+import { originOfLogs } from '../../support/staged-run.js';
+
+describe('The check of a follower’s log', () => {
+  it('is not drawn for the first entry, which follows nothing', () => {
+    expect(findLogCheck(playWithLeader([write(1)]))).toBeNull();
+    expect(findLogCheck(playWithLeader([write(1), 25, write(2)]))).toMatchObject({ index: 1 });
+  });
+
+  it('is about a follower that is running', () => {
+    const moment = playWithLeader([write(1), 25, crash('S3'), write(2)]);
+    expect(findLogCheck(moment)?.follower).toBe('S2');
+  });
+
+  it('has no result before a rejection, and keeps each rejected index while it steps back', () => {
+    const checks = [25, 35, 45, 65].map((ms) =>
+      findLogCheck(playMoves([timeOut('S1'), ms], originOfLogs('1,2,2/1'))),
+    );
+    expect(checks).toMatchObject([
+      { index: 3, term: 2, passes: null, refused: [] },
+      { index: 3, term: 2, passes: false, refused: [] },
+      { index: 2, term: 2, passes: null, refused: [3] },
+      { index: 1, term: 1, passes: true, refused: [3, 2] },
+    ]);
+  });
+});
