@@ -1,5 +1,9 @@
 import { LOG_ANSWER_NAMES, type LogSheet } from '../teaching/log-questions/log-sheet.js';
-import { numbersToCurrentTerms, questionOf } from '../teaching/log-questions/question-of.js';
+import {
+  numbersToCurrentTerms,
+  parseCurrentTerm,
+  questionOf,
+} from '../teaching/log-questions/question-of.js';
 import { tidyCommand } from '../teaching/log-questions/typed-commands.js';
 
 const numbersIn = (text: string | null) =>
@@ -15,7 +19,9 @@ export function parseLogSheetHash(hash: string): LogSheet {
   const [index] = numbersIn(params.get('differ'));
   const question = questionOf({
     logs: (params.get('logs') ?? '').split('/').map(numbersIn),
-    currentTerms: numbersToCurrentTerms(numbersIn(params.get('terms'))),
+    currentTerms: numbersToCurrentTerms(
+      params.get('terms')?.split(',').map(parseCurrentTerm) ?? [],
+    ),
     leader: serversIn('leader')[0],
     crashed: [...new Set(serversIn('crashed'))],
     names: params.get('names')?.split(','),

@@ -32,6 +32,7 @@ it.each([
   ['S1: [a][b] | S2: [a]', 'all were given term 1', '1 1 | 1 | -'],
   ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
   ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
+  ['Node,Log,Wins?\nS1,1 2,yes\nS2,1,no\nS3,1,no', 'left out: Wins?', '1 2 | 1 | 1'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
@@ -56,6 +57,9 @@ it.each([
   ['S1: 3.1 4.1', 'Which number in “3, 1”', '“3, 1”中哪个数字'],
   ['S1: 1(t1) 3(t1)', 'without a gap', '连续递增'],
   ['S1: [a][b] | S2: [a][x]', 'have no terms, and differ', '没有任期'],
+  ['Node Log Term\nS1 1 2 3', 'which numbers in “S1 1 2 3”', '“S1 1 2 3”中哪些数字'],
+  ['S1,"1,2",3', 'a number stands apart from the log', '写在日志之外'],
+  ['Old leader: 1 2\nS2: 1', 'what “Old leader” says', '根据“Old leader”'],
   ['S1: 1 -> 1 -> 2', '“->” was not understood', '无法理解“->”'],
   ['| Server | currentTerm | State |\n| S1 | 4 | 1 1 2 |', 'The columns', '各列'],
 ])('the error for %j names its cause', (text, english, chinese) => {
@@ -74,6 +78,19 @@ it('the reason about commands names the entry whose commands differ', () => {
 });
 
 it.each([
+  [
+    'Node Log Term\nS1 1 2 3\nS2 1',
+    'Put each log in brackets',
+    ['Node Log Term\nS1 [1 2] 3\nS2 [1] -'],
+  ],
+  ['S1: [1,2] 3', 'Say what it is', ['S1 term=3 log=[1,2]', 'S1 任期=3 日志=[1,2]']],
+  [
+    'Old leader: 1 2\nS2: 1',
+    'Change it to “leader”, “follower” or “crashed”',
+    ['leader', 'follower', 'crashed', '领导者', '跟随者', '宕机'].map(
+      (role) => `${role}: 1 2\nS2: 1\nS3: 1`,
+    ),
+  ],
   ['S1: [E1][E2] | S2: [E1]', 'terms are missing', ['S1: 1(E1) 2(E2) | S2: 1(E1)']],
   [
     'S1: 1 2 | S2 (kein Leader): 1 | S3: 1 2',

@@ -248,6 +248,7 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ['a leader that left no entry', { logs: logsOf('112|11|13') }],
   ['an entry that has vanished', { logs: logsOf('1|1|2|44|45|45') }],
   ['terms above all logs', { logs: logsOf('12|12|1'), currentTerms: 5, crashed: [1] }],
+  ['unknown terms', { logs: logsOf('12|12|1'), currentTerms: [null, 3, null], leader: 0 }],
   ['different terms', { logs: logsOf('12|12|1|1|'), currentTerms: [2, 4, 2, 1, 0], leader: 0 }],
 ];
 
@@ -270,7 +271,8 @@ describe('the scenario that shows how given logs can occur', () => {
       const { servers } = last;
       expect(logsIn(last)).toEqual(logs);
       const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
-      expect(terms ?? null).toEqual(terms ? servers.map(({ node }) => node.currentTerm) : null);
+      const reached = servers.map(({ node }, i) => (terms?.[i] === null ? null : node.currentTerm));
+      expect(terms ?? null).toEqual(terms ? reached : null);
       expect(leader === undefined || servers[leader]?.node.leadership !== null).toBe(true);
       expect(serversOf(logs).filter((one) => servers[one]?.status === 'down')).toEqual(crashed);
     },

@@ -12,7 +12,7 @@ const encodeCommand = (command: string): string =>
 export function formatLogSheetHash({ question, hidden }: LogSheet): string {
   const { logs, currentTerms = [], leader, crashed = [], names = [], differentCommands } = question;
   const options = Object.entries({
-    terms: [currentTerms].flat(),
+    terms: [currentTerms].flat().map((term) => term ?? '-'),
     leader: leader === undefined ? [] : [leader + 1],
     crashed: crashed.map((server) => server + 1),
     names: names.map((name) => encodeURIComponent(name)),

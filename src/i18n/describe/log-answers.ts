@@ -15,7 +15,11 @@ import type {
   LeaderRound,
   TermLog,
 } from '../../teaching/log-questions/log-question.js';
-import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
+import {
+  hasUnknownTerm,
+  knownTermsOf,
+  type TermLogs,
+} from '../../teaching/log-questions/term-logs.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 /*
@@ -202,10 +206,12 @@ export function logElectionPhrases(question: LogQuestion, election: LogElection)
 
 /**
  * States which election term the displayed votes assume, because a voter in a later term would reject the candidate.
- * Returns no phrase if all servers have the same term.
+ * Returns no phrase if all servers have the same term, or if a term is unknown.
  */
-export const electionTermPhrases = ({ currentTerms }: LogQuestion, { nextTerm }: PossibleLogs) =>
-  new Set([currentTerms].flat()).size > 1 ? [phrase('votes-in-term', { term: nextTerm })] : [];
+export const electionTermPhrases = (question: LogQuestion, { nextTerm }: PossibleLogs) =>
+  new Set(knownTermsOf(question)).size > 1 && !hasUnknownTerm(question)
+    ? [phrase('votes-in-term', { term: nextTerm })]
+    : [];
 
 /** Answers "Who can be elected?" */
 export function electablePhrases(question: LogQuestion, { elections }: PossibleLogs) {

@@ -116,7 +116,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'unclear-leader':
     'It is unclear whether “{written}” marks the current leader. If it does, write just “leader”. Otherwise, remove it.',
   'not-a-log':
-    '“{written}” was not understood as a log or a setting. Remove it, or write it like the other logs, as in “S1: 1 1 2”.',
+    '“{written}” was not understood as a log or a setting. If it has a server’s log, write it like the others, as in “S1: 1 1 2”. Otherwise, remove it.',
   hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”.',
   pairs:
     '“{written}” seems to have pairs of numbers that cannot be read. Write every entry in the same way, or write only the terms, as in “S1: 1 1 2”.',
@@ -130,8 +130,12 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '“{written}” comes after the entries. Put a role or a current term before the colon, as in “S1 (leader, term 4): 1 1 2”.',
   'other-columns':
     'The columns of “{written}” were not understood. Give each server a row with only its name and terms, as in “S1: 1 1 2”. Add current terms as “currentTerm: 4”.',
-  'left-over':
-    'The cell “{written}” is not a name, an entry, a role or a current term, and it could change the answers. Remove it, or write it as “leader”, “crashed” or a number under Role or Term.',
+  'unclear-entries':
+    'It is unclear which numbers in “{written}” are entries, and which belong to another column. Put each log in brackets, as in “[1 1 2]”, and write - in each empty cell.',
+  'number-beside-list':
+    'In “{written}”, a number stands apart from the log, and may or may not be an entry. Say what it is, as in “S1 term=3 log=[1,1,2]”, or write it with the other entries.',
+  'unclear-label':
+    'It is unclear what “{written}” says about this server now. Change it to “leader”, “follower” or “crashed”, as in “S1 (leader): 1 1 2”.',
   'no-name':
     'It is not clear which server “{written}” belongs to. Start every log with a name and a colon, as in “S1: 1 1 2”.',
   'bad-name':
@@ -160,8 +164,6 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'first-column-as-names': 'The first number of each row was read as the server’s number.',
   'first-column-as-terms':
     'The first number of each row was read as a term. If it belongs to the name, put a colon after it. Give current terms as “currentTerm: 4”.',
-  'number-beside-list':
-    'In “{written}”, the number outside the brackets was read as an entry. If it is a name, put a colon after it. Give current terms as “currentTerm: 4”.',
   'named-by-order': 'S1 was taken to be the first log, S2 the second, and so on.',
   'pairs-as-logs':
     'Each pair of numbers was read as a log with two entries, and not as a last term and index.',

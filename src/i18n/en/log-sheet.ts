@@ -34,7 +34,7 @@ export const enLogSheet = {
   working: 'Working out the answer…',
   options: 'Terms and roles',
   currentTerms: 'currentTerm',
-  currentTermsHint: 'One number for all servers, or one for each.',
+  currentTermsHint: 'One number for all servers, or one for each, with - if it is unknown.',
   any: 'any',
   leader: 'Leader',
   notGiven: 'not given',

@@ -105,7 +105,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'unclear-leader':
     '无法确定“{written}”是否表示当前的领导者。如果是，请只写“领导者”；否则请删除它。',
   'not-a-log':
-    '无法把“{written}”读作日志或设置。请删除它，或照其他日志的写法来写，例如“S1: 1 1 2”。',
+    '无法把“{written}”读作日志或设置。如果其中有服务器的日志，请照其他日志的写法来写，例如“S1: 1 1 2”；否则请删除它。',
   hole: '“{written}”中有空位，所以没有读取。请写出每个条目的任期，直到最后一个，例如“1 1 2”。',
   pairs:
     '“{written}”中似乎有成对的数字，但无法读取。请用同一种写法写所有条目，或只写任期，例如“S1: 1 1 2”。',
@@ -118,8 +118,12 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '“{written}”写在了条目之后。角色和当前任期请写在冒号之前，例如“S1 (领导者, 任期 4): 1 1 2”。',
   'other-columns':
     '无法理解“{written}”的各列。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。当前任期请另写作“currentTerm: 4”。',
-  'left-over':
-    '单元格“{written}”不是名称、条目、角色或当前任期，却可能影响答案。请删去它，或在“角色”“任期”列中写成“领导者”“宕机”或数字。',
+  'unclear-entries':
+    '无法确定“{written}”中哪些数字是条目，哪些属于其他列。请给每份日志加上方括号，例如“[1 1 2]”，并在空单元格中写 -。',
+  'number-beside-list':
+    '“{written}”中有数字写在日志之外，无法确定它是不是条目。请注明它的含义，例如“S1 任期=3 日志=[1,1,2]”，或把它和其他条目写在一起。',
+  'unclear-label':
+    '无法根据“{written}”确定这台服务器现在的状态。请把它改成“领导者”“跟随者”或“宕机”，例如“S1 (领导者): 1 1 2”。',
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',
   'bad-name':
     '请给每台服务器起不同的名称，最多 {maxNameLength} 个字符，例如用“S1”代替“{written}”。',
@@ -145,8 +149,6 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'first-column-as-names': '每行的第一个数字按服务器编号读取。',
   'first-column-as-terms':
     '每行的第一个数字按任期读取。如果它是名称的一部分，请在它后面加上冒号。当前任期请另写作“currentTerm: 4”。',
-  'number-beside-list':
-    '“{written}”中括号外的数字按条目读取。如果它是名称，请在它后面加上冒号。当前任期请另写作“currentTerm: 4”。',
   'named-by-order': '这里把第一份日志当作 S1，第二份当作 S2，依此类推。',
   'pairs-as-logs': '每对数字按一份含两个条目的日志读取，而不是最后的任期和索引。',
   'outer-empty-log': '行首或行尾的分隔符之外按一份空日志读取。',

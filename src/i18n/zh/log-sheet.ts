@@ -33,7 +33,7 @@ export const zhLogSheet: LogSheetWords = {
   working: '正在计算答案…',
   options: '任期与角色',
   currentTerms: 'currentTerm',
-  currentTermsHint: '所有服务器共用一个数，或每台各填一个。',
+  currentTermsHint: '所有服务器共用一个数，或每台各填一个，未知的填 -。',
   any: '不限',
   leader: '领导者',
   notGiven: '不指定',

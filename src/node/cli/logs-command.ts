@@ -73,14 +73,18 @@ export async function runLogsCommand(
 
   const { question, notes } = parsed;
   const assumed = notes.map((note) => say(logParseNotePhrase(note)));
-  for (const sentence of assumed) err(sentence);
+  // A report shows the columns that were left out beside its verdict.
+  const leftOut = args.includes('--json')
+    ? []
+    : assumed.filter((_, i) => notes[i]?.kind === 'columns-skipped');
+  for (const sentence of assumed) if (!leftOut.includes(sentence)) err(sentence);
   const answer = answerLogQuestion(question);
   if (args.includes('--json')) {
     if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
     out(
       JSON.stringify({ ...toJsonReport(question, answer), ...(assumed.length > 0 && { assumed }) }),
     );
-  } else for (const line of formatReport(question, answer)) out(line);
+  } else for (const line of formatReport(question, answer, leftOut)) out(line);
   return EXIT_ANSWERED;
 }
 
@@ -113,11 +117,15 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
   };
 }
 
-function formatReport(question: LogQuestion, answer: LogAnswer): readonly string[] {
+function formatReport(
+  question: LogQuestion,
+  answer: LogAnswer,
+  leftOut: readonly string[],
+): readonly string[] {
   const logs = question.logs.map(
     (log, server) => `${userEnteredServerName(question, server)}: ${log.join(' ') || '-'}`,
   );
-  const possibility = [...logs, '', say(...possibilityPhrases(question, answer))];
+  const possibility = [...logs, '', ...leftOut, say(...possibilityPhrases(question, answer))];
   if (!answer.possible)
     return [
       ...possibility,

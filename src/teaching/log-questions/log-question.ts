@@ -18,10 +18,10 @@ export const LOG_QUESTION_LIMITS = {
 
 export interface LogQuestion {
   readonly logs: readonly TermLog[];
-  /** One currentTerm for all servers, or one for each. Without it, any terms are allowed. */
-  readonly currentTerms?: number | readonly number[];
+  /** One currentTerm for all servers, or one for each. Where it is missing or null, any term is allowed. */
+  readonly currentTerms?: number | readonly (number | null)[];
   /**
-   * The current leader, which won the election for its currentTerm. If `currentTerms` is omitted, the solver uses the
+   * The current leader, which won the election for its currentTerm. If that is not given, the solver uses the
    * lowest possible term.
    */
   readonly leader?: number;
@@ -154,7 +154,7 @@ export interface LogElection {
   readonly wins: boolean;
   /**
    * The lowest term in which the candidate can win, given the voters' current terms. It is null if the candidate's next
-   * term is high enough, or if the candidate cannot win.
+   * term is high enough, if one of those terms is unknown, or if the candidate cannot win.
    */
   readonly termToReach: number | null;
 }
@@ -211,7 +211,9 @@ export interface LogInputProblem {
     | 'several-lists'
     | 'after-terms'
     | 'other-columns'
-    | 'left-over'
+    | 'unclear-entries'
+    | 'number-beside-list'
+    | 'unclear-label'
     | 'no-name'
     | 'bad-name'
     | 'given-twice'
@@ -239,8 +241,6 @@ export type LogParseNote =
   | { readonly kind: 'header-skipped' }
   /** A row 1 2 3 … was read as a log. */
   | { readonly kind: 'header-kept'; readonly text: string }
-  /** In a row such as `3 [1, 2]`, the number outside the brackets was read as an entry. */
-  | { readonly kind: 'number-beside-list'; readonly text: string }
   /** A row such as `crashed: 2 3` was read as a log, although it could list servers. */
   | { readonly kind: 'crashed-as-log'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
@@ -253,7 +253,7 @@ export type LogParseNote =
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
-  /** A table's columns that cannot change an answer. */
+  /** The titles of a table's columns that were not understood. */
   | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }

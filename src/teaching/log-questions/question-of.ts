@@ -38,7 +38,15 @@ export function questionOf({
 
 /**
  * Converts typed numbers to `currentTerms`: a single term for all servers, a term for each server, or undefined if the
- * list is empty.
+ * list has no known term.
  */
-export const numbersToCurrentTerms = (terms: readonly number[]): LogQuestion['currentTerms'] =>
-  terms.length > 1 ? terms : terms[0];
+export function numbersToCurrentTerms(
+  terms: readonly (number | null)[],
+): LogQuestion['currentTerms'] {
+  if (terms.every((term) => term === null)) return undefined;
+  return terms.length > 1 ? terms : terms[0]!;
+}
+
+/** Parses a current term in a link or a field, where a dash stands for an unknown one. */
+export const parseCurrentTerm = (word: string): number | null =>
+  word === '-' ? null : Number(word);

@@ -15,6 +15,12 @@ export const serverName = (server: number): string => `S${server + 1}`;
 export const userEnteredServerName = ({ names }: LogQuestion, server: number): string =>
   names?.[server] ?? serverName(server);
 
+export const knownTermsOf = ({ currentTerms = [] }: LogQuestion): readonly number[] =>
+  [currentTerms].flat().filter((term) => term !== null);
+
+export const hasUnknownTerm = ({ currentTerms }: LogQuestion): boolean =>
+  typeof currentTerms === 'object' && currentTerms.includes(null);
+
 export const serversOf = (logs: TermLogs): number[] => logs.map((_, server) => server);
 
 export const logOf = (logs: TermLogs, server: number): TermLog => logs[server] ?? [];

@@ -26,6 +26,13 @@ describe('raftarium logs', () => {
     expect(out).toContain('Entry 1 from term 1 is safe.');
   });
 
+  it('names the columns that it left out beside the verdict', async () => {
+    const table = 'Server | Log | Status\nS1 | 1 2 | up to date\nS2 | 1 | behind\nS3 | 1 | behind';
+    const note = 'These columns were left out: Status.';
+    expect((await run(table)).out).toContain(`${note}\nThese logs can occur.`);
+    expect(await jsonOf(table)).toMatchObject({ assumed: [note] });
+  });
+
   it('prints a run that leads from empty disks to the logs when given --json', async () => {
     const { run: file, ...answer } = await jsonOf('1 1 2 | 1 1 | 1 3');
     expect(answer).toEqual({

@@ -31,7 +31,14 @@ export function formatLogs({ logs, currentTerms, leader, crashed = [] }: LogQues
   const formatted = logs.map((log) => log.join(' ').replace(/^\d\d$/, '$&,') || '-');
   return [
     ...formatted,
-    ...(currentTerms === undefined ? [] : [`currentTerm: ${[currentTerms].flat().join(' ')}`]),
+    ...(currentTerms === undefined
+      ? []
+      : [
+          `currentTerm: ${[currentTerms]
+            .flat()
+            .map((term) => term ?? '-')
+            .join(' ')}`,
+        ]),
     ...(leader === undefined ? [] : [`leader: ${serverName(leader)}`]),
     ...(crashed.length === 0 ? [] : [`crashed: ${crashed.map(serverName).join(' ')}`]),
   ].join(' | ');

@@ -1,174 +1,135 @@
 /*
- * Reads a table whose heading names its columns, one of which is called Log. Every cell is accounted for: it is a name,
- * an entry, a setting, or a remark that cannot change an answer. A cell that is none of these refuses the table.
+ * Reads the columns of a table, or the keys of `key=value` pairs, and rewrites each row as `S1 (leader, term 3): 1 1 2`.
+ * A column is the log, the name, a role or the current term. Any other column is left out with a note.
  */
 import type { LogParseNote } from '../log-question.js';
 import { isBlank } from './log-entries.js';
 import {
   CRASHED_KEYWORD_PATTERN,
-  containsKeyword,
   FOLLOWER_KEYWORD_PATTERN,
   LEADER_KEYWORD_PATTERN,
-  matchesWholeText,
-  SERVER_KEYWORD_PATTERN,
+  isServerName,
+  splitOffLabel,
 } from './log-labels.js';
-import { linesOf } from './log-lines.js';
-import { FAILURE, mayChangeAnswers } from './log-roles.js';
-import { LogParseError, type Line } from './log-rows.js';
+import { mayChangeAnswers, rolesInCell } from './log-roles.js';
+import { areConsecutiveNumbers, LogParseError, repeatedIn, type Line } from './log-rows.js';
+import { withSharedRowsRepeated } from './log-shared-rows.js';
+import { findColumns, isTitleOf } from './log-titles.js';
 
-type ColumnKind = 'log' | 'name' | 'role' | 'term' | 'remark' | 'unclear';
+export interface TableRow extends Line {
+  readonly cells: readonly string[];
+}
 
-interface Heading extends Line {
-  readonly separator: string;
+export interface ServerTable {
   readonly titles: readonly string[];
+  readonly logColumn: number;
+  readonly rows: readonly TableRow[];
+  /** The lines around the rows, such as titles and settings. */
+  readonly otherLines: readonly Line[];
 }
 
-/** The rows of a table as plain logs with labels, and a note on the columns that were left out. */
-export interface RewrittenTable {
-  readonly lines: readonly Line[];
-  readonly notes: readonly LogParseNote[];
-}
+export const isUnknown = (cell: string): boolean =>
+  isBlank(cell) || /^(?:\?+|\/|n\/?a|unknown|null|<?nil>?|未知|不明|无)$/i.test(cell);
+const TERM_CELL = /^(?:t|term|任期)?[ (]?(\d\d?)(?:[.,]0+)?\)?$/i;
 
-const SEPARATORS = ['|', '\t', ';', ','];
-/** Each separator has a stand-in from the private use area, which hides it while it is inside quotation marks. */
-const STAND_INS = ['\uE000', '\uE001', '\uE002', '\uE003'];
-
-const LOG_TITLE = 'logs?|log (?:terms|entries)|日志';
-/** The titles of a column of names. If a table has several, an earlier pattern wins. */
-const NAME_TITLES = [
-  `${SERVER_KEYWORD_PATTERN}s?(?:[ _]?(?:name|id|名称?))?`,
-  'name|名称|名字',
-  'id|编号',
-  String.raw`#|no\.?|序号`,
+const ROLE = `(?<role>${LEADER_KEYWORD_PATTERN}|${FOLLOWER_KEYWORD_PATTERN}|${CRASHED_KEYWORD_PATTERN})`;
+/** Matches `S1, leader` and `Leader Alice`. */
+const ROLE_BESIDE_NAME = [
+  `^(?<name>.+?) ?[,:] ?${ROLE}$`,
+  String.raw`^${ROLE}:? (?<name>\p{L}{2,})$`,
 ];
-const ROLE_TITLE = 'role|state|status|角色|状态|身份';
-const TERM_TITLE = '(?:current[ _]?)?term|(?:当前)?任期号?';
-/** Titles about a log's end or a server's votes. The answers never use these. */
-const DERIVED_TITLE = /last|commit|applied|vote|next|match|prev|最后|提交|投/i;
-/** Titles whose cells could give a role, a failure or a term in some other way. */
-const STATE_TITLE = `${FAILURE}|${LEADER_KEYWORD_PATTERN}|crash|terms?|epoch|ballot|view|round|alive|up|online|running|active|healthy|reachable|partition|任期|存活|在线|分区`;
 
-const ROLE_BY_WORD: Readonly<Record<string, string>> = {
-  [`${LEADER_KEYWORD_PATTERN}|l`]: 'leader',
-  [CRASHED_KEYWORD_PATTERN]: 'crashed',
-  ['candidate|c|候选[人者]']: 'candidate',
-  [`${FOLLOWER_KEYWORD_PATTERN}|f|up|running|alive|online|ok|正常|运行中?|在线`]: '',
-};
+/** Returns a cell as a label, such as `S1 (leader)`. */
+const labelIn = (cell: string): string =>
+  ROLE_BESIDE_NAME.reduce(
+    (text, form) => text.replace(new RegExp(form, 'iu'), '$<name> ($<role>)'),
+    cell,
+  )
+    .replace(/:(?= |$)/, '')
+    .replace(/^#?(\d+)(?:\.0+)?(?= ?\(|$)/, 'S$1');
 
-const swapAll = (text: string, from: readonly string[], to: readonly string[]): string =>
-  from.reduce((result, one, i) => result.replaceAll(one, to[i] ?? one), text);
+const isLabel = (cell: string): boolean =>
+  splitOffLabel(withSharedRowsRepeated([{ line: 0, text: `${labelIn(cell)}: 1` }])[0]!.text)
+    .body === '1';
 
-/** A bar at either end of a line is a border, unless the line needs the empty cell beyond it to fill the `columns`. */
-function cellsOf(text: string, separator: string, columns = 0): readonly string[] {
-  const hasBorders = separator === '|' && text.split('|').length !== columns;
-  const inner = hasBorders ? text.trim().replaceAll(/^\||\|$/g, '') : text;
-  return inner.split(separator).map((cell) => swapAll(cell, STAND_INS, SEPARATORS).trim());
+/** True if a column can name its rows, although it has no such title. */
+function looksLikeNames(cells: readonly string[], column: number): boolean {
+  const names = cells.map((cell) => splitOffLabel(`${labelIn(cell)}:`).name);
+  const areDistinct = repeatedIn(cells).size === 0;
+  if (cells.some((cell) => /^\d*$/.test(cell))) return column === 0 && areConsecutiveNumbers(cells);
+  if (names.every(isServerName)) return column === 0 || areDistinct;
+  const areWords = cells.some((cell) => !rolesInCell(cell)) && !names.some(mayChangeAnswers);
+  return column === 0 && areDistinct && areWords;
 }
 
-const isLogTitle = (title: string): boolean => matchesWholeText(LOG_TITLE, title);
-
-/** Returns a line as a heading, if it has a column of logs and more than a first column of names beside it. */
-function asHeading(line: Line): Heading | null {
-  const separator = SEPARATORS.find((one) => line.text.includes(one));
-  if (separator === undefined) return null;
-  const titles = cellsOf(line.text, separator);
-  const others = titles.filter((title) => title !== '' && !isLogTitle(title));
-  const isHeading =
-    titles.some(isLogTitle) && others.every((title) => /^[\p{L}#][^:]*$/u.test(title));
-  const isPlain =
-    titles.findIndex(isLogTitle) <= 1 &&
-    others.every((title) => title === titles[0] && kindOfTitle(title) === 'remark');
-  return isHeading && !isPlain ? { ...line, separator, titles } : null;
-}
-
-function kindOfTitle(title: string): ColumnKind {
-  if (isLogTitle(title)) return 'log';
-  if (matchesWholeText(ROLE_TITLE, title)) return 'role';
-  if (matchesWholeText(TERM_TITLE, title)) return 'term';
-  if (DERIVED_TITLE.test(title)) return 'remark';
-  const words = title.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, ' ');
-  return title === '' || containsKeyword(STATE_TITLE, words) ? 'unclear' : 'remark';
-}
-
-/** Returns the kind of each column. Columns without a title continue the log if they follow it. */
-function kindsOf(heading: Heading): readonly ColumnKind[] {
-  const { titles } = heading;
-  const kinds = titles.map(kindOfTitle);
-  const repeated = titles.find(
-    (_, i) => /log|term/.test(kinds[i]!) && kinds.indexOf(kinds[i]!) < i,
+function findNameColumn(titles: readonly string[], columns: readonly string[][]): number {
+  const usable = columns.map(
+    (cells) =>
+      (cells.length === 1 || new Set(cells).size > 1) &&
+      cells.every((cell) => cell === '' || isLabel(cell)),
   );
-  if (repeated !== undefined) throw new LogParseError('given-twice', heading, repeated);
-  const named = NAME_TITLES.map((name) =>
-    titles.findIndex((title) => matchesWholeText(name, title)),
+  const [titled] = findColumns(
+    'name',
+    titles.map((title, i) => (usable[i] ? title : '')),
   );
-  const name =
-    named.find((column) => column >= 0) ?? (kinds[0] === 'remark' || titles[0] === '' ? 0 : -1);
-  if (name >= 0) kinds[name] = 'name';
-  for (const [i, title] of titles.entries())
-    if (title === '' && kinds[i - 1] === 'log') kinds[i] = 'log';
-  return kinds;
+  const mayBeNames = (cells: readonly string[], i: number): boolean =>
+    usable[i]! && !/vote|投/i.test(titles[i] ?? '') && looksLikeNames(cells, i);
+  return titled ?? columns.findIndex(mayBeNames);
 }
 
-/** Returns the words that a cell adds to its row's label, or null if the cell cannot be accounted for. */
-function labelWordsOf(cell: string, kind: ColumnKind): readonly string[] | null {
-  if (isBlank(cell) || kind === 'log' || kind === 'name') return [];
-  if (kind === 'term')
-    return /^t?\d+(?:\.0+)?$/i.test(cell) ? [`term ${/\d+/.exec(cell)![0]}`] : null;
-  if (kind === 'remark') return mayChangeAnswers(cell) ? null : [];
-  if (kind === 'unclear') return null;
-  const roles = (cell.match(/[^\s,/()]+/g) ?? []).map(
-    (word) => Object.entries(ROLE_BY_WORD).find(([words]) => matchesWholeText(words, word))?.[1],
-  );
-  return roles.every((role) => role !== undefined) ? roles.filter((role) => role !== '') : null;
-}
-
-/** Rewrites a row of cells as `S1 (leader, term 3): 1 1 2`. `place` counts the rows from 1. */
-function rewriteRow(
-  row: Line,
-  cells: readonly string[],
-  kinds: readonly ColumnKind[],
-  place: number,
-): Line {
-  const endsWithLog = kinds.at(-1) === 'log';
-  // A short row could have lost any of its cells, unless only the end of its log is missing.
-  if (cells.length < (endsWithLog ? kinds.indexOf('log') : kinds.length))
-    throw new LogParseError('other-columns', row);
-  const kindAt = (column: number): ColumnKind => kinds[column] ?? (endsWithLog ? 'log' : 'unclear');
-  const words = cells.map((cell, column) => labelWordsOf(cell, kindAt(column)));
-  const leftOver = cells.find((_, column) => words[column] === null);
-  if (leftOver !== undefined) throw new LogParseError('left-over', row, leftOver);
-  const name = kinds.includes('name') ? cells[kinds.indexOf('name')] : `${place}`;
-  if (!name) throw new LogParseError('no-name', row);
-  const state = words.flat().join(', ');
-  const entries = cells.filter((_, column) => kindAt(column) === 'log');
-  const log = entries.every(isBlank) ? '-' : entries.join(',');
-  return { ...row, text: `${name.replace(/^\d+$/, 'S$&')}${state && ` (${state})`}: ${log}` };
-}
-
-/** Rewrites a text that has such a table, and returns null for any other text. Throws if a cell is left over. */
-export function rewriteTableWithLogColumn(text: string): RewrittenTable | null {
-  const all = linesOf(
-    text.replaceAll(/"[^"\n]*"/g, (cell) => swapAll(cell, SEPARATORS, STAND_INS)),
-  );
-  const [heading] = all.flatMap((line) => asHeading(line) ?? []);
-  if (heading === undefined) return null;
-  const kinds = kindsOf(heading);
-  let place = 0;
-  const lines = all.flatMap((line): Line | [] => {
-    const cells = cellsOf(
-      line.text,
-      heading.separator,
-      heading.text.trim().startsWith('|') ? 0 : kinds.length,
-    );
-    const filled = cells.filter((cell) => cell !== '');
-    if (line.line === heading.line || filled.length === 0) return [];
-    const isRow = line.line > heading.line && cells.length > 1 && !/^[^\d(]+:/.test(filled[0]!);
-    return isRow
-      ? rewriteRow(line, cells, kinds, ++place)
-      : { ...line, text: filled.join(heading.separator) };
+/** Returns the columns whose cells are all roles, as long as they name only one leader. A title such as Role wins. */
+function findRoleColumns(titles: readonly string[], columns: readonly string[][]): number[] {
+  let leaders: readonly number[] = [];
+  return [...new Set([...findColumns('role', titles), ...columns.keys()])].filter((i) => {
+    const roles = columns[i]!.map((cell) => (isUnknown(cell) ? [] : rolesInCell(cell)));
+    const own = roles.flatMap((words, row) => (words?.includes('leader') ? row : []));
+    if (
+      roles.includes(null) ||
+      (!isTitleOf('role', titles[i] ?? '') && columns[i]!.every(isUnknown)) ||
+      new Set([...leaders, ...own]).size > 1
+    )
+      return false;
+    leaders = [...leaders, ...own];
+    return true;
   });
-  const columns = heading.titles.filter(
-    (title, i) => title !== '' && /remark|unclear/.test(kinds[i]!),
+}
+
+export function rewriteTable({ titles, logColumn, rows, otherLines }: ServerTable): {
+  lines: readonly Line[];
+  notes: readonly LogParseNote[];
+} {
+  const width = Math.max(titles.length, ...rows.map(({ cells }) => cells.length));
+  const columns = Array.from({ length: width }, (_, i) => rows.map(({ cells }) => cells[i] ?? ''));
+  const terms = findColumns('term', titles.with(logColumn, '')).filter(
+    (i, _, all) =>
+      all.length === 1 && columns[i]!.every((cell) => isUnknown(cell) || TERM_CELL.test(cell)),
   );
-  return { lines, notes: columns.length === 0 ? [] : [{ kind: 'columns-skipped', columns }] };
+  const without = (...used: number[]) =>
+    columns.map((cells, i) => (used.includes(i) ? cells.map(() => '') : cells));
+  const name = findNameColumn(titles, without(logColumn, ...terms));
+  const roles = findRoleColumns(titles, without(logColumn, name));
+
+  const logs = rows.map(({ line, text, cells }, place): Line => {
+    const label = name < 0 ? `S${place + 1}` : labelIn(cells[name] ?? '');
+    if (!label) throw new LogParseError('no-name', { line, text });
+    const state = [
+      ...terms.map((i) => `term ${TERM_CELL.exec(cells[i] ?? '')?.[1] ?? 'unknown'}`),
+      ...roles.flatMap((i) => rolesInCell(cells[i] ?? '') ?? []),
+    ].join(', ');
+    const entries = (cells[logColumn] ?? '').replaceAll(/[;|]/g, ',');
+    const log = entries.split('\t').every(isBlank) ? '-' : entries;
+    // Without the word log, `Leader: 2` could name the second server.
+    const word = /^(?:leader|领导[者人]) \d+$/i.test(`${label} ${log.trim()}`) ? ' log' : '';
+    return { line, text: `${label}${state && ` (${state})`}${word}: ${log}` };
+  });
+  const used = new Set([logColumn, name, ...terms, ...roles]);
+  const skipped = columns.flatMap((cells, i) =>
+    used.has(i) || (!titles[i] && cells.every(isBlank))
+      ? []
+      : titles[i] || `#${i + 1} (${cells.find(Boolean)})`,
+  );
+  return {
+    lines: [...logs, ...otherLines].toSorted((a, b) => a.line - b.line),
+    notes: skipped.length === 0 ? [] : [{ kind: 'columns-skipped', columns: skipped }],
+  };
 }

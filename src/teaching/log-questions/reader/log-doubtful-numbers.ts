@@ -1,15 +1,34 @@
 /* Finds numbers that were read as the terms of entries, although the shape of the text suggests another meaning. */
 import type { LogParseNote } from '../log-question.js';
 import type { WrittenLog } from './log-entries.js';
-import { wordsOf } from './log-rows.js';
+import { LogParseError, TERM_SEQUENCE_REGEX, wordsOf, type Row } from './log-rows.js';
 
-const LIST = String.raw`[\p{Ps}<][^\p{Ps}\p{Pe}<>]*[\p{Pe}>]`;
-/** Matches `3 [1, 2]` and `[1, 2] 3`. */
-const NUMBER_BESIDE_LIST = new RegExp(
-  String.raw`^[\s,]*(?:t?\d+[\s,]*${LIST}|${LIST}[\s,]*t?\d+)[\s,]*$`,
-  'iu',
-);
-const ONE_LIST = new RegExp(String.raw`^[\s,]*${LIST}[\s,]*$`, 'u');
+const LIST = /[\p{Ps}<][^\p{Ps}\p{Pe}<>]*[\p{Pe}>]/gu;
+const listsIn = ({ body }: Row): readonly string[] => body.match(LIST) ?? [];
+
+/** True for `3 [1, 2]` and `[] 3`. In `1 1 [2]`, the brackets may mark an entry, unless every log has brackets. */
+function hasNumberBesideList(row: Row, _: number, rows: readonly Row[]): boolean {
+  const [list, second] = listsIn(row);
+  if (list === undefined || second !== undefined || !/\d/.test(row.body.replace(list, '')))
+    return false;
+  return !/^\D*\d+\D*$/.test(list) || rows.every((other) => listsIn(other).length > 0);
+}
+
+/** True if the rows have equally many cells, of which one has the logs, as in `S1,1 1 2,3` and `S1 1,1,2 3`. */
+const haveColumnBesideLogs = (rows: readonly Row[]): boolean =>
+  [/,(?! )/, /(?<!,) +/, / {2,}/].some((separator) => {
+    const table = rows.map(({ body }) =>
+      body
+        .trim()
+        .split(separator)
+        .filter((cell) => /[\d-]/.test(cell)),
+    );
+    const withLogs = table.flatMap((cells) =>
+      cells.flatMap((cell, i) => (TERM_SEQUENCE_REGEX.test(cell) ? i : [])),
+    );
+    const isRegular = table.every(({ length }) => length > 1 && length === table[0]!.length);
+    return isRegular && withLogs.length > 1 && new Set(withLogs).size === 1;
+  });
 
 /** True if the first numbers of unnamed rows count up from `first`. */
 const countsRows = (logs: readonly WrittenLog[], first: number): boolean =>
@@ -29,13 +48,21 @@ const startsWithHighest = (logs: readonly WrittenLog[]): boolean =>
   logs.every(({ terms }) => terms[0] === Math.max(...terms)) &&
   logs.some(({ terms: [first = 0, second = first] }) => first > second);
 
+/** Throws if a number stands apart from a log, because it may or may not be an entry. */
 export function notesForDoubtfulNumbers(logs: readonly WrittenLog[]): readonly LogParseNote[] {
   const plain = logs.filter(({ terms, commands }) => terms.length > 0 && commands.length === 0);
-  const beside = plain.find(({ row }) => NUMBER_BESIDE_LIST.test(row.body));
-  if (beside !== undefined) return [{ kind: 'number-beside-list', text: beside.row.text }];
+  const rows = plain.map(({ row }) => row);
+  const beside =
+    rows.find(hasNumberBesideList) ?? (haveColumnBesideLogs(rows) ? rows[0] : undefined);
+  if (beside) throw new LogParseError('number-beside-list', beside);
   if (
     plain.length > 0 &&
-    plain.every(({ row, terms }) => terms.length === 2 && ONE_LIST.test(row.body))
+    plain.every(
+      ({ row, terms }) =>
+        terms.length === 2 &&
+        listsIn(row).length === 1 &&
+        !/\d/.test(row.body.replaceAll(LIST, '')),
+    )
   )
     return [{ kind: 'pairs-as-logs' }];
   // A first row that counts 1, 2, 3 may have been read as a row of indexes.

@@ -31,7 +31,7 @@ const END_OF_ENTRY = String.raw`(?=${CLOSE}(?![\w=]))(?<![-=]| (?=>)|\p{L}${OPEN
 /** Matches a command after a term, with any brackets: the `add` in `1(add)`, `1:add` and `(1, add)`. */
 const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\d\p{Ps}|${OPEN}\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]|${END_OF_ENTRY}|(?<! ) +t?\d+ ?:|$)`;
 /** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
-export const RAFT_KEYWORD_REGEX = String.raw`\w{0,20}(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机)`;
+export const RAFT_KEYWORD_REGEX = String.raw`\w{0,20}(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机|(?:logs?|日志) ?=)`;
 const COMMAND = new RegExp(
   String.raw`(?=\p{L})(?<!\p{L})(?!${RAFT_KEYWORD_REGEX})(?:${ASSIGNMENT_COMMAND_REGEX}|${WORDS_AFTER_TERM})`,
   'giu',

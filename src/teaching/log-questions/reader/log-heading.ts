@@ -13,12 +13,14 @@ import {
   type Row,
   type RowsWithNotes,
 } from './log-rows.js';
+import { isTitleOf } from './log-titles.js';
 
 type Table = RowsWithNotes & { readonly heading?: Row };
 
 const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
 /** The word in `Entry 1` and `e1` */
-const WORD_BEFORE_INDEX = /\b(?:index|idx|entry|term|log|[eit])[ _]?(?=\d)/gi;
+export const WORD_BEFORE_INDEX =
+  /(?:\b(?:index|idx|entry|term|log|[eit])|索引|条目)[ _[]?(?=\d)|\]$/gi;
 const SECOND_NAME = /^\D*2\W?$|^\W?b\W?$/i;
 const firstColumnCountsUp = (rows: readonly Row[]) =>
   rows.length > 1 && areConsecutiveNumbers(rows.map((row) => wordsOf(row)[0] ?? ''));
@@ -85,7 +87,8 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
     ...heading,
     body: heading.body.replace(/^- /, '').replaceAll(WORD_BEFORE_INDEX, ''),
   });
-  if (LOG_COLUMN.test(columns.join(' ')) && areNamed(rows)) return { rows, notes: [] };
+  const namesLogs = LOG_COLUMN.test(columns.join(' ')) || isTitleOf('log', heading.body.trim());
+  if (namesLogs && areNamed(rows)) return { rows, notes: [] };
   if (!areConsecutiveNumbers(columns)) throw new LogParseError('other-columns', heading);
   const first = Number(columns[0]);
   const note: LogParseNote =

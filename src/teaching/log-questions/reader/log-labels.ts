@@ -14,6 +14,9 @@ export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
 export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
 export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期号?');
 export const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
+/** Matches a word that leaves the role after it true, as in `New leader`. */
+export const BEFORE_LEADER =
+  '(?:the|new(?:ly)?|current|elected|act(?:ive|ing)|[当目]前|[现新]任|新|的)';
 /** Matches what follows a number that ends a name: the colon of `1: 2`, but not that of the entry `1:add`. */
 export const AFTER_NAME = String.raw` *(?:\([^()]*\) *)?(?:=|:(?:t\d|empty|none|空|(?!\p{L}))|log\b|的?日志)`;
 /** Matches the follower role, except in names such as `Follower A` and `Follower 1` at the start of a row. */
@@ -34,7 +37,7 @@ export const COMPARISON = String.raw`[a-z]\d? ?(?:[!=]=|<>|≠|[<>]=?) ?[a-z]\d?
 /** Matches a remark in parentheses, such as `(slow)` or `(candidate, term 3)`. */
 const REMARK = String.raw`\(${COMPARISON}\)|\((?=\p{L}{2}|\p{L}\))(?:[\p{L} ,:=-]|(?<=${TERM_KEYWORD_PATTERN}[ :=]*)\d\d?)+\)`;
 /** Matches the roles after a name, such as ` (leader, term 4)`, ` crashed` or `*`. */
-const ROLES = String.raw`(?: *(?:${REMARK})|[ ,(]*${anyOf(ROLE, OWN_TERM)}\)?|\*){0,4}`;
+const ROLES = String.raw`(?: *(?:${REMARK})|[ ,(/[–—-]*${anyOf(ROLE, OWN_TERM)}[)\]]?|\*){0,4}`;
 /**
  * Matches trailing roles, as in `1 1 2 (leader)`. A role is required, because `(term 4)` alone may describe the last
  * entry.
@@ -50,7 +53,7 @@ const WORDS_AFTER_NAME = String.raw`(?:[ .](?:log|terms?)|[ .]?的?(?:日志|任
 
 const END_OF_NAME = String.raw`(?:(?![\p{L}\d])|(?=的?(?:日志|任期)|候选|${ROLE}))`;
 /** Matches names such as `Server 2` and `Node b`. */
-const WORD_AND_ID = String.raw`${SERVER_KEYWORD_PATTERN} ?(?:#?\d+|[a-z])${END_OF_NAME}`;
+const WORD_AND_ID = String.raw`${SERVER_KEYWORD_PATTERN}(?!s\b) ?(?:#?\d+|[a-z])${END_OF_NAME}`;
 /** Matches names such as `S1` and `log1`, but not the term `t1`. */
 const NUMBERED_WORD = String.raw`(?!t\d)(?:[a-z]+|${FOLLOWER_KEYWORD_PATTERN}|日志)\d+${END_OF_NAME}`;
 /** Matches list letters such as `(a)`, `a)` and `a.`. */
@@ -85,6 +88,12 @@ const LABELS = [
 const STARTS_WITH_COMMAND = /^(?:[xyz]=\w|\w+ *(?:←|<-))/;
 const EMPTY_LOG = /^(?:empty|none|空)[\s,]*$/i;
 const END_OF_LABEL = /^ *(?:[-=]>|→|:=?|=)? *[\t,]?/;
+const WORDS_BEFORE_LEADER = new RegExp(
+  String.raw`^(?:${BEFORE_LEADER} ?)+(?=${LEADER_KEYWORD_PATTERN}(?!s|\P{L}*\p{L}{2}(?<!te|lo|fo|任期|日志|的日)).*[\d[-])`,
+  'iu',
+);
+/** Matches the role in `S1 (L)`. */
+const SHORT_LEADER = /(?<=^(?!t\d)\p{L}+ ?\d ?)\(L\)(?=[\s:,])/u;
 const INDENT = /^[\s,{]*(?=[\p{L}(])/u;
 
 export interface LabelledText {
@@ -97,7 +106,10 @@ export interface LabelledText {
 }
 
 export function splitOffLabel(text: string): LabelledText {
-  const start = text.replace(INDENT, '');
+  const start = text
+    .replace(INDENT, '')
+    .replace(WORDS_BEFORE_LEADER, '')
+    .replace(SHORT_LEADER, '(leader)');
   const match = LABELS.find((form) => form.test(start))?.exec(start);
   if (!match || STARTS_WITH_COMMAND.test(start) || EMPTY_LOG.test(start))
     return { label: '', name: '', body: start };

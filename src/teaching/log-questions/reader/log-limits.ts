@@ -1,5 +1,5 @@
 import { LOG_QUESTION_LIMITS, type LogInputProblem, type LogQuestion } from '../log-question.js';
-import { areSameEntry, serverName, serversOf } from '../term-logs.js';
+import { areSameEntry, hasUnknownTerm, knownTermsOf, serverName, serversOf } from '../term-logs.js';
 
 const { minServers, maxServers, maxEntries, maxTerm, maxNameLength } = LOG_QUESTION_LIMITS;
 
@@ -30,7 +30,7 @@ export function findLogLimitViolation(question: LogQuestion): LogInputProblem | 
     if (term !== undefined) return { kind: 'not-a-term', name, text: `${term}` };
   }
   const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
-  if (terms.length !== logs.length || !terms.every((term) => isInRange(term, 0, maxTerm)))
+  if (terms.length !== logs.length || !terms.every((term) => isInRange(term ?? 0, 0, maxTerm)))
     return { kind: 'bad-current-terms' };
   if (question.differentCommands && !areSameEntry(logs, question.differentCommands))
     return { kind: 'unclear-commands' };
@@ -47,7 +47,10 @@ export function withNewServer(question: LogQuestion): LogQuestion {
     ...question,
     logs: [...logs, []],
     ...(typeof currentTerms === 'object' && {
-      currentTerms: [...currentTerms, Math.max(...currentTerms)],
+      currentTerms: [
+        ...currentTerms,
+        hasUnknownTerm(question) ? null : Math.max(...knownTermsOf(question)),
+      ],
     }),
     ...(names && { names: [...names, serverName(number)] }),
   };

@@ -11,6 +11,9 @@ const LATEX_ARROW = /\\(?:gets|leftarrow)/g;
 const LATEX_ENVIRONMENT = /\\begin\{\w+\*?\}.*?(?:\{.*\}|$)|\\end\{.*?\}/g;
 const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
 const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
+/** Matches a quoted list beside a number. It gets brackets, because quotation marks are removed. */
+const QUOTED_BESIDE_NUMBER =
+  /(?<=\b\d+[\s,"']+)["'“‘`](\d+(?:[ ,]+\d+)+)["'”’`]|["'“‘`](\d+(?:[ ,]+\d+)+)["'”’`](?=[\s,"']+\d)/g;
 const INVISIBLE = /\p{Cf}/gu;
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
 /** Matches a trailing full stop or semicolon, except the cell separator in `S2;`. */
@@ -29,6 +32,7 @@ function withoutMarkup(text: string): string {
     .replaceAll(LATEX_ENVIRONMENT, '')
     .replaceAll(LATEX_LAYOUT, '')
     .replaceAll(/(?:(?<! ) +)?& */g, '\t')
+    .replaceAll(QUOTED_BESIDE_NUMBER, '[$1$2]')
     .replaceAll(MARKDOWN_OR_QUOTE, '')
     .replaceAll(INVISIBLE, '')
     .replaceAll(CONTROL_CHARACTER, '\uFFFD')
@@ -74,3 +78,16 @@ export function linesOf(whole: string): readonly Line[] {
   const emptyLogs = new Set(emptyLogsInTable(lines));
   return lines.filter((line) => !TABLE_RULE.test(line.text) || emptyLogs.has(line));
 }
+
+const groupAround = (inner: string): string =>
+  String.raw`\p{Ps}(?:[^\p{Ps}\p{Pe}]|${inner})*\p{Pe}`;
+/** Matches brackets with their content, which can have two more levels of brackets. */
+export const GROUP = new RegExp(groupAround(groupAround(groupAround('(?!)'))), 'gu');
+
+const shifted = (character: string, distance: number): string =>
+  String.fromCharCode(character.charCodeAt(0) + distance);
+/** Replaces separators with stand-ins from the private use area, so that the text is not split. */
+export const sealed = (text: string): string =>
+  text.replaceAll(/[ \t,;|:=]/g, (one) => shifted(one, 0xe000));
+export const unsealed = (text: string): string =>
+  text.replaceAll(/[\uE020-\uE07F\uE009]/g, (one) => shifted(one, -0xe000)).trim();

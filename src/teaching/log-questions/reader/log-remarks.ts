@@ -64,10 +64,9 @@ export const MARKED_REMARK = new RegExp(
   String.raw`(?:(?<=[^\s,])[\s,]*(?=${SYMBOL}(?:[\s,]*$| *${REMARK_TEXT}))|${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2})))(?<remark>.*)$`,
   'iu',
 );
-const BRACKETED_REMARK = new RegExp(
-  String.raw`${AFTER_ENTRY}[\s,]*\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`,
-  'iu',
-);
+const IN_BRACKETS = String.raw`\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`;
+const SPACED_REMARK = new RegExp(String.raw`${AFTER_ENTRY}[\s,]+${IN_BRACKETS}`, 'iu');
+const BRACKETED_REMARK = new RegExp(String.raw`${AFTER_ENTRY}[\s,]*${IN_BRACKETS}`, 'iu');
 /** Words that may stand for entries: numbers, placeholders and Raft's own kinds of entry. */
 const ENTRY_WORD =
   'one|two|three|four|five|six|seven|eight|nine|ten|twice|times|etc|and|then|or|no-?op|nil|null|none|empty|snap(?:shot)?|config|terms?';
@@ -87,6 +86,7 @@ const INNER_REMARK = new RegExp(
 /** The forms of a remark in a log. Brackets and bare words come last, because they can also be commands. */
 export const REMARK_FORMS: readonly (readonly RegExp[])[] = [
   [MARKED_REMARK],
+  [MARKED_REMARK, SPACED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK],
   [MARKED_REMARK, BRACKETED_REMARK, BARE_REMARK, INNER_REMARK],
@@ -200,7 +200,9 @@ export function splitOffRemarks(logs: readonly Row[], forms: readonly RegExp[]):
     const before = log.body.slice(0, match.index);
     const body = before + log.body.slice(match.index + match[0].length);
     const isLikeEntries =
-      form === BRACKETED_REMARK && /\d/.test(text) && ENTRY_IN_BRACKETS.test(body);
+      [SPACED_REMARK, BRACKETED_REMARK].includes(form) &&
+      /\d/.test(text) &&
+      ENTRY_IN_BRACKETS.test(body);
     const hasEntry = ENTRY_IN_REMARK.test(text) && !/^\s+(?:<-|←|#|\/\/) \d/.test(match[0]);
     if (isLikeEntries || hasEntry || LOG_IN_REMARK.test(text)) return log;
     const roles = `(${text.replace(/^[^\p{L}\d]+/u, '')})`;

@@ -32,7 +32,7 @@ const MENTION = new RegExp(
 );
 /** The words of a label that the answers use. */
 const KEYWORDS = new RegExp(
-  `${ROLE}|${FOLLOWER}|(?:(?:for|of|in) )?${TERM}|log|日志|的|empty|none|空`,
+  `${ROLE}|${FOLLOWER}|(?:(?:for|of|in) )?${TERM}(?: unknown)?|log|日志|的|empty|none|空`,
   'gi',
 );
 /** Words that certainly leave a role true, as in `the new leader` and `down for repairs`. */
@@ -46,6 +46,29 @@ const hasOtherWords = (text: string): boolean => /[\p{L}*]/u.test(text.replaceAl
 
 export const isOnlyRole = (text: string): boolean =>
   containsKeyword(ROLE, text) && !hasOtherWords(text.replaceAll(AFFIRMING, ''));
+
+/** Matches the roles that leave the answers as they are, with their usual abbreviations. */
+const ORDINARY_ROLE = new RegExp(
+  String.raw`${FOLLOWER}|\b(?:(?:pre-?)?candidate|[fc]|up|running|alive|online|ok)\b|候选[人者]|正常|运行中?|在线|存活`,
+  'gi',
+);
+/** Matches what programs print around a role, as in `StateLeader` and `<Role.LEADER: 2>`. */
+const AROUND_CONSTANT = /^<?(?:\w+(?:\.|::))+|^(?:state|role)_?|: \d>$/gi;
+
+/** Returns the words that a table's cell adds to a label, or null if the cell has anything but roles. */
+export function rolesInCell(cell: string): readonly string[] | null {
+  const words = cell
+    .replaceAll(AROUND_CONSTANT, '')
+    .replace(/^l$/i, 'leader')
+    .replace(/\b(?:dead|offline)\b|故障|离线/i, 'crashed')
+    .replaceAll(ORDINARY_ROLE, '');
+  if (/^[\s,/()]*$/.test(words)) return [];
+  if (!isOnlyRole(words) || /[\d?]/.test(words)) return null;
+  return [
+    ...(containsKeyword(LEADER, words) ? ['leader'] : []),
+    ...(containsKeyword(CRASHED, words) ? ['crashed'] : []),
+  ];
+}
 
 /** Matches the subject of a sentence about the labelled server itself. */
 const OWN_SUBJECT = new RegExp(
@@ -82,8 +105,8 @@ export function notesForLabel(log: Row): readonly LogParseNote[] {
         containsKeyword(DOUBT, said) ||
         containsKeyword(FAILURE, others) ||
         NON_LOG_STATE_REGEX.test(others);
-      if (isRoleOver || isUnclear) throw new LogParseError('not-a-log', log);
       const text = remark.trim();
+      if (isRoleOver || isUnclear) throw new LogParseError('unclear-label', log, text);
       if (containsKeyword(LEADER, said)) return { kind: 'read-as-leader', text };
       return containsKeyword(CRASHED, said) ? { kind: 'read-as-crashed', text } : noteSkipped(text);
     });

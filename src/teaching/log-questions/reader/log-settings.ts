@@ -1,5 +1,5 @@
 /* The leader, the crashed servers and the current terms, from rows of their own or from the labels of logs. */
-import { parseTermCell } from './log-entries.js';
+import { isBlank, parseTermCell } from './log-entries.js';
 import {
   CRASHED_KEYWORD_PATTERN,
   containsKeyword,
@@ -14,6 +14,7 @@ import {
   type LogParseNote,
   type LogQuestion,
 } from '../log-question.js';
+import { numbersToCurrentTerms } from '../question-of.js';
 import { declaresRole, notesForLabel, withoutMentions } from './log-roles.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
 
@@ -28,9 +29,9 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
   const lastLeader = [...table.logs, ...table.settings].findLast(namesLeader);
   if (lastLeader && secondLeader !== undefined) throw new LogParseError('two-leaders', lastLeader);
   const crashed = serversWithRole(CRASHED_KEYWORD_PATTERN, table);
-  const terms = currentTermsOf(table, leader);
+  const currentTerms = numbersToCurrentTerms(currentTermsOf(table, leader));
   return {
-    ...(terms[0] !== undefined && { currentTerms: terms.length === 1 ? terms[0] : terms }),
+    ...(currentTerms !== undefined && { currentTerms }),
     ...(leader !== undefined && { leader }),
     ...(crashed.length > 0 && { crashed }),
   };
@@ -59,7 +60,7 @@ const hasInLabel = (word: string, row: Row) => containsKeyword(word, wholeLabelO
 function serversWithRole(role: string, { logs, names, settings }: Table): readonly number[] {
   // Reject a name that contains the role, such as `old leader: 1 2`, because the server may no longer have that role.
   const unclear = logs.find(({ name }) => containsKeyword(role, name));
-  if (unclear) throw new LogParseError('not-a-log', unclear);
+  if (unclear) throw new LogParseError('unclear-label', unclear, unclear.name);
   const listed = settings
     .filter((row) => hasInLabel(role, row))
     .flatMap((row) => namesIn(row, names).map((name) => findServer(name, row, names)));
@@ -115,21 +116,20 @@ export function settingNotes({ logs, settings, names }: Table): readonly LogPars
 
 const TERM_IN_LABEL = new RegExp(String.raw`${TERM_KEYWORD_PATTERN}\D*(\d+)`, 'i');
 
-/**
- * Returns the given current terms: none, one for all servers, or one each. A missing term is NaN and fails validation
- * later.
- */
-function currentTermsOf({ logs, settings }: Table, leader = -1): readonly number[] {
+/** Returns the current terms: none, one for all servers, or one each. An unknown term is null. */
+function currentTermsOf({ logs, settings }: Table, leader = -1): readonly (number | null)[] {
   const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
   const [setting, second] = settings.filter((row) => hasInLabel(TERM_KEYWORD_PATTERN, row));
   if (second) throw new LogParseError('given-twice', second, second.label);
   if (setting) {
-    const terms = wordsOf(setting).map(parseTermCell);
+    const terms = wordsOf(setting).map((word) => (isBlank(word) ? null : parseTermCell(word)));
     const labelsDisagree = byServer.some((term, i) => term >= 0 && term !== (terms[i] ?? terms[0]));
     if (labelsDisagree) throw new LogParseError('given-twice', setting, setting.label);
     return terms;
   }
-  // If only the leader's term is given, it applies to all servers.
-  const followersHaveTerms = byServer.some((term, server) => term >= 0 && server !== leader);
-  return followersHaveTerms ? byServer : byServer.filter((term) => term >= 0);
+  // If only the leader's term is mentioned, it applies to all servers.
+  const hasOwnTerm = (row: Row, server: number): boolean =>
+    server !== leader && (byServer[server]! >= 0 || hasInLabel('term unknown', row));
+  const terms = byServer.map((term) => (term >= 0 ? term : null));
+  return logs.some(hasOwnTerm) ? terms : terms.filter((term) => term !== null);
 }

@@ -3,15 +3,16 @@
  * 1. Choose a format and split the text into rows (log-formats.ts).
  * 2. Classify each row as a log, heading, setting, title or empty row (log-row-kinds.ts).
  * 3. Parse the logs as one table, with their names and settings.
- * Before that, a table with named columns (log-columns.ts) and a row for several servers (log-shared-rows.ts) are
+ * Before that, a table with named columns (log-tables.ts) and a row for several servers (log-shared-rows.ts) are
  * rewritten as one labelled log for each server.
  * If the three steps fail, the text is read again without the remarks after its logs, with pairs as entries (log-pairs.ts),
- * with named entries (log-named-entries.ts), or as a block for each server (log-blocks.ts).
+ * with named entries (log-named-entries.ts), as a block for each server (log-blocks.ts), or as `key=value` pairs
+ * (log-records.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
 import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
-import { rewriteTableWithLogColumn } from './log-columns.js';
+import { rewriteTable, type ServerTable } from './log-columns.js';
 import { withoutCommentMarks } from './log-comments.js';
 import { givesOnlyCommitIndex } from './log-commit-index.js';
 import {
@@ -38,6 +39,7 @@ import {
   type LogQuestion,
   type ParsedLogs,
 } from '../log-question.js';
+import { findRecords } from './log-records.js';
 import { splitOffRemarks, REMARK_FORMS } from './log-remarks.js';
 import { notesForLabel } from './log-roles.js';
 import { classifyRows } from './log-row-kinds.js';
@@ -45,6 +47,7 @@ import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-
 import { findGuessedLeader, readSettings, settingNotes } from './log-settings.js';
 import { withSharedRowsRepeated } from './log-shared-rows.js';
 import { splitOffSheetTitles } from './log-sheet-titles.js';
+import { findTable } from './log-tables.js';
 import { serverName } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
 
@@ -53,7 +56,7 @@ const MAX_TEXT_LENGTH = 4000;
 /** Rows are compared with each other, so their number is limited too. */
 const MAX_ROWS = 200;
 const QUOTES_ONE_PART =
-  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|left-over/;
+  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|unclear-label/;
 
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
@@ -97,11 +100,20 @@ function readTextOrComment(text: string): ParsedLogs {
 }
 
 function readText(text: string): ParsedLogs {
-  const table = orProblem(() => rewriteTableWithLogColumn(text));
-  if (table === null) return readLines(linesOf(text), text);
-  if ('problem' in table) return table;
-  const parsed = readLines(table.lines, text);
-  return 'problem' in parsed ? parsed : { ...parsed, notes: [...table.notes, ...parsed.notes] };
+  return orProblem(() => {
+    const table = findTable(text);
+    if (table !== null) return readColumns(table, text);
+    const lines = linesOf(text);
+    const parsed = readLines(lines, text);
+    const records = 'problem' in parsed && findRecords(lines);
+    return records ? readColumns(records, text) : parsed;
+  });
+}
+
+function readColumns(table: ServerTable, text: string): ParsedLogs {
+  const { lines, notes } = rewriteTable(table);
+  const parsed = readLines(lines, text);
+  return 'problem' in parsed ? parsed : { ...parsed, notes: [...notes, ...parsed.notes] };
 }
 
 function readLines(written: readonly Line[], text: string): ParsedLogs {
@@ -296,7 +308,7 @@ function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuest
   // Keep positions beyond the given logs unchanged. They refer to empty logs that are added later as padding.
   const placeOf = (server: number) => (server < order.length ? order.indexOf(server) : server);
   const sorted = <Item>(items: readonly Item[]) =>
-    items.map((item, i) => items[order[i] ?? i] ?? item);
+    items.map((item, i) => (order[i]! < items.length ? items[order[i]!]! : item));
   return {
     ...question,
     logs: sorted(logs),

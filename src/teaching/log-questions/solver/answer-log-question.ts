@@ -26,6 +26,7 @@ import {
   distinctEntries,
   hasEntry,
   holdersOf,
+  knownTermsOf,
   lastTermOf,
   logOf,
   majorityOf,
@@ -45,7 +46,7 @@ export function answerLogQuestion(question: LogQuestion): LogAnswer {
   return {
     possible: true,
     rounds: withEarliestReplication(question, history),
-    nextTerm: Math.max(history.at(-1)?.term ?? 0, ...givenTerms(question)) + 1,
+    nextTerm: Math.max(history.at(-1)?.term ?? 0, ...knownTermsOf(question)) + 1,
     elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
     futureLeaders: leaders,
     entries: entryVerdicts(question, history, leaders),
@@ -121,6 +122,7 @@ function findTermToReach(
   voters: readonly number[],
 ): number | null {
   const terms = voters.map((voter) => currentTermOf(question, voter)).toSorted((a, b) => a - b);
+  if (terms.includes(Infinity)) return null;
   const term = terms[majorityOf(question.logs) - 1] ?? 0;
   return term > currentTermOf(question, candidate) + 1 ? term : null;
 }

@@ -3,7 +3,10 @@ import { currentTermOf, findStructuralLogFlaw } from './log-shape.js';
 import { createBackwardRoundSearch, explainImpossibleElections } from './past-rounds.js';
 import {
   canWin,
+  hasUnknownTerm,
   highestTermOf,
+  knownTermsOf,
+  lastTermOf,
   logOf,
   majorityOf,
   serversOf,
@@ -29,8 +32,9 @@ export function findRoundsProducingLogs(
   if (haveReached < majorityOf(logs)) return laterTermNeeded(logs, lowestTerm);
 
   const lowTerm: ImpossibleReason = { kind: 'low-term', servers: [], cells: [] };
-  if (leader === undefined)
-    return haveReached === logs.length ? rounds : (roundsWithinTerms(logs, terms) ?? lowTerm);
+  if (leader === undefined && haveReached === logs.length) return rounds;
+  if (hasUnknownTerm(question)) return roundsWithUnknownTerms(question, lowestTerm) ?? lowTerm;
+  if (leader === undefined) return roundsWithinTerms(logs, terms) ?? lowTerm;
 
   // The leader of the highest term must still be able to win, because its voters can since have received entries only
   // from that leader.
@@ -89,6 +93,34 @@ function roundsWithLeader(question: LogQuestion, leader: number): readonly Leade
   const withoutAddedEntry = (round: LeaderRound) =>
     round.term === term ? { ...round, appended: round.appended - 1 } : round;
   return rounds?.map(withoutAddedEntry) ?? null;
+}
+
+/**
+ * Finds rounds for any values of the unknown currentTerms. A follower's term only limits what it can have done, so
+ * the unknown ones share one limit. A leader must have won its own term, so each of its terms is tried, lowest first.
+ */
+function roundsWithUnknownTerms(
+  question: LogQuestion,
+  lowestTerm: number,
+): readonly LeaderRound[] | null {
+  const { logs, leader } = question;
+  const terms = serversOf(logs).map((server) => currentTermOf(question, server));
+  const highest = Math.max(lowestTerm, ...knownTermsOf(question));
+  const isLeaderTermOpen = leader !== undefined && terms[leader] === Infinity;
+  const first = isLeaderTermOpen ? lastTermOf(logOf(logs, leader)) : highest;
+  // A history needs at most one term per server beyond the highest one that is given.
+  const last = highest + logs.length;
+  for (let term = first; term <= last; term++) {
+    const currentTerms = terms.map((own, server) =>
+      Math.min(own, isLeaderTermOpen && server !== leader ? last : term),
+    );
+    const rounds =
+      leader === undefined
+        ? roundsWithinTerms(logs, currentTerms)
+        : roundsWithLeader({ ...question, currentTerms }, leader);
+    if (rounds) return rounds;
+  }
+  return null;
 }
 
 function laterTermNeeded(logs: TermLogs, term: number): ImpossibleReason {

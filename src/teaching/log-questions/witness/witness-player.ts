@@ -208,9 +208,10 @@ export class LeaderRoundSimulator {
 
   /** Raises each server to its given currentTerm by isolating it and forcing election timeouts. */
   #reachGivenTerms(): void {
-    if (this.#question.currentTerms === undefined) return;
     const givenTerm = (server: number) => currentTermOf(this.#question, server);
-    const late = this.#servers.filter((one) => this.node(one).currentTerm < givenTerm(one));
+    const late = this.#servers.filter(
+      (one) => givenTerm(one) < Infinity && this.node(one).currentTerm < givenTerm(one),
+    );
     if (late.length === 0) return;
     this.script.do({ do: 'partition', groups: this.#servers.map((one) => [serverName(one)]) });
     for (const server of late) {

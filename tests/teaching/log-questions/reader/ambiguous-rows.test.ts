@@ -285,7 +285,7 @@ describe('A remark', () => {
     [
       'gets no verdict if it gives other state',
       'S1 (commitIndex): 1\nS2: 1\nS3: 1',
-      'not-a-log in line 1',
+      'unclear-label in line 1',
     ],
     [
       'is skipped if it is a question about a server',

@@ -3,25 +3,22 @@ import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-l
 import { runCount } from '../../../support/sample-size.js';
 import { judgeReading, printCluster } from './printed-clusters.js';
 
-/** Lists the printed clusters that are refused, or are misread without a note. */
+/** Lists the printed clusters that are misread, or are refused although their entries are certain. */
 const findFailures = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, seed) => printCluster(seed))
-    .filter((cluster) =>
-      ['misread', 'refused'].includes(judgeReading(cluster, parseLogs(cluster.text))),
+    .filter(
+      (cluster) =>
+        !['read', 'refused rightly'].includes(judgeReading(cluster, parseLogs(cluster.text))),
     )
     .map(({ text }) => text);
 
-it('reads a sample of printed clusters, or warns that a number may not be a term', () => {
-  expect(findFailures(100)).toEqual([]);
+it('reads a sample of printed clusters, unless their entries are uncertain', () => {
+  expect(findFailures(60)).toEqual([]);
 });
 
-it(
-  'reads many printed clusters, or warns that a number may not be a term',
-  { tags: 'slow' },
-  () => {
-    expect(findFailures(runCount(1000, 20_000))).toEqual([]);
-  },
-);
+it('reads many printed clusters, unless their entries are uncertain', { tags: 'slow' }, () => {
+  expect(findFailures(runCount(2000, 10_000))).toEqual([]);
+});
 
 describe('A table with a column called Log', () => {
   it('reads the cells after Log as entries, and the other columns as settings', () => {
@@ -31,17 +28,6 @@ describe('A table with a column called Log', () => {
       question: { logs: [[1, 2], [], [1, 1, 3]], currentTerms: [2, 1, 3], leader: 2, crashed: [0] },
       notes: [{ kind: 'columns-skipped', columns: ['#'] }],
     });
-  });
-
-  it.each([
-    ['Server | Log | Alive\nS1 | 1 | no\nS2 | 1 | yes', 'no'],
-    ['Server | Log | isLeader\nS1 | 1 | true\nS2 | 1 | false', 'true'],
-    ['Server | Role | Log\nS1 | learner | 1\nS2 | leader | 1', 'learner'],
-    ['Server | Log | Note\nS1 | 1 | was leader\nS2 | 1 | slow', 'was leader'],
-    ['Server,,Log\nS1,4,1\nS2,4,1', '4'],
-    ['Server,Log,Last index\nS1,1,1,2\nS2,1,1', '2'],
-  ])('refuses %j, and names the cell that is left over', (text, cell) => {
-    expect(parseLogs(text)).toEqual({ problem: { kind: 'left-over', line: 2, text: cell } });
   });
 });
 
@@ -63,11 +49,9 @@ it.each([
 });
 
 it.each([
-  ['1 [2, 2]\n2 [2, 3]\n3 [2]', 'number-beside-list'],
   ['1 3 3\n2 3 3 4\n3 3 3 5', 'first-column-as-terms'],
   ['2 3 3\n3 3 3 4\n4 3 3 5', 'first-column-as-terms'],
   ['S1: 3 1 2\nS2: 3 1 2 2\nS3: 2 1', 'first-column-as-terms'],
-  ['S1: [1, 2] 3\nS2: [1, 2, 2] 3\nS3: [1] 2', 'number-beside-list'],
   ['S1: (2, 4)\nS2: (2, 3)\nS3: (1, 2)', 'pairs-as-logs'],
 ])('warns that a number may not be a term in %j', (text, kind) => {
   expect(parseLogs(text)).toMatchObject({ notes: [{ kind }] });

@@ -4,7 +4,10 @@ import type {
   ParsedLogs,
   TermLog,
 } from '../../../../teaching/log-questions/log-question.js';
-import { questionOf } from '../../../../teaching/log-questions/question-of.js';
+import {
+  numbersToCurrentTerms,
+  questionOf,
+} from '../../../../teaching/log-questions/question-of.js';
 import { parseLogs } from '../../../../teaching/log-questions/reader/parse-logs.js';
 import {
   areSameEntry,
@@ -103,7 +106,9 @@ export function withoutServer(question: LogQuestion, server: number): LogQuestio
   return questionOf({
     logs: logs.toSpliced(server, 1),
     currentTerms:
-      typeof currentTerms === 'object' ? currentTerms.toSpliced(server, 1) : currentTerms,
+      typeof currentTerms === 'object'
+        ? numbersToCurrentTerms(currentTerms.toSpliced(server, 1))
+        : currentTerms,
     leader: leader === undefined || leader === server ? undefined : renumber(leader),
     crashed: crashed.filter((other) => other !== server).map(renumber),
     names: names?.toSpliced(server, 1),

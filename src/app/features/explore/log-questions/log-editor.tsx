@@ -21,6 +21,7 @@ import { LogField } from './log-field.js';
 import {
   findInputProblem,
   createLogEditorState,
+  isShownWithVerdict,
   withEmptyRow,
   withLineSkipped,
   withRowEditingEnded,
@@ -256,7 +257,7 @@ function EditFeedback({
             {say(logProblemPhrase(problem, LOG_QUESTION_LIMITS))}
           </span>
         )}
-        {say(...notes.map(logParseNotePhrase))}
+        {say(...notes.filter((note) => !isShownWithVerdict(note)).map(logParseNotePhrase))}
         {text !== undefined &&
           input.skippedLines?.map((line) => ` ${words.skippedLine(line.trim())}`).join('')}
       </p>

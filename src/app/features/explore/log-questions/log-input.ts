@@ -28,6 +28,9 @@ export interface LogEditorState {
   readonly notes: readonly LogParseNote[];
 }
 
+/** The verdict ignores columns that were left out, so their note stands beside it. Other notes stand below the logs. */
+export const isShownWithVerdict = ({ kind }: LogParseNote): boolean => kind === 'columns-skipped';
+
 export const createLogEditorState = (question: LogQuestion): LogEditorState => ({
   question,
   drafts: [],
@@ -136,42 +139,37 @@ export function withWholeText(input: LogEditorState, text: string): LogEditorSta
   };
 }
 
-/** These problems concern the whole text or ask about a log, so skipping a line is no remedy. */
-const UNSKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
-  'text-too-long',
-  // A heading gives the numbers below it their meaning.
-  'other-columns',
-  'left-over',
-  'pair-order',
-  'no-terms',
-  'terms-missing',
-  'unclear-leader',
+/** Any other problem concerns the whole text, a log, or a heading that gives the numbers below it their meaning. */
+const SKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
+  'not-a-log',
+  'not-a-term',
+  'unknown-server',
+  'unclear-empty-log',
+  'given-twice',
 ] as const);
 
-/** Skips the line of the pasted text that has the problem. Returns null if that cannot help, or would leave no logs. */
+/** Matches a line that gives one of a server's indexes or votes, such as `nextIndex: 3 3 2`, and nothing else. */
+const OTHER_STATE =
+  /^[^\p{L}\d]*(?:(?:next|match|commit)\w* ?(?:index)?|lastApplied|votedFor|total)\b(?!.*(?:log|[|;]))/iu;
+/** Matches a role for a server without a log of its own on that line, such as `leader: S9`. */
+const ROLE_SETTING = /^\s*(?:leader|crashed|领导者|宕机) *[:：] *\p{L}+\d*\s*$/iu;
+/** Matches what any log has: a number of its own, a list, a name with a colon, or a word for an empty log. */
+const SIGN_OF_LOG =
+  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<!\w)-(?!\w)|empty|none|nothing|空|^\W*\p{L}+ ?\d\W*$/iu;
+
+const mayHoldLog = (line: string): boolean =>
+  SIGN_OF_LOG.test(line) && !OTHER_STATE.test(line) && !ROLE_SETTING.test(line);
+
+/** Skips the line of the pasted text that has the problem. Returns null if that could drop a log, or would leave none. */
 export function withLineSkipped(
   input: LogEditorState,
-  problem: LogInputProblem,
+  { kind, line = 0 }: LogInputProblem,
 ): LogEditorState | null {
   const { text = '', skippedLines = [] } = input;
-  const line = skippableLineOf(text, problem);
-  if (line === null || !leavesLogs([...skippedLines, line], text)) return null;
-  return withWholeText({ ...input, skippedLines: [...skippedLines, line] }, text);
-}
-
-function skippableLineOf(text: string, { kind, line = 0 }: LogInputProblem): string | null {
-  return UNSKIPPABLE_PROBLEMS.has(kind) ? null : text.split(LINE_BREAK)[line - 1] || null;
-}
-
-/** Returns whether any entries remain without these lines, even if every further faulty line is skipped too. */
-function leavesLogs(skippedLines: readonly string[], text: string): boolean {
-  const parsed = parseWithout(skippedLines, text);
-  if ('question' in parsed) return parsed.question.logs.some((log) => log.length > 0);
-  if (parsed.problem.kind === 'no-logs') return false;
-  const line = skippableLineOf(text, parsed.problem);
-  return (
-    line === null || (!skippedLines.includes(line) && leavesLogs([...skippedLines, line], text))
-  );
+  const written = text.split(LINE_BREAK)[line - 1];
+  if (!written || !SKIPPABLE_PROBLEMS.has(kind) || mayHoldLog(written)) return null;
+  const next = withWholeText({ ...input, skippedLines: [...skippedLines, written] }, text);
+  return findInputProblem(next)?.kind === 'no-logs' ? null : next;
 }
 
 export const withEmptyRow = (input: LogEditorState, server: number): LogEditorState =>

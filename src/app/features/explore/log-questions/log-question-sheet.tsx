@@ -3,10 +3,14 @@ import {
   electablePhrases,
   entryVerdictPhrases,
   logHeadlinePhrases,
+  logParseNotePhrase,
   possibilityPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
-import type { LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
+import type {
+  LogInputProblem,
+  LogParseNote,
+} from '../../../../teaching/log-questions/log-question.js';
 import { userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
 import {
   LOG_ANSWER_NAMES,
@@ -22,7 +26,7 @@ import { markOf } from './cell-marks.js';
 import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { LogEditor } from './log-editor.js';
-import { findInputProblem } from './log-input.js';
+import { findInputProblem, isShownWithVerdict } from './log-input.js';
 import { LogSlide } from './log-slide.js';
 import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
@@ -71,7 +75,7 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       style={{ '--servers': question.logs.length }}
       aria-busy={latest?.question !== question}
     >
-      <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
+      <SheetHeadline sheet={sheet} answered={answered} problem={problem} notes={input.notes} />
       <LogEditor
         input={input}
         markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
@@ -114,10 +118,12 @@ function SheetHeadline({
   sheet,
   answered,
   problem,
+  notes,
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
   readonly problem: LogInputProblem | null;
+  readonly notes: readonly LogParseNote[];
 }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
@@ -127,11 +133,16 @@ function SheetHeadline({
   const hidesAnswers = sheet.hidden.length > 0;
   const title = hidesAnswers ? words.task(sheet.question.logs.length) : verdict;
   const why = hidesAnswers ? words.taskHint : say(...phrases.slice(1));
-  useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
+  const leftOut = say(...notes.filter(isShownWithVerdict).map(logParseNotePhrase));
+  useEffect(
+    () => announcer.announceNow(`${title} ${why} ${leftOut}`.trim(), 'logs'),
+    [announcer, title, why, leftOut],
+  );
   return (
     <header>
       {title !== '' && <h1 className="section-title">{withNonBreakingPhrases(title)}</h1>}
       <p className="muted">{withNonBreakingPhrases(why)}</p>
+      {leftOut !== '' && <p className="left-out-columns">{leftOut}</p>}
     </header>
   );
 }

@@ -121,7 +121,7 @@ function ServerLabel({
           <RoleIcon role={role} />
         </span>
       ))}
-      {currentTerm !== undefined && (
+      {typeof currentTerm === 'number' && (
         <small className="caption faint">{words.term(currentTerm)}</small>
       )}
     </div>

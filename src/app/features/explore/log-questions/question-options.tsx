@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
 import {
   numbersToCurrentTerms,
+  parseCurrentTerm,
   questionOf,
 } from '../../../../teaching/log-questions/question-of.js';
 import { userEnteredServerName, serversOf } from '../../../../teaching/log-questions/term-logs.js';
@@ -11,8 +12,11 @@ import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
 import '../../../ui/check.css';
 
-/** Parses numbers separated by spaces or commas. Any other word becomes NaN, which validation rejects. */
-const numbersIn = (text: string) => (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(Number);
+/** Parses numbers and dashes separated by spaces or commas. Any other word becomes NaN, which validation rejects. */
+const numbersIn = (text: string) =>
+  (text.normalize('NFKC').match(/[^\s,]+/g) ?? []).map(parseCurrentTerm);
+const formatTerms = (terms: readonly (number | null)[]): string =>
+  terms.map((term) => term ?? '-').join(' ');
 
 /**
  * Focuses the options and scrolls to them. They may be off screen, because the logs are displayed between the options
@@ -34,7 +38,7 @@ export function QuestionOptions({
 }) {
   const words = useLogSheetWords();
   const { logs, currentTerms = [], leader, crashed = [] } = question;
-  const accepted = [currentTerms].flat().join(' ');
+  const accepted = formatTerms([currentTerms].flat());
   const [termsText, setTermsText] = useState(accepted);
   const [refused, setRefused] = usePersistedDraft(textDraftKey(`logs.terms.${accepted}`));
   const servers = serversOf(logs);
@@ -52,7 +56,7 @@ export function QuestionOptions({
         {words.currentTerms}
         <input
           type="text"
-          value={refused ?? (numbersIn(termsText).join(' ') === accepted ? termsText : accepted)}
+          value={refused ?? (formatTerms(numbersIn(termsText)) === accepted ? termsText : accepted)}
           maxLength={40}
           placeholder={words.any}
           aria-invalid={refused !== undefined}

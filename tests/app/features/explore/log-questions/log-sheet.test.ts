@@ -309,11 +309,36 @@ describe('skipping a pasted line', () => {
   });
 
   it.each([
-    ['an empty log', 'S1: 1 ? 2\nS2:'],
-    ['another faulty line', 'S1: 1 ? 2\nnextIndex: 3'],
-    ['a faulty line of a comment', '// S1: 1 ? 2\n// nextIndex: 3'],
-  ])('is not offered if only %s would remain', (_, text) => {
-    const input = withPaste(empty, text, null);
+    'Old leader: 1 1 2',
+    'S3: 1 ? 2',
+    'S3: t1 ? t2',
+    'S3 has the entries 1 and 2',
+    'The log of S3 is empty',
+    'S2: 1 2',
+    'S3: one two',
+    'nextIndex: 3, log: 1 ? 2',
+    '前任领导者：1 1 2',
+  ])('is not offered for %j, which may have a log', (line) => {
+    const input = withPaste(empty, `S1: 1 1\nS2: 1\n${line}`, null);
+    const problem = findInputProblem(input)!;
+    expect(problem.line).toBe(3);
+    expect(withLineSkipped(input, problem)).toBeNull();
+  });
+
+  it.each(['Assume Node 2 is down', 'leader: S9', 'matchIndex: 2 1 0'])(
+    'is offered for %j',
+    (line) => {
+      const input = withPaste(empty, `S1: 1 1\nS2: 1\nS3: 1\n${line}`, null);
+      expect(withLineSkipped(input, findInputProblem(input)!)?.question.logs).toEqual([
+        [1, 1],
+        [1],
+        [1],
+      ]);
+    },
+  );
+
+  it('is not offered if no log would remain', () => {
+    const input = withPaste(empty, 'nextIndex: 3\n', null);
     expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
   });
 
