@@ -13,7 +13,10 @@ import {
   placeEventLabel,
   placeMainLabel,
 } from '../../../src/app/diagrams/space-time/event-placement.js';
-import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
+import {
+  layOutSpaceTime,
+  type SpaceTimeLayout,
+} from '../../../src/app/diagrams/space-time/space-time-layout.js';
 import { boxesCollide, distanceToBox, type Box } from '../../../src/app/diagrams/stage/geometry.js';
 import { Run } from '../../../src/core/history/run.js';
 import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
@@ -23,7 +26,7 @@ import {
   type SpaceTimeNodeEvent,
 } from '../../../src/teaching/explain/space-time-data.js';
 
-const layout = {
+const layout: SpaceTimeLayout = {
   ...layOutSpaceTime(['S1', 'S2', 'S3'], { width: 700, height: 400 }, 10),
   middles: [100, 200, 300],
 };

@@ -51,7 +51,19 @@ describe('A server that refuses a vote', () => {
     );
   });
 
-  it('does not, if it votes for another candidate in the same span', () => {
+  it('is not said to keep its timer if it is a candidate, or if a rule is edited', () => {
+    const messages = ['S1 → S2', 'S1 → S3', 'S1 → S4'];
+    const headlines = [
+      headlineOf(RIVALS, messages, origin),
+      headlineOf(RIVALS, messages, { ...origin, edits: { commit: 'false' } }),
+    ];
+    expect(headlines.map(({ why }) => why?.match(/The election timers[^.]*\./)?.[0])).toEqual([
+      'The election timers of S3 and S4 keep running.',
+      undefined,
+    ]);
+  });
+
+  it('has a new timer if it votes for another candidate in the same span', () => {
     const { why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S3'], origin);
     expect(why).toContain('S4’s election timer keeps running.');
     expect(why).not.toMatch(/S3’s election timer|timers of/);

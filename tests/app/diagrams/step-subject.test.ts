@@ -74,6 +74,12 @@ describe('The subject of a round', () => {
     expect(shown[2]).toMatchObject({ marked: ['S2', 'S3'], notes: [] });
   });
 
+  it('marks only the candidates of a split that are still running', () => {
+    const rivals = ['S1', 'S2', 'S3'].map((id) => timeOut(id));
+    const page = pageAfter([...rivals, 15, crash('S3')], { nodes: 3 });
+    expect(stepWith(page, /Split vote/)?.marked).toEqual(['S1', 'S2']);
+  });
+
   it('is the win, and not a refusal in the same round', () => {
     const page = createRaftarium({ seed: 11, nodes: 5 }, returningVisitorPreferences);
     const win = stepWith(page, /leads/);

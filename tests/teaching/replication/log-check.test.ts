@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { findLogCheck } from '../../../src/teaching/replication/log-check.js';
-import { crash, playMoves, playWithLeader, timeOut, write } from '../../support/short-runs.js';
+import {
+  crash,
+  isolate,
+  playMoves,
+  playWithLeader,
+  timeOut,
+  write,
+} from '../../support/short-runs.js';
 import { originOfLogs } from '../../support/staged-run.js';
 
 describe('The check of a follower’s log', () => {
@@ -12,6 +19,11 @@ describe('The check of a follower’s log', () => {
   it('is about a follower that is running', () => {
     const moment = playWithLeader([write(1), 25, crash('S3'), write(2)]);
     expect(findLogCheck(moment)?.follower).toBe('S2');
+  });
+
+  it('is made by the current leader, and not by one that is cut off', () => {
+    const rivals = [write(1), 25, isolate('S1'), timeOut('S2'), 22];
+    expect(findLogCheck(playWithLeader([...rivals, write(2, 'S1')]))?.leader).toBe('S2');
   });
 
   it('has no result before a rejection, and keeps each rejected index while it steps back', () => {

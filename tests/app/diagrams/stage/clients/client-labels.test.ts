@@ -136,4 +136,17 @@ describe('A server’s queue of clients', () => {
     }));
     expect(clientQueueAt(clients, 'S1').map(({ number }) => number)).toEqual([2, 0, 1]);
   });
+
+  it.each([
+    ['overwritten', 201, [0, 1]],
+    ['overwritten', 200, [1, 0]],
+    ['not-leader', 201, [1, 0]],
+  ] as const)(
+    'starts with an older request only if it was overwritten after the newest was made: %s at %i ms',
+    (error, at, order) => {
+      const older = { ...waitingClient, end: { at, event: 0, answer: { error } } };
+      const newest = { ...waitingClient, number: 1, askedAt: 200 };
+      expect(clientQueueAt([older, newest], 'S1').map(({ number }) => number)).toEqual(order);
+    },
+  );
 });

@@ -9,7 +9,10 @@ import {
   placeMessages,
   type PlacedStageMessage,
 } from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
-import { gapBetween } from '../../../../../src/app/diagrams/stage/messages/message-separation.js';
+import {
+  gapBetween,
+  movableBoxOf,
+} from '../../../../../src/app/diagrams/stage/messages/message-separation.js';
 import {
   stageMessagesOf,
   type MessageRoleInStep,
@@ -95,6 +98,14 @@ describe('In a stopped picture, a message’s label', () => {
 
   it('keeps away from a server’s label', () => {
     expect([sideWithTextAt(167), sideWithTextAt(223)]).toEqual([1, -1]);
+  });
+
+  it('leaves a place that is as near to a server’s label as to its message', () => {
+    const own = messageAt(300, 200);
+    const { box } = labelOf([own])!;
+    const text = { x: box.x + box.halfWidth + 2.5, y: 150, width: 50, height: 100 };
+    const moved = labelOf([own], [text])!.box;
+    expect(gapBetween(moved, movableBoxOf(text))).toBeGreaterThan(gapBetween(moved, own.box) + 1);
   });
 
   it('is not across the trail of another message', () => {
@@ -195,6 +206,15 @@ describe('The label of a moving message', () => {
     const opacityWith = (outerRadius: number) =>
       placeLabel(label, [own], { geometry: { ...geometry, outerRadius }, texts: [] }).opacity;
     expect([opacityWith(39), opacityWith(45)]).toEqual([1, 0]);
+  });
+
+  it('fades out if the edge of the stage pushes it far along its message', () => {
+    const opacities = [25, 10].map((x) => {
+      const own = messageAt(x, 100);
+      const label = { message: own.message, text: 'will you vote for me?', side: BELOW };
+      return placeLabel(label, [own], { geometry, texts: [] }).opacity;
+    });
+    expect(opacities).toEqual([1, 0]);
   });
 
   it('fades out if the edge of the stage pushes it onto its message', () => {

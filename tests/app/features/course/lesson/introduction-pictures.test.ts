@@ -1,5 +1,5 @@
 import { createElement } from 'react';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { visibleLogCheck } from '../../../../../src/app/diagrams/log/check-question.js';
 import { LogPanel } from '../../../../../src/app/diagrams/log/log-panel.js';
 import {
@@ -16,6 +16,7 @@ import {
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { partsHiddenByLesson, showsCrown } from '../../../../../src/app/store/modes/lesson-view.js';
 import { visibleHighlight } from '../../../../../src/app/store/playback/visible-highlight.js';
+import type { NodeViewpoint } from '../../../../../src/app/store/state/app-state.js';
 import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { loadLanguage } from '../../../../../src/i18n/languages.js';
 import { findMajorityOverlap } from '../../../../../src/teaching/annotations/majority-overlap.js';
@@ -82,6 +83,13 @@ describe('The repair in the introduction', () => {
     expect(text()).toBe('S2 → S3 entry 6, from term 5?');
     answer();
     expect(text()).toBe('S2 → S3 entry 6, from term 5? no');
+  });
+
+  it('draws the question only in steps that ask for it, and not in one server’s view', () => {
+    const viewpoint = { node: 'S3', computeView: vi.fn<NodeViewpoint['computeView']>() };
+    expect(visibleLogCheck({ ...openStep(29).state(), viewpoint })).toBeNull();
+    const { moment } = openStep(29).state();
+    expect(visibleLogCheck({ ...openStep(28).state(), moment })).toBeNull();
   });
 
   it('steps back to the match, and keeps the mark of the “no”', () => {
