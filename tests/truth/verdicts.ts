@@ -228,7 +228,12 @@ const hasBug = ({ before: { edits, oddities, preset } }: Scene) =>
   preset !== 'figure-2' || Object.keys({ ...edits, ...oddities.mistakes }).length > 0;
 
 const electionClaims = [
-  claim('votes-yes', grants('/request_vote')),
+  claim(
+    'votes-yes',
+    (scene, { candidate }) =>
+      grants('/request_vote')(scene) &&
+      scene.received('/request_vote', 'request')?.from === candidate,
+  ),
   claim('vote', grants('/request_vote')),
   claim('would-vote-yes', grants('/pre_vote')),
   claim('would-vote', grants('/pre_vote')),

@@ -9,7 +9,7 @@ import { defineEnglishTemplates } from './grammar.js';
 export const enVerdicts = defineEnglishTemplates<VerdictPhrase & { values: { servers: number } }>()(
   {
     // Elections
-    'votes-yes': '{servers|votes|vote} yes',
+    'votes-yes': '{servers|votes|vote} for {candidate}',
     'votes-no': '{servers|refuses|refuse} {candidate}',
     'would-vote-yes': 'would vote yes',
     vote: '{servers|votes|vote} yes: {reason}',

@@ -6,7 +6,7 @@ import { defineChineseTemplates } from './grammar.js';
  * characters.
  */
 export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
-  'votes-yes': '同意投票',
+  'votes-yes': '投给 {candidate}',
   'votes-no': '不投给 {candidate}',
   'would-vote-yes': '愿意投票',
   vote: '投票：{reason}',

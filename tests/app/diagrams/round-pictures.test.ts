@@ -189,7 +189,7 @@ describe('Replication after a round', () => {
     expect(renderInPage(page, createElement(Emphasis))).toBe(
       exchanges.map((one) => (isVote(one) ? 'subject' : 'quiet')).join(),
     );
-    expect(textOfClass(renderReplication(page), 'at-receiver')).toMatch(/S[35] votes yes/);
+    expect(textOfClass(renderReplication(page), 'at-receiver')).toMatch(/S[35] votes for S/);
   });
 });
 

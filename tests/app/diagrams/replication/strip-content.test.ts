@@ -295,7 +295,7 @@ describe('The decision of the receiver', () => {
       'a vote',
       [...ELECTION, 10],
       {},
-      accepts({ decision: 'votes yes', reason: 'both logs are empty' }),
+      accepts({ decision: 'votes for S1', reason: 'both logs are empty' }),
     ],
     [
       'a refused vote',
