@@ -209,3 +209,24 @@ test('A server’s log that is pasted into the sheet opens as a recording', asyn
   await expect(app.sheet()).toHaveCount(0);
   await expect.poll(() => page.evaluate('raftarium.world().servers.length')).toBe(1);
 });
+
+test('The columns that were left out are named beside the verdict', async ({ app, page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await app.open('/#logs=1/1/1');
+  const text = 'Server,Term,Log,Can be leader?\nS1,3,1 1 2 3,yes\nS2,3,1 1 2,yes\nS3,-,1 1,no';
+  await app
+    .sheet()
+    .getByRole('textbox', { name: logSheet.logOf('S1') })
+    .click();
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.keyboard.press('ControlOrMeta+v');
+  await expect(page).toHaveURL(/&terms=3,3,-$/);
+  const note = app.sheet().locator('header:has(h1)').getByText('Can be leader?');
+  for (const [width, height] of [
+    [1366, 625],
+    [390, 664],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(note).toBeInViewport({ ratio: 1 });
+  }
+});

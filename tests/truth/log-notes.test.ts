@@ -32,7 +32,7 @@ it.each([
   ['S1: [a][b] | S2: [a]', 'all were given term 1', '1 1 | 1 | -'],
   ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
   ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
-  ['Node,Log,Wins?\nS1,1 2,yes\nS2,1,no\nS3,1,no', 'left out: Wins?', '1 2 | 1 | 1'],
+  ['Node,Log,Wins?\nS1,1 2,yes\nS2,1,no\nS3,1,no', 'left out: “Wins?”', '1 2 | 1 | 1'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);

@@ -15,11 +15,7 @@ import type {
   LeaderRound,
   TermLog,
 } from '../../teaching/log-questions/log-question.js';
-import {
-  hasUnknownTerm,
-  knownTermsOf,
-  type TermLogs,
-} from '../../teaching/log-questions/term-logs.js';
+import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
 
 /*
@@ -208,10 +204,10 @@ export function logElectionPhrases(question: LogQuestion, election: LogElection)
  * States which election term the displayed votes assume, because a voter in a later term would reject the candidate.
  * Returns no phrase if all servers have the same term, or if a term is unknown.
  */
-export const electionTermPhrases = (question: LogQuestion, { nextTerm }: PossibleLogs) =>
-  new Set(knownTermsOf(question)).size > 1 && !hasUnknownTerm(question)
-    ? [phrase('votes-in-term', { term: nextTerm })]
-    : [];
+export function electionTermPhrases({ currentTerms }: LogQuestion, { nextTerm }: PossibleLogs) {
+  const terms = new Set([currentTerms].flat());
+  return terms.size > 1 && !terms.has(null) ? [phrase('votes-in-term', { term: nextTerm })] : [];
+}
 
 /** Answers "Who can be elected?" */
 export function electablePhrases(question: LogQuestion, { elections }: PossibleLogs) {
@@ -328,7 +324,8 @@ export function logParseNotePhrase(note: LogParseNote) {
     written,
     spaced: written.split('').join(' '),
     first: 'first' in note ? note.first : 0,
-    columns: 'columns' in note ? note.columns.map(shorten) : '',
+    columns: 'columns' in note ? note.columns.map((title) => `“${shorten(title)}”`) : '',
+    count: 'columns' in note ? note.columns.length : 0,
     given: 'given' in note ? note.given : 0,
     servers: 'names' in note ? namesOf(note, [...note.names.keys()]) : '',
   });

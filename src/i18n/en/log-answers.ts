@@ -174,7 +174,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'Your indexes start at {first}, but the answers count from 1: your entry {first} is entry 1 here, and any earlier entries are left out.',
   'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
-  'columns-skipped': 'These columns were left out: {columns}.',
+  'columns-skipped': '{count|This column was|These columns were} left out: {columns}.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',

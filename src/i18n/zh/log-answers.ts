@@ -157,7 +157,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '你的索引从 {first} 开始，而答案从 1 开始计数：你的条目 {first} 在这里是条目 1，更早的条目不予考虑。',
   'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
-  'columns-skipped': '这些列已略去：{columns}。',
+  'columns-skipped': '已略去的列：{columns}。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',

@@ -28,7 +28,7 @@ describe('raftarium logs', () => {
 
   it('names the columns that it left out beside the verdict', async () => {
     const table = 'Server | Log | Status\nS1 | 1 2 | up to date\nS2 | 1 | behind\nS3 | 1 | behind';
-    const note = 'These columns were left out: Status.';
+    const note = 'This column was left out: “Status”.';
     expect((await run(table)).out).toContain(`${note}\nThese logs can occur.`);
     expect(await jsonOf(table)).toMatchObject({ assumed: [note] });
   });

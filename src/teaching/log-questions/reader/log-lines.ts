@@ -88,6 +88,6 @@ const shifted = (character: string, distance: number): string =>
   String.fromCharCode(character.charCodeAt(0) + distance);
 /** Replaces separators with stand-ins from the private use area, so that the text is not split. */
 export const sealed = (text: string): string =>
-  text.replaceAll(/[ \t,;|:=]/g, (one) => shifted(one, 0xe000));
+  text.replaceAll(/[ \t,;|:=&]/g, (one) => shifted(one, 0xe000));
 export const unsealed = (text: string): string =>
   text.replaceAll(/[\uE020-\uE07F\uE009]/g, (one) => shifted(one, -0xe000)).trim();

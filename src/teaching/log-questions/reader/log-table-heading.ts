@@ -24,8 +24,8 @@ export interface Heading extends Line {
 
 export const WIDE_SPACE = '  ';
 const SEPARATORS = ['|', '\t', ';', ',', WIDE_SPACE];
-/** Each possible heading is compared with all lines below it, so their number is limited. */
-const MAX_HEADINGS = 40;
+/** Each possible heading is compared with the lines below it, so their number is limited. */
+const MAX_LINES = 60;
 /** Matches a title above the logs, such as `Server Log Diagram`. */
 const CAPTION = /example|diagram|figure|exercise|quiz|compar|replicat|示例|对比|复制|练习|图/i;
 const LINKING_WORD = String.raw`\b(?:after|before|at|in|on|of|for|from|with|per|are|and)\b`;
@@ -57,7 +57,8 @@ function titlesBetweenSpaces(text: string): readonly string[] {
     .map(unsealed);
 }
 
-const indexIn = (title: string): string => title.replaceAll(WORD_BEFORE_INDEX, '');
+const indexIn = (title: string): string =>
+  title.replaceAll(WORD_BEFORE_INDEX, '').replace(/\.0+$/, '');
 export const isIndex = (title = ''): boolean => /^\d+$/.test(indexIn(title));
 const isNumberedServer = (cell = ''): boolean => isServerName(cell) && /\p{L} ?\d$/u.test(cell);
 
@@ -90,7 +91,7 @@ function splitRow(row: Line, separator: string, columns: number): SplitRow {
 }
 
 /** False for the settings and sentences below a table. */
-function isServerRow({ cells, isLoose }: SplitRow, _: number, rows: readonly SplitRow[]): boolean {
+function isServerRow({ cells, isLoose }: SplitRow, hasNumberedServers: boolean): boolean {
   const text = cells.join(' ').trim();
   const { label, name } = splitOffLabel(text);
   const isSetting =
@@ -112,7 +113,7 @@ function isServerRow({ cells, isLoose }: SplitRow, _: number, rows: readonly Spl
     isServerName(name) ||
     rolesInCell(label || text) !== null ||
     cells.some(isNumberedServer) ||
-    !rows.some((row) => row.cells.some(isNumberedServer));
+    !hasNumberedServers;
   return hasName && (!isLoose || cells.some((cell) => /^(?:t?\d+|-)$/i.test(cell)));
 }
 
@@ -121,7 +122,9 @@ function asHeading(line: Line, below: readonly Line[]): Heading {
   const separator = SEPARATORS.find((one) => text.includes(one)) ?? ' ';
   const written = separator === ' ' ? titlesBetweenSpaces(text) : cellsOf(line.text, separator);
   const columns = text.startsWith('|') ? 0 : written.length;
-  const rows = below.map((row) => splitRow(row, separator, columns)).filter(isServerRow);
+  const split = below.map((row) => splitRow(row, separator, columns));
+  const hasNumberedServers = split.some(({ cells }) => cells.some(isNumberedServer));
+  const rows = split.filter((row) => isServerRow(row, hasNumberedServers));
   const lacksCorner =
     isKnownTitle(written[0]!) &&
     findColumns('name', written).length === 0 &&
@@ -164,8 +167,8 @@ function namesColumns({ text, separator, titles, logColumns, rows }: Heading): b
 }
 
 export function findHeading(lines: readonly Line[]): Heading | null {
-  for (const [i, line] of lines.slice(0, MAX_HEADINGS).entries()) {
-    const heading = /\p{L}/u.test(line.text) && asHeading(line, lines.slice(i + 1));
+  for (const [i, line] of lines.slice(0, MAX_LINES).entries()) {
+    const heading = /\p{L}/u.test(line.text) && asHeading(line, lines.slice(i + 1, i + MAX_LINES));
     if (heading && namesColumns(heading)) return heading;
   }
   return null;

@@ -42,6 +42,13 @@ function withOneLogColumn(heading: Heading): Omit<ServerTable, 'otherLines'> {
   if (logColumns.length > 1 && !logColumns.every((i) => isIndex(written[i])))
     throw new LogParseError('given-twice', heading, written[start]);
   const rows = (separator === WIDE_SPACE && alignedRowsOf(heading)) || heading.rows;
+  // Before the columns 2 and 3, an unknown column of numbers may be the first entry.
+  const mayBeEntry =
+    /^[2-9]/.test(written[start]!) &&
+    start > 1 &&
+    contentOf(written[start - 1]!, []) === 'anything';
+  const early = mayBeEntry && rows.find(({ cells }) => /^\d/.test(cells[start - 1] ?? ''));
+  if (early) throw new LogParseError('unclear-entries', early);
   // Columns without a title continue the log, unless they hold only words.
   const continuesLog = (i: number): boolean =>
     !written[i] &&
@@ -85,6 +92,7 @@ function withCellsSealed(line: string): string {
   const [separator] = /(?<=\p{L}\d?)[,，、]|[,，、](?=\p{L})/u.exec(line) ?? [];
   return line
     .replaceAll('│', '|')
+    .replaceAll(/(?<!\d ?)&/g, (and) => (/[|\t]|[,;]\p{L}/u.test(line) ? sealed(and) : and))
     .replace(/(?<=;.*;)$/, sealed(' '))
     .replaceAll(/["“](?!sep=)[^"”]*["”]/g, (quoted) => sealed(quoted.normalize('NFKC')))
     .replaceAll(/(?<=\d)[,，、](?= ?\d)/g, (one) =>
@@ -92,8 +100,16 @@ function withCellsSealed(line: string): string {
     );
 }
 
+/** Matches a quoted cell with line breaks, and the rest of its row. */
+const CELL_WITH_BREAKS = /(?<=^|[,;\t])"[^"\n]*\n[^"]*"(?=[,;\t]|$).*/gm;
+/** Moves a row's line breaks to its end, so that later lines keep their numbers. */
+const onOneLine = (row: string): string =>
+  row.replaceAll(/\r?\n/g, ' ') + row.replaceAll(/[^\n]/g, '');
+
 export function findTable(text: string): ServerTable | null {
-  const lines = linesOf(text.split(LINE_BREAK).map(withCellsSealed).join('\n'))
+  const lines = linesOf(
+    text.replaceAll(CELL_WITH_BREAKS, onOneLine).split(LINE_BREAK).map(withCellsSealed).join('\n'),
+  )
     .filter((line) => /[^\s\u2500-\u257F]/.test(line.text))
     .map((line) => ({ ...line, text: line.text.replaceAll(GROUP, sealed) }));
   const heading = findHeading(lines);
@@ -106,7 +122,10 @@ export function findTable(text: string): ServerTable | null {
         : [];
     const filled = cellsOf(written, separator).filter(Boolean);
     if (filled.length === 0 || rows.some((row) => row.line === line)) return [];
-    return { line, text: filled.join(separator) };
+    return {
+      line,
+      text: filled.join(line < heading.line && !/\d/.test(written) ? ' ' : separator),
+    };
   });
   return { ...withOneLogColumn(heading), otherLines };
 }

@@ -60,6 +60,10 @@ it.each([
   ['Server,Log,Role\nS1,1,1,2,leader\nS2,1,1,follower\nS3,1,follower', WITH_LEADER],
   ['Server | Log\nS1, leader | 1 1 2\nS2, follower | 1 1\nS3, follower | 1', WITH_LEADER],
   ['Server | Log\nLeader Ann | 1 1 2\nFollower Bob | 1 1\nFollower Cy | 1', WITH_LEADER],
+  ['Server,Term,1.0,2.0,3.0\nS1,3,1.0,1.0,2.0\nS2,3,1.0,1.0,\nS3,2,1.0,,', WITH_TERMS],
+  ['Server\tQ & A\tLog\nS1\tyes\t1 1 2\nS2\tno\t1 1\nS3\tno\t1', LOGS],
+  ['Server,Notes,Log\nS1,"two\nlines",1 1 2\nS2,,1 1\nS3,,1', LOGS],
+  [',Values,Values\nServer,Term,Log\nS1,3,1 1 2\nS2,3,1 1\nS3,2,1', WITH_TERMS],
   ['Server Log Diagram\nS1 1 1 2\nS2 1 1\nS3 1', LOGS],
   ['Log state\n1 1 2\n1 1\n1', LOGS],
 ])('reads the table %j', (text, reading) => {
@@ -86,6 +90,7 @@ it.each([
   ['Server | Log | Term\nS1 1 1 2 3\nS2 1 1 3\nS3 1 2', 'unclear-entries in line 2'],
   ['Server  Log  Term\nS1  1 1 2  3\nS2  1 1 3\nS3  1  2', 'unclear-entries in line 3'],
   ['Server,Log,Term\nS1,1,2\nS2,1,1,3\nS3,1,2', 'unclear-entries in line 2'],
+  ['Server,Role,,2,3\nS1,L,1,1,2\nS2,F,1,1,', 'unclear-entries in line 2'],
   ['S1,"1,1,2,3",3\nS2,"1,1,2",3\nS3,"1,1",2', 'number-beside-list in line 1'],
   ['S1: [1,1,2]\nS2: [1,1] 3 2\nS3: [1]', 'number-beside-list in line 2'],
   ['S1：3 【1，1，2】\nS2：3 【1，1】\nS3：2 【1】', 'number-beside-list in line 1'],
