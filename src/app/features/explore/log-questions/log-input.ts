@@ -139,26 +139,20 @@ export function withWholeText(input: LogEditorState, text: string): LogEditorSta
   };
 }
 
-/** Any other problem concerns the whole text, a log, or a heading that gives the numbers below it their meaning. */
-const SKIPPABLE_PROBLEMS: ReadonlySet<LogInputProblem['kind']> = new Set([
-  'not-a-log',
-  'not-a-term',
-  'unknown-server',
-  'unclear-empty-log',
-  'given-twice',
-] as const);
-
-/** Matches a line that gives one of a server's indexes or votes, such as `nextIndex: 3 3 2`, and nothing else. */
+/** Matches a line that gives only indexes or votes, such as `nextIndex: 3 3 2`. */
 const OTHER_STATE =
-  /^[^\p{L}\d]*(?:(?:next|match|commit)\w* ?(?:index)?|lastApplied|votedFor|total)\b(?!.*(?:log|[|;]))/iu;
-/** Matches a role for a server without a log of its own on that line, such as `leader: S9`. */
-const ROLE_SETTING = /^\s*(?:leader|crashed|领导者|宕机) *[:：] *\p{L}+\d*\s*$/iu;
+  /^[^\p{L}\d]*(?:next|match|commit|lastApplied|votedFor|total)(?!.*(?:log|[|;]))/iu;
 /** Matches what any log has: a number of its own, a list, a name with a colon, or a word for an empty log. */
 const SIGN_OF_LOG =
-  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<!\w)-(?!\w)|empty|none|nothing|空|^\W*\p{L}+ ?\d\W*$/iu;
+  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<!\w)-(?!\w)|empty|none|nothing|空/iu;
+const SERVER_NUMBER = /(?<=\b[a-su-z]|(?:server|node|follower) ?)\d/gi;
 
-const mayHoldLog = (line: string): boolean =>
-  SIGN_OF_LOG.test(line) && !OTHER_STATE.test(line) && !ROLE_SETTING.test(line);
+/** True if a line has a sign of a log, or is the only one about some server, as `S3 is like S2` may be. */
+function mayHoldLog(line: string, text: string): boolean {
+  const otherServers = new Set(text.replace(line, '').match(SERVER_NUMBER));
+  const hasOwnServer = line.match(SERVER_NUMBER)?.some((server) => !otherServers.has(server));
+  return hasOwnServer === true || (SIGN_OF_LOG.test(line) && !OTHER_STATE.test(line));
+}
 
 /** Skips the line of the pasted text that has the problem. Returns null if that could drop a log, or would leave none. */
 export function withLineSkipped(
@@ -167,7 +161,9 @@ export function withLineSkipped(
 ): LogEditorState | null {
   const { text = '', skippedLines = [] } = input;
   const written = text.split(LINE_BREAK)[line - 1];
-  if (!written || !SKIPPABLE_PROBLEMS.has(kind) || mayHoldLog(written)) return null;
+  // Any other problem concerns the whole text, a log, or a heading that gives the numbers below it their meaning.
+  const isStray = kind === 'not-a-log' || kind === 'not-a-term';
+  if (!written || !isStray || mayHoldLog(written, text)) return null;
   const next = withWholeText({ ...input, skippedLines: [...skippedLines, written] }, text);
   return findInputProblem(next)?.kind === 'no-logs' ? null : next;
 }

@@ -316,6 +316,7 @@ describe('skipping a pasted line', () => {
     'The log of S3 is empty',
     'S2: 1 2',
     'S3: one two',
+    'S3 is the same as S2',
     'nextIndex: 3, log: 1 ? 2',
     '前任领导者：1 1 2',
   ])('is not offered for %j, which may have a log', (line) => {
@@ -325,17 +326,14 @@ describe('skipping a pasted line', () => {
     expect(withLineSkipped(input, problem)).toBeNull();
   });
 
-  it.each(['Assume Node 2 is down', 'leader: S9', 'matchIndex: 2 1 0'])(
-    'is offered for %j',
-    (line) => {
-      const input = withPaste(empty, `S1: 1 1\nS2: 1\nS3: 1\n${line}`, null);
-      expect(withLineSkipped(input, findInputProblem(input)!)?.question.logs).toEqual([
-        [1, 1],
-        [1],
-        [1],
-      ]);
-    },
-  );
+  it.each(['Assume Node 2 is down', 'matchIndex: 2 1 0'])('is offered for %j', (line) => {
+    const input = withPaste(empty, `S1: 1 1\nS2: 1\nS3: 1\n${line}`, null);
+    expect(withLineSkipped(input, findInputProblem(input)!)?.question.logs).toEqual([
+      [1, 1],
+      [1],
+      [1],
+    ]);
+  });
 
   it('is not offered if no log would remain', () => {
     const input = withPaste(empty, 'nextIndex: 3\n', null);
