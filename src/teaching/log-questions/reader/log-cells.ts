@@ -19,13 +19,13 @@ const SPACE_IN_PIECE = new RegExp(
   String.raw`(?<=\d,|^${BEFORE_LEADER}) | (?=\(\p{L}{2}|entr|[条个])|(?<=\p{Pe},?) (?=\p{Ps})|(?<=${SERVER_KEYWORD_PATTERN}) (?=\w\b)`,
   'giu',
 );
-/** Splits a row at spaces and bars. In a row with wider gaps, single spaces between numbers are inside a cell. */
+/** Splits a row at spaces and bars. In a row with bars or wider gaps, single spaces between numbers are inside a cell. */
 export const piecesOf = (text: string): readonly string[] =>
   text
     .trim()
     .replaceAll(SPACE_IN_PIECE, sealed)
     .replaceAll(/(?<=\b\d+) (?=\d)/g, (space) =>
-      /\S(?:\t| {2})\s*\S/.test(text) ? sealed(space) : space,
+      /\S(?:\t| {2}| ?\|)\s*\S/.test(text) ? sealed(space) : space,
     )
     .split(/ = |[\s|;]+/)
     .map(unsealed);
@@ -58,8 +58,8 @@ const countInPlace = (columns: readonly Content[], cells: readonly string[]): nu
   }).length;
 
 /**
- * Gives each column one piece, except that one may take several words or nothing. Beside a log without brackets or
- * commas, only a column of words can be empty, because any other could have left its number in the log.
+ * Gives each column one piece, except that one may take several words or nothing. Beside a log without brackets,
+ * only a column of words can be empty, because any other could have left its number in the log.
  */
 function fill(
   columns: readonly Content[],
@@ -67,7 +67,7 @@ function fill(
   log: string,
 ): readonly string[] | null {
   if (columns.length === 0) return pieces.every(isUnknown) ? [] : null;
-  const isMarked = /^\p{Ps}|\d,|^\D*$/u.test(log);
+  const isMarked = /^\p{Ps}|^\D*$/u.test(log);
   if (pieces.length === 0 && (isMarked || columns.every(holdsWords))) return columns.map(() => '');
   const size = pieces.length - columns.length + 1;
   function canTake(column: Content, i: number): boolean {

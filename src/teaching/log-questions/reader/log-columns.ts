@@ -32,10 +32,10 @@ export const isUnknown = (cell: string): boolean =>
   isBlank(cell) || /^(?:\?+|\/|n\/?a|unknown|null|<?nil>?|未知|不明|无)$/i.test(cell);
 const TERM_CELL = /^(?:t|term|任期)?[ (]?(\d\d?)(?:[.,]0+)?\)?$/i;
 
-const ROLE = `(?<role>${LEADER_KEYWORD_PATTERN}|${FOLLOWER_KEYWORD_PATTERN}|${CRASHED_KEYWORD_PATTERN})`;
+const ROLE = `(?<role>${LEADER_KEYWORD_PATTERN}|${FOLLOWER_KEYWORD_PATTERN}|${CRASHED_KEYWORD_PATTERN}|candidate|候选人)`;
 /** Matches `S1, leader` and `Leader Alice`. */
 const ROLE_BESIDE_NAME = [
-  `^(?<name>.+?) ?[,:] ?${ROLE}$`,
+  String.raw`^(?<name>.+?)(?: ?[,:] ?|(?<=\d) )${ROLE}$`,
   String.raw`^${ROLE}:? (?<name>\p{L}{2,})$`,
 ];
 
@@ -46,11 +46,13 @@ const labelIn = (cell: string): string =>
     cell,
   )
     .replace(/:(?= |$)/, '')
+    .replace(/(?<=^[a-z]) (?=\d)/i, '')
     .replace(/^#?(\d+)(?:\.0+)?(?= ?\(|$)/, 'S$1');
 
 const isLabel = (cell: string): boolean =>
-  splitOffLabel(withSharedRowsRepeated([{ line: 0, text: `${labelIn(cell)}: 1` }])[0]!.text)
-    .body === '1';
+  splitOffLabel(
+    withSharedRowsRepeated([{ line: 0, text: `${labelIn(cell)} (term 1): 1` }])[0]!.text,
+  ).body === '1';
 
 /** True if a column can name its rows, although it has no such title. */
 function looksLikeNames(cells: readonly string[], column: number): boolean {
@@ -128,8 +130,11 @@ export function rewriteTable({ titles, logColumn, rows, otherLines }: ServerTabl
       ? []
       : titles[i] || `#${i + 1} (${cells.find(Boolean)})`,
   );
+  const notes: LogParseNote[] =
+    skipped.length === 0 ? [] : [{ kind: 'columns-skipped', columns: skipped }];
+  const hasUnusedNames = name < 0 && (titles[0] === '' || findColumns('name', titles).length > 0);
   return {
     lines: [...logs, ...otherLines].toSorted((a, b) => a.line - b.line),
-    notes: skipped.length === 0 ? [] : [{ kind: 'columns-skipped', columns: skipped }],
+    notes: hasUnusedNames ? [...notes, { kind: 'named-by-order' }] : notes,
   };
 }

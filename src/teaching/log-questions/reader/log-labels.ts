@@ -66,7 +66,7 @@ const SERVER_NAME = anyOf(WORD_AND_ID, NUMBERED_WORD, LIST_LETTER, LETTER, LIST_
 const KEYWORD =
   anyOf(INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN, TERM_KEYWORD_PATTERN) + END_OF_KEYWORD;
 /** Matches the part after the keyword in names such as `node-1:` and `Server one:`. */
-const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,]| \p{L}+:`;
+const REST_OF_NAME = String.raw`[_.-]\w+ *[:\t,(]| \p{L}+(?: \(.*\))?:`;
 const WORDS = String.raw`(?!t\d)\p{L}[\p{L}\d_.-]*(?: \p{L}[\p{L}\d_.-]*)*`;
 
 /** Label patterns, tried in order. Any name is accepted before a colon or in its own cell. */
@@ -82,7 +82,7 @@ const LABELS = [
   String.raw`(?<name>${WORDS})(?: ?(?=\()${ROLES})?(?=,)`,
   String.raw`(?<name>\d+)(?= *:(?:\s|$))`,
   String.raw`(?<name>\d[.)])(?=:|\s*$| +\()`,
-  String.raw`(?<name>(?!t\d)[\p{L}#][^:\t,]*|\d+(?:\.\d+){3})(?=:)`,
+  String.raw`(?<name>(?!t\d)[\p{L}#][^:\t,]*|\d+(?:\.\d+){3})${ROLES}(?=:)`,
   String.raw`(?<name>log\(\w+\)|#(?=[\s,]))`,
 ].map((source) => new RegExp(`^${source}`, 'iu'));
 const STARTS_WITH_COMMAND = /^(?:[xyz]=\w|\w+ *(?:←|<-))/;

@@ -13,7 +13,7 @@ const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
 const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
 /** Matches a quoted list beside a number. It gets brackets, because quotation marks are removed. */
 const QUOTED_BESIDE_NUMBER =
-  /(?<=\b\d+[\s,"']+)["'“‘`](\d+(?:[ ,]+\d+)+)["'”’`]|["'“‘`](\d+(?:[ ,]+\d+)+)["'”’`](?=[\s,"']+\d)/g;
+  /(?<=\b\d+[\s,;"']+)["'“‘`](\d+(?:[ ,;]+\d+)+)["'”’`]|["'“‘`](\d+(?:[ ,;]+\d+)+)["'”’`](?=[\s,;"']+\d)/g;
 const INVISIBLE = /\p{Cf}/gu;
 const CONTROL_CHARACTER = /[^\P{Cc}\t]/gu;
 /** Matches a trailing full stop or semicolon, except the cell separator in `S2;`. */

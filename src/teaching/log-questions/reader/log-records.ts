@@ -9,18 +9,20 @@ import { isKnownTitle, isTitleOf, START_OF_TITLE } from './log-titles.js';
 type Pair = readonly [key: string, value: string];
 
 const LOG_KEY = 'log';
-/** Matches a key and its `=` or `:`. A single letter is no key, because `x=3` is a command. */
+/** Matches a key and its `=` or `:`. No single letter but `t` is a key, because `x=3` is a command. */
 const KEY = new RegExp(
-  String.raw`(?<![\p{L}\d_])(?:\p{L}+\.)?((?:${START_OF_TITLE} )*\p{L}[\p{L}\d_]+) *([=:])(?!:)`,
+  String.raw`(?<![\p{L}\d_])(?:(?:rf|self|this|raft|node)\.)?((?:${START_OF_TITLE} )*\p{L}(?:[\p{L}\d_]|(?<!\d)[.-])+|t) *([=:])(?!:)`,
   'iu',
 );
 /** Matches what follows a value: separators, the start of a record such as `Node{`, and the brackets that end one. */
 const AFTER_VALUE = /(?:(?<![\p{L}\d])\p{L}+ ?(?=\p{Ps}))?[\s,;|\p{Ps}\p{Pe}]*$/u;
 const TIME_AND_LEVEL = /^(?:\[?(?:\d+[:/-][\d:/.,TZ+-]+|INFO|DEBUG|TRACE)\]?:? *)+/;
 
+const isServer = (key: string): boolean => !/^t$/i.test(key) && isServerName(key);
+
 /** In `S1: leader, term=3` and `Alice: term=3`, the colon ends a name. */
 const endsName = ([key = '', sign, value]: readonly string[]): boolean =>
-  isServerName(key) || (sign === ':' && value === '' && !isKnownTitle(key));
+  isServer(key) || (sign === ':' && value === '' && !isKnownTitle(key));
 
 /** Returns the pairs in a text. What stands before the first key, which is usually a name, has the empty key. */
 function pairsIn(text: string): readonly Pair[] {
@@ -33,7 +35,7 @@ function pairsIn(text: string): readonly Pair[] {
     .join(' ')
     .trim()
     .replace(TIME_AND_LEVEL, '')
-    .replace(/^[\s{]+/, '');
+    .replaceAll(/^[\s{]+|[[\]]/g, '');
   return [
     ['', name],
     ...parts.flatMap((key, i): Pair[] => (i % 3 === 0 ? [[key, parts[i + 2]!]] : [])),
@@ -77,9 +79,7 @@ export function findRecords(lines: readonly Line[]): ServerTable | null {
   if (!rows.some(({ values }) => values.has(LOG_KEY) && values.size > 1)) return null;
   const unclear = rows.find(
     ({ pairs, values }) =>
-      !values.has(LOG_KEY) ||
-      pairs.length > values.size ||
-      pairs.some(([key]) => isServerName(key)),
+      !values.has(LOG_KEY) || pairs.length > values.size || pairs.some(([key]) => isServer(key)),
   );
   if (unclear) throw new LogParseError('not-a-log', unclear);
   const titles = [...new Set(rows.flatMap(({ values }) => [...values.keys()]))];

@@ -84,7 +84,7 @@ function findLogColumns(titles: readonly string[], rows: readonly SplitRow[]): r
 /** Splits a row at the heading's separator. A row that lacks it, or has a colon after its name, is split at spaces. */
 function splitRow(row: Line, separator: string, columns: number): SplitRow {
   const cells = cellsOf(row.text, separator, columns);
-  if (separator !== ' ' && cells.length > 1 && !/^[^\d:]+\d?: *\d/.test(cells[0]!))
+  if (separator !== ' ' && cells.length > 1 && !/^[^\d:]+\d?: *\d\d?\b/.test(cells[0]!))
     return { ...row, cells, isLoose: false };
   const pieces = piecesOf(row.text);
   return { ...row, cells: pieces.length > 1 ? pieces : cellsOf(row.text, ','), isLoose: true };

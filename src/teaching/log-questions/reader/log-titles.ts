@@ -17,7 +17,7 @@ const TITLES = {
 };
 /** Matches a title about numbers other than entries and current terms, such as `Last index` or `Term (last entry)`. */
 const OTHER_NUMBERS =
-  /last|latest|commit|applied|votes|next|match(?!ing)|prev|index|length|count|size|最[后新]|提交|索引|长度|数|^(?:#|no\.|序号)$/i;
+  /last|latest|commit|applied|votes|next|match(?!ing)|prev|index|length|count|size|priority|epoch|score|timeout|优先级|最[后新]|提交|索引|长度|数|^(?:#|no\.|序号)$/i;
 const ABOUT_WORDS = /\?$|note|comment|remark|备注|说明|是否|能否/i;
 
 /** Matches a word that does not end a title, as in `Last term` and `Up to date`. */
@@ -27,7 +27,7 @@ export const START_OF_TITLE = String.raw`\b(?:raft|current|last(?: log)?|latest|
 export function findColumns(kind: keyof typeof TITLES, titles: readonly string[]): number[] {
   const plain = titles.map((title) =>
     title
-      .replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, ' ')
+      .replaceAll(/(?<=[a-z])(?=[A-Z])|[_-]/g, ' ')
       .replace(/ ?\p{Ps}.*\p{Pe}/u, (remark) => (OTHER_NUMBERS.test(remark) ? remark : ''))
       .replace(/(?: #|:)$/, ''),
   );

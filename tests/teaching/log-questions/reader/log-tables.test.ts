@@ -64,6 +64,10 @@ it.each([
   ['Server\tQ & A\tLog\nS1\tyes\t1 1 2\nS2\tno\t1 1\nS3\tno\t1', LOGS],
   ['Server,Notes,Log\nS1,"two\nlines",1 1 2\nS2,,1 1\nS3,,1', LOGS],
   [',Values,Values\nServer,Term,Log\nS1,3,1 1 2\nS2,3,1 1\nS3,2,1', WITH_TERMS],
+  ['Server Log Term\nS1 | 1 1 2 | 3\nS2 | 1 1 | 3\nS3 | 1 | 2', WITH_TERMS],
+  ['Server | Term | Log\nS1 | 3 | 1 1 2\nS2 Candidate | 3 | 1 1\nS3 | 2 | 1', WITH_TERMS],
+  ['Node,Term,Log\nnode-1,3,1 1 2\nnode-2,3,1 1\nnode-3,2,1', WITH_TERMS],
+  ['Host,Term,Log\n10.0.0.1,3,1 1 2\n10.0.0.2,3,1 1\n10.0.0.3,2,1', WITH_TERMS],
   ['Server Log Diagram\nS1 1 1 2\nS2 1 1\nS3 1', LOGS],
   ['Log state\n1 1 2\n1 1\n1', LOGS],
 ])('reads the table %j', (text, reading) => {
@@ -91,6 +95,8 @@ it.each([
   ['Server  Log  Term\nS1  1 1 2  3\nS2  1 1 3\nS3  1  2', 'unclear-entries in line 3'],
   ['Server,Log,Term\nS1,1,2\nS2,1,1,3\nS3,1,2', 'unclear-entries in line 2'],
   ['Server,Role,,2,3\nS1,L,1,1,2\nS2,F,1,1,', 'unclear-entries in line 2'],
+  ['Server Log Term\nS1 1,1,2,3\nS2 1,1,3', 'unclear-entries in line 2'],
+  ['S1;"1;1;2";3\nS2;"1;1";3', 'number-beside-list in line 1'],
   ['S1,"1,1,2,3",3\nS2,"1,1,2",3\nS3,"1,1",2', 'number-beside-list in line 1'],
   ['S1: [1,1,2]\nS2: [1,1] 3 2\nS3: [1]', 'number-beside-list in line 2'],
   ['S1：3 【1，1，2】\nS2：3 【1，1】\nS3：2 【1】', 'number-beside-list in line 1'],
@@ -98,6 +104,12 @@ it.each([
   ['S1 term=3 log=[1,1,2] 3\nS2 term=3 log=[1,1] 2', 'number-beside-list in line 1'],
 ])('refuses %j, because its entries are uncertain', (text, problem) => {
   expect(summarizeReading(text)).toBe(problem);
+});
+
+it('says that it numbered the servers if their names cannot be used', () => {
+  expect(summarizeReading('Server,Log\n(2) #7,1 1 2\n(1) #9,1 1\n(3) #8,1')).toBe(
+    `${LOGS}; columns-skipped; named-by-order`,
+  );
 });
 
 describe('Pairs of keys and values', () => {
@@ -120,9 +132,11 @@ describe('Pairs of keys and values', () => {
   });
 
   it('are left out with a note if their key is unknown', () => {
-    expect(parseLogs('S1 votedFor= log=[1] peers=[2,3]\nS2 log=[]\nS3 log=[2]')).toEqual({
+    expect(
+      parseLogs('S1 votedFor= log=[1] peers=[2,3] last-term=1 T=3\nS2 log=[]\nS3 log=[2]'),
+    ).toEqual({
       question: { logs: [[1], [], [2]] },
-      notes: [{ kind: 'columns-skipped', columns: ['votedFor', 'peers'] }],
+      notes: [{ kind: 'columns-skipped', columns: ['votedFor', 'peers', 'last-term', 'T'] }],
     });
   });
 
