@@ -13,7 +13,7 @@ import { IS_SOAK } from '../support/sample-size.js';
 import { measureDiagrams } from './support/diagram-parts.js';
 import { expect, test } from './support/fixtures.js';
 import { hashOfRun, improviseRun } from './support/improvised-run.js';
-import { RaftariumPage } from './support/raftarium-page.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
 import { findCoveredText } from './support/stage-overlap.js';
 
 const SCENARIOS: readonly ScenarioName[] = IS_SOAK
@@ -82,9 +82,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 for (const device of ['projector', 'phone'] as const) {
   for (const [kind, listSubjects] of Object.entries(SUBJECTS)) {
     test(`no text overlaps a text, message or server in ${kind} on a ${device}`, async ({
+      app,
       page,
     }, testInfo) => {
-      const app = new RaftariumPage(page);
       const waitUntilLoaded = watchLoading(app);
       const pictures: { hash: string; name: string; covered: readonly string[] }[] = [];
       await page.setViewportSize(WINDOWS[device]);

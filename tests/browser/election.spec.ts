@@ -3,109 +3,145 @@ import { factPattern, votePattern, situationPattern, words } from '../support/wo
 import { nodeName } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
 
-test('An election shows the candidate’s requests, each vote, and the new leader, one event at a time', async ({
-  app,
-}) => {
-  await app.openPaused();
-  await expect(app.headline).toHaveText(situationPattern('three-nodes'));
-  for (const id of ['S1', 'S2', 'S3']) {
-    await expect(app.node(id)).toHaveAccessibleName(nodeName(id, 'follower', 0));
-  }
-  await expect(app.inFlight()).toHaveCount(0);
-  await app.openTab('votes');
-  await expect(app.votes).toContainText(words.log.votes.none);
+test.describe('With steps of single events', () => {
+  test.use({ stepsByEvent: true });
 
-  // The first expired timer makes a candidate.
-  await app.step();
-  await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
-  const candidate = (await app.headline.innerText()).slice(0, 2);
-  const voters = ['S1', 'S2', 'S3'].filter((id) => id !== candidate);
-  await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'candidate', 1));
+  test('An election shows the candidate’s requests, each vote, and the new leader, one event at a time', async ({
+    app,
+  }) => {
+    await app.openPaused();
+    await expect(app.headline).toHaveText(situationPattern('three-nodes'));
+    for (const id of ['S1', 'S2', 'S3']) {
+      await expect(app.node(id)).toHaveAccessibleName(nodeName(id, 'follower', 0));
+    }
+    await expect(app.inFlight()).toHaveCount(0);
+    await app.openTab('votes');
+    await expect(app.votes).toContainText(words.log.votes.none);
 
-  // Its two requests are in flight, as text and as shapes.
-  await expect(app.inFlight()).toHaveCount(2);
-  await expect(app.messages()).toHaveCount(2);
-  const { inWords, vote } = words.messageDescriptions;
-  for (const voter of voters) {
+    // The first expired timer makes a candidate.
+    await app.step();
+    await expect(app.headline).toHaveText(factPattern('starts-election', { term: 1 }));
+    const candidate = (await app.headline.innerText()).slice(0, 2);
+    const voters = ['S1', 'S2', 'S3'].filter((id) => id !== candidate);
+    await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'candidate', 1));
+
+    // Its two requests are in flight, as text and as shapes.
+    await expect(app.inFlight()).toHaveCount(2);
+    await expect(app.messages()).toHaveCount(2);
+    const { inWords, vote } = words.messageDescriptions;
+    for (const voter of voters) {
+      await expect(
+        app.inFlight().filter({
+          hasText: textPattern(
+            inWords(candidate, voter, vote.request, words.page.term(1), ANY_VALUE),
+          ),
+        }),
+      ).toHaveCount(1);
+      await expect(
+        app.messages().and(
+          app.page.getByLabel(
+            `${candidate} → ${voter}: POST /request_vote, ${words.page.messages.vote(1, 0, 0)}`,
+            {
+              exact: true,
+            },
+          ),
+        ),
+      ).toBeVisible();
+    }
+
+    await expect(app.cluster.locator('.rays')).toBeVisible();
+    await expect(app.cluster.locator('.server-spot')).toHaveCount(1);
+
+    // So far it has its own vote.
+    const { tally } = words.page.stage;
+    const tallyNote = app.cluster.locator('.stage-note.tally');
+    const oneVoteLabel = tally.open([tally.votes(1, 3)], tally.needs([2]));
+    await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
+    await expect(app.cluster.locator('.in-words')).toContainText(oneVoteLabel);
+    const ballots = app.votes.getByRole('row', { name: /^.* 1 / });
+    await expect(ballots).toContainText(words.log.votes.open);
+    await expect(ballots).toContainText(words.log.votes.tally(new Map([[candidate, 1]])));
     await expect(
-      app.inFlight().filter({
-        hasText: textPattern(
-          inWords(candidate, voter, vote.request, words.page.term(1), ANY_VALUE),
+      ballots.getByRole('img', {
+        name: words.log.votes.cell(candidate, candidate, words.log.votes.states.counted),
+      }),
+    ).toBeVisible();
+    for (const voter of voters) {
+      await expect(
+        ballots.getByRole('img', { name: words.log.votes.notVoted(voter) }),
+      ).toBeVisible();
+    }
+
+    // The first request arrives. The vote is given, but not counted yet.
+    await app.stepButton.click();
+    await expect(app.headline).toHaveText(votePattern({ candidate, term: 1 }));
+    const first = (await app.headline.innerText()).slice(0, 2);
+    await expect(
+      ballots.getByRole('img', {
+        name: words.log.votes.cell(first, candidate, words.log.votes.states.granted),
+      }),
+    ).toBeVisible();
+    await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
+    await expect(
+      app.inFlight().filter({ hasText: words.messageDescriptions.vote.yes }),
+    ).toHaveCount(1);
+
+    // The reply arrives, and two of three is a majority.
+    await app.stepUntil(
+      'headline',
+      factPattern('wins', { node: candidate, term: 1, votes: 2, clusterSize: 3 }),
+    );
+    await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'leader', 1));
+    await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*with 2 of 3`));
+    await expect(
+      ballots.getByRole('img', {
+        name: textPattern(
+          words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted),
         ),
       }),
-    ).toHaveCount(1);
+    ).toHaveCount(2);
+    await expect(app.cluster.locator('.in-words')).toContainText(
+      tally.decided([tally.votes(2, 3)], tally.elected),
+    );
+    await expect(tallyNote.locator('.ballot.counted')).toHaveCount(2);
+
+    // It sends heartbeats to the others, which follow it.
     await expect(
-      app.messages().and(
-        app.page.getByLabel(
-          `${candidate} → ${voter}: POST /request_vote, ${words.page.messages.vote(1, 0, 0)}`,
-          {
-            exact: true,
-          },
-        ),
-      ),
-    ).toBeVisible();
-  }
+      app.inFlight().filter({ hasText: words.messageDescriptions.append.heartbeat }),
+    ).toHaveCount(2);
+    for (const voter of voters) {
+      await app.stepUntil('headline', factPattern('accepts-heartbeat', { leader: candidate }));
+      await expect(app.node(voter)).toHaveAccessibleName(nodeName(voter, 'follower', 1));
+    }
+  });
 
-  await expect(app.cluster.locator('.rays')).toBeVisible();
-  await expect(app.cluster.locator('.server-spot')).toHaveCount(1);
+  test('Each event happens at the time that its timer or message showed', async ({ app }) => {
+    await app.openEmptyRun();
+    expect(await app.time()).toBe(0);
+    // The stage's text is fetched after the first paint.
+    await expect(app.cluster).toContainText(words.page.stage.noMessages);
+    const waiting = await app.cluster
+      .getByRole('listitem')
+      .filter({ hasText: textPattern(words.page.stage.electionLeft(ANY_VALUE)) })
+      .allInnerTexts();
+    const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
+    expect(timers).toHaveLength(3);
 
-  // So far it has its own vote.
-  const { tally } = words.page.stage;
-  const tallyNote = app.cluster.locator('.stage-note.tally');
-  const oneVoteLabel = tally.open([tally.votes(1, 3)], tally.needs([2]));
-  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
-  await expect(app.cluster.locator('.in-words')).toContainText(oneVoteLabel);
-  const ballots = app.votes.getByRole('row', { name: /^.* 1 / });
-  await expect(ballots).toContainText(words.log.votes.open);
-  await expect(ballots).toContainText(words.log.votes.tally(new Map([[candidate, 1]])));
-  await expect(
-    ballots.getByRole('img', {
-      name: words.log.votes.cell(candidate, candidate, words.log.votes.states.counted),
-    }),
-  ).toBeVisible();
-  for (const voter of voters) {
-    await expect(ballots.getByRole('img', { name: words.log.votes.notVoted(voter) })).toBeVisible();
-  }
+    // From time 0 to the first election, which is the shortest timer.
+    await app.step();
+    expect(await app.time()).toBe(Math.min(...timers));
+    await app.filterStory();
+    await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)} ms`);
 
-  // The first request arrives. The vote is given, but not counted yet.
-  await app.stepButton.click();
-  await expect(app.headline).toHaveText(votePattern({ candidate, term: 1 }));
-  const first = (await app.headline.innerText()).slice(0, 2);
-  await expect(
-    ballots.getByRole('img', {
-      name: words.log.votes.cell(first, candidate, words.log.votes.states.granted),
-    }),
-  ).toBeVisible();
-  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
-  await expect(app.inFlight().filter({ hasText: words.messageDescriptions.vote.yes })).toHaveCount(
-    1,
-  );
-
-  // The reply arrives, and two of three is a majority.
-  await app.stepUntil(
-    'headline',
-    factPattern('wins', { node: candidate, term: 1, votes: 2, clusterSize: 3 }),
-  );
-  await expect(app.node(candidate)).toHaveAccessibleName(nodeName(candidate, 'leader', 1));
-  await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*with 2 of 3`));
-  await expect(
-    ballots.getByRole('img', {
-      name: textPattern(words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted)),
-    }),
-  ).toHaveCount(2);
-  await expect(app.cluster.locator('.in-words')).toContainText(
-    tally.decided([tally.votes(2, 3)], tally.elected),
-  );
-  await expect(tallyNote.locator('.ballot.counted')).toHaveCount(2);
-
-  // It sends heartbeats to the others, which follow it.
-  await expect(
-    app.inFlight().filter({ hasText: words.messageDescriptions.append.heartbeat }),
-  ).toHaveCount(2);
-  for (const voter of voters) {
-    await app.stepUntil('headline', factPattern('accepts-heartbeat', { leader: candidate }));
-    await expect(app.node(voter)).toHaveAccessibleName(nodeName(voter, 'follower', 1));
-  }
+    // Then from message to message.
+    for (let event = 0; event < 5; event++) {
+      const before = await app.time();
+      const flying = await app.inFlight().allInnerTexts();
+      const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
+      await app.step();
+      expect(await app.time()).toBe(before + Math.min(...arrivals));
+    }
+  });
 });
 
 test('Stepping pauses a playing run', async ({ app, page }) => {
@@ -120,34 +156,6 @@ test('Stepping pauses a playing run', async ({ app, page }) => {
   await expect(app.pauseButton).toBeVisible();
   await app.stepButton.click();
   await expect(app.playButton).toBeVisible();
-});
-
-test('Each event happens at the time that its timer or message showed', async ({ app }) => {
-  await app.openEmptyRun();
-  expect(await app.time()).toBe(0);
-  // The stage's text is fetched after the first paint.
-  await expect(app.cluster).toContainText(words.page.stage.noMessages);
-  const waiting = await app.cluster
-    .getByRole('listitem')
-    .filter({ hasText: textPattern(words.page.stage.electionLeft(ANY_VALUE)) })
-    .allInnerTexts();
-  const timers = waiting.map((text) => Number(/(\d+) ms/.exec(text)?.[1]));
-  expect(timers).toHaveLength(3);
-
-  // From time 0 to the first election, which is the shortest timer.
-  await app.step();
-  expect(await app.time()).toBe(Math.min(...timers));
-  await app.filterStory();
-  await expect(app.feed.getByRole('time').first()).toHaveText(`${Math.min(...timers)} ms`);
-
-  // Then from message to message.
-  for (let event = 0; event < 5; event++) {
-    const before = await app.time();
-    const flying = await app.inFlight().allInnerTexts();
-    const arrivals = flying.map((text) => Number(/(\d+) ms$/.exec(text)?.[1]));
-    await app.step();
-    expect(await app.time()).toBe(before + Math.min(...arrivals));
-  }
 });
 
 test('Among five servers, only the leader and its client have words, and no server moves', async ({

@@ -6,17 +6,14 @@ import {
   TIMER_STEPS,
   watchGreeting,
 } from './support/getting-started-steps.js';
-import { RaftariumPage } from './support/raftarium-page.js';
 
 test('a first-time visitor sees every headline that the getting-started guide quotes', async ({
-  page,
+  app,
 }) => {
   const guide = readFileSync('docs/getting-started.md', 'utf8');
   const quotes = [...guide.matchAll(/“(.+?)”/g)].map(([, quote]) => quote);
   expect(quotes).toEqual([...GUIDE_STEPS, ...TIMER_STEPS].map(({ headline }) => headline));
 
-  // The `app` fixture saves preferences, which a first-time visitor does not have.
-  const app = new RaftariumPage(page);
   await watchGreeting(app);
   // A reader lets the page play for a while, so the later steps must also work in the past.
   await app.advance(2000);
@@ -26,8 +23,7 @@ test('a first-time visitor sees every headline that the getting-started guide qu
   for (const step of TIMER_STEPS) await test.step(step.headline, () => followStep(app, step));
 });
 
-test('the three things that the README suggests work during playback', async ({ page }) => {
-  const app = new RaftariumPage(page);
+test('the three things that the README suggests work during playback', async ({ app, page }) => {
   const slowPlayback = { timeout: 90_000 };
   await watchGreeting(app);
 

@@ -38,31 +38,35 @@ for (const viewport of [
   });
 }
 
-test('Inspect shows a step’s request and changes, and highlights the hovered item', async ({
-  app,
-  page,
-}) => {
-  await app.openEmptyRun();
-  await app.openTab('inspect');
-  const [voter = ''] = await app.stepUntil('headline', votePattern());
-  await expect(app.panel.getByRole('heading', { level: 2 })).toContainText(
-    `→ ${voter} /request_vote`,
-  );
-  await expect(app.panel.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(4);
-  await expect(app.variable('currentTerm', voter)).toHaveAccessibleName(
-    words.inspector.table.changed('0', '1'),
-  );
-  await expectNoAxeViolations(page, 'panel', '.panel');
+test.describe('With steps of single events', () => {
+  test.use({ stepsByEvent: true });
 
-  await app.stepUntilLeader();
-  await app.sendCommand('SET x = 5');
-  await app.advance(60);
-  await app.variable('nextIndex', voter).hover();
-  await expect(app.log.locator('.pointed')).toHaveAttribute('title', 'nextIndex 2');
-  await app.sendCommand('SET x = 6');
-  await app.stepUntil('headline', factPattern('stores'));
-  await app.panel.getByText('prevLogIndex').hover();
-  await expect(app.log.locator('.pointed')).toHaveText([/x=5/, /x=5/]);
+  test('Inspect shows a step’s request and changes, and highlights the hovered item', async ({
+    app,
+    page,
+  }) => {
+    await app.openEmptyRun();
+    await app.openTab('inspect');
+    const [voter = ''] = await app.stepUntil('headline', votePattern());
+    await expect(app.panel.getByRole('heading', { level: 2 })).toContainText(
+      `→ ${voter} /request_vote`,
+    );
+    await expect(app.panel.getByRole('img', { name: words.messageDetails.holds })).toHaveCount(4);
+    await expect(app.variable('currentTerm', voter)).toHaveAccessibleName(
+      words.inspector.table.changed('0', '1'),
+    );
+    await expectNoAxeViolations(page, 'panel', '.panel');
+
+    await app.stepUntilLeader();
+    await app.sendCommand('SET x = 5');
+    await app.advance(60);
+    await app.variable('nextIndex', voter).hover();
+    await expect(app.log.locator('.pointed')).toHaveAttribute('title', 'nextIndex 2');
+    await app.sendCommand('SET x = 6');
+    await app.stepUntil('headline', factPattern('stores'));
+    await app.panel.getByText('prevLogIndex').hover();
+    await expect(app.log.locator('.pointed')).toHaveText([/x=5/, /x=5/]);
+  });
 });
 
 test('A variable that loses its value has no dash beside its arrow', async ({ app, page }) => {

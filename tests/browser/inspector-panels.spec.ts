@@ -19,6 +19,8 @@ const EDITED_LINE = 'stale';
 const EMPTY_LOG_END = { index: 0, term: 0 };
 
 test.describe('The message inspector', () => {
+  test.use({ stepsByEvent: true });
+
   test('explains a request for a vote', async ({ app, page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await app.openEmptyRun();

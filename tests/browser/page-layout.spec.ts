@@ -167,15 +167,16 @@ test('A screen reader gets one sentence for each step, forward or back, and hear
   await app.seek(0);
   const liveRegion = app.announcements.last();
   const announcements = new Set<string>();
-  for (let step = 0; step < 16; step++) {
+  for (let step = 0; step < 14; step++) {
     await app.step();
     await expect(liveRegion).toContainText(await app.headline.innerText());
     const sentence = await liveRegion.innerText();
     announcements.add(sentence);
   }
-  // The first step can share an announcement with the seek. Two later steps are stops, which have no time.
+  // The first step can share an announcement with the seek. Six later steps are stops, which have no time.
   const later = [...announcements].slice(1);
-  expect(later.filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(13);
+  expect(later).toHaveLength(13);
+  expect(later.filter((sentence) => /^\d+ ms: /.test(sentence))).toHaveLength(7);
   expect([...announcements].join(' ')).toMatch(outcomePattern('split', { term: 1 }));
   const last = await liveRegion.innerText();
   for (let back = 0; back < 3; back++) await page.keyboard.press('ArrowLeft');

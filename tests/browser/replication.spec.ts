@@ -3,56 +3,60 @@ import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName } from './support/accessible-names.js';
 import { expect, test } from './support/fixtures.js';
 
-test('The leader stores a request, replicates it and commits it, and the followers learn of the commit later', async ({
-  app,
-}) => {
-  await app.openEmptyRun();
-  const { leader, followers } = await app.stepUntilLeader();
-  await app.advanceUntilQuiet();
-  await expect(app.log).toContainText(words.page.log.empty);
+test.describe('With steps of single events', () => {
+  test.use({ stepsByEvent: true });
 
-  await app.sendCommand('SET x = 5');
-  await expect(app.clients).toHaveText(
-    textPattern(words.clients.inWords('A', leader, 'SET x = 5', words.clients.waits)),
-  );
-  await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 6');
+  test('The leader stores a request, replicates it and commits it, and the followers learn of the commit later', async ({
+    app,
+  }) => {
+    await app.openEmptyRun();
+    const { leader, followers } = await app.stepUntilLeader();
+    await app.advanceUntilQuiet();
+    await expect(app.log).toContainText(words.page.log.empty);
 
-  // At first, only the leader has the entry.
-  await expect(app.headline).toHaveText(
-    factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
-  );
-  await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  for (const id of followers) await expect(app.entries(id)).toHaveCount(0);
-  await expect(
-    app.inFlight().filter({ hasText: words.messageDescriptions.append.entries(1) }),
-  ).toHaveCount(2);
-  await app.selectNode(leader);
-  await app.showInspectDetails();
-  await expect(app.panel).toContainText(words.inspector.machineEmpty);
+    await app.sendCommand('SET x = 5');
+    await expect(app.clients).toHaveText(
+      textPattern(words.clients.inWords('A', leader, 'SET x = 5', words.clients.waits)),
+    );
+    await expect(app.commandField).toHaveAttribute('placeholder', 'SET x = 6');
 
-  // A follower stores it, which the leader does not know yet.
-  const [first = ''] = await app.stepUntil('headline', factPattern('stores'));
-  await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await expect(app.clients).toHaveText(textPattern(words.clients.waits));
+    // At first, only the leader has the entry.
+    await expect(app.headline).toHaveText(
+      factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
+    );
+    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    for (const id of followers) await expect(app.entries(id)).toHaveCount(0);
+    await expect(
+      app.inFlight().filter({ hasText: words.messageDescriptions.append.entries(1) }),
+    ).toHaveCount(2);
+    await app.selectNode(leader);
+    await app.showInspectDetails();
+    await expect(app.panel).toContainText(words.inspector.machineEmpty);
 
-  // Its reply makes a majority: the leader commits, applies the entry and answers the client.
-  await app.stepUntil('headline', factPattern('commits-entry', { node: leader, to: 1 }));
-  await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-  await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
-  await expect(app.panel.getByRole('definition')).toHaveText('5');
-  await expect(app.panel.getByRole('term')).toHaveText(/^x/);
-  await expect(app.variable('commitIndex', leader)).toHaveText('0→1');
+    // A follower stores it, which the leader does not know yet.
+    const [first = ''] = await app.stepUntil('headline', factPattern('stores'));
+    await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(app.clients).toHaveText(textPattern(words.clients.waits));
 
-  // The followers learn of the commit with the next heartbeat.
-  for (let learned = 0; learned < 2; learned++) {
-    const [id = ''] = await app.stepUntil('headline', factPattern('learns-commit', { count: 1 }));
-    await expect(app.entry(id, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
-    await app.selectNode(id);
+    // Its reply makes a majority: the leader commits, applies the entry and answers the client.
+    await app.stepUntil('headline', factPattern('commits-entry', { node: leader, to: 1 }));
+    await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+    await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
+    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
     await expect(app.panel.getByRole('definition')).toHaveText('5');
-  }
-  await expect(app.log).toContainText(words.page.safety.hold);
+    await expect(app.panel.getByRole('term')).toHaveText(/^x/);
+    await expect(app.variable('commitIndex', leader)).toHaveText('0→1');
+
+    // The followers learn of the commit with the next heartbeat.
+    for (let learned = 0; learned < 2; learned++) {
+      const [id = ''] = await app.stepUntil('headline', factPattern('learns-commit', { count: 1 }));
+      await expect(app.entry(id, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
+      await app.selectNode(id);
+      await expect(app.panel.getByRole('definition')).toHaveText('5');
+    }
+    await expect(app.log).toContainText(words.page.safety.hold);
+  });
 });
 
 test('A follower forwards a request to the leader, and the client still gets its reply', async ({

@@ -21,7 +21,27 @@ test('A step is animated unless the user skips the animation or prefers reduced 
   await app.openPaused();
   await page.clock.pauseAt(600_000);
 
-  await test.step('A step moves the messages for half a second, and then shows its result', async () => {
+  await test.step('In a round, the diagrams show each arrival, and the headline waits', async () => {
+    await goToFirstTimeout();
+    await page.keyboard.press('ArrowRight');
+    await page.clock.runFor(900);
+    await expect(app.node('S2')).toContainText('term 1');
+    await expect(app.node('S1')).toContainText('term 0');
+    await expect(app.headline).toHaveText(factPattern('starts-election'));
+  });
+
+  await test.step('With reduced motion, a step shows its result at once', async () => {
+    await goToFirstTimeout();
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.keyboard.press('ArrowRight');
+    await expect(app.headline).toContainText('vote for');
+  });
+
+  await test.step('A step of one event moves the messages for half a second, and then shows its result', async () => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await app.speedButton.click();
+    await page.getByRole('radio', { name: words.page.playback.stepSizes.event }).check();
+    await page.keyboard.press('Escape');
     await goToFirstTimeout();
     const positions = new Set([await messagePositions(page)]);
     await page.keyboard.press('ArrowRight');
@@ -41,24 +61,5 @@ test('A step is animated unless the user skips the animation or prefers reduced 
     await expect(app.headline).toContainText('votes for');
     await page.mouse.click(2, 300);
     await expect(app.headline).toHaveText(factPattern('wins'));
-  });
-
-  await test.step('In a round, the diagrams show each arrival, and the headline waits', async () => {
-    await goToFirstTimeout();
-    await app.speedButton.click();
-    await page.getByRole('radio', { name: words.page.playback.stepSizes.round }).check();
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('ArrowRight');
-    await page.clock.runFor(900);
-    await expect(app.node('S2')).toContainText('term 1');
-    await expect(app.node('S1')).toContainText('term 0');
-    await expect(app.headline).toHaveText(factPattern('starts-election'));
-  });
-
-  await test.step('With reduced motion, a step shows its result at once', async () => {
-    await goToFirstTimeout();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.keyboard.press('ArrowRight');
-    await expect(app.headline).toContainText('vote for');
   });
 });

@@ -5,11 +5,6 @@ import { stageLogRepair } from './support/log-repair.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-// Step as a visitor does, and not through every event.
-test.beforeEach(async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('raftarium.preferences', '{}'));
-});
-
 const SCREENS = [
   { name: 'a laptop', width: 1366, height: 625, query: '' },
   { name: 'a projector', width: 1280, height: 720, query: '&present=yes' },

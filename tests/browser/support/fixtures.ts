@@ -9,6 +9,8 @@ interface TestFixtures {
   /** Errors that a test causes on purpose. */
   expectedErrors: RegExp | null;
   quietConsole: void;
+  /** Makes steps stop at every event, including heartbeats, instead of the page's default. */
+  stepsByEvent: boolean;
 }
 
 /** Gives every test the page as `app`, and fails the test if the browser's console reports an error or a warning. */
@@ -39,11 +41,13 @@ export const test = base.extend<TestFixtures, { idleTabs: Map<string, ReusableTa
     }
   },
   context: ({ page }, provide) => provide(page.context()),
-  /** Steps stop at every event, including heartbeats, unless a test changes that. */
-  app: async ({ page }, provide) => {
-    await page.evaluate(() =>
-      localStorage.setItem('raftarium.preferences', '{"stepSize":"event"}'),
-    );
+  stepsByEvent: [false, { option: true }],
+  app: async ({ page, stepsByEvent }, provide) => {
+    if (stepsByEvent) {
+      await page.evaluate(() =>
+        localStorage.setItem('raftarium.preferences', '{"stepSize":"event"}'),
+      );
+    }
     await provide(new RaftariumPage(page));
   },
   expectedErrors: [null, { option: true }],
