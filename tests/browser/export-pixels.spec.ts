@@ -69,27 +69,30 @@ async function expectSamePixels(
 }
 
 for (const [moment, open] of Object.entries(MOMENTS))
-  for (const view of Object.keys(VIEWS) as View[])
-    test(`The PNG and the SVG of ${moment} in ${view} have the pixels of the screen`, async ({
-      app,
-      page,
-    }) => {
-      await open(app);
+  test(`The PNG and the SVG of ${moment} have the pixels of the screen, in every view`, async ({
+    app,
+    page,
+  }) => {
+    await open(app);
+    await recordOffscreenPictures(page);
+    for (const [i, view] of (Object.keys(VIEWS) as View[]).entries()) {
       await showView(page, view);
-      await recordOffscreenPictures(page);
       await app.openShare('picture');
-      for (const theme of THEMES) {
+      // Share keeps the last theme, and draws another preview for each change.
+      for (const theme of i % 2 === 0 ? THEMES : THEMES.toReversed()) {
         await chooseTheme(page, theme);
         const png = await downloadWith(page, words.export.png);
         const svg = (await downloadWith(page, words.export.svg)).toString();
         const copies = await findOffscreenPictures(page, `[data-theme=${theme}] ${VIEWS[view]}`);
         const copy = copies.flat().at(-1)!;
         const screenshot = await screenshotOffscreenPicture(page, copy);
-        await expectSamePixels(page, `the ${theme} PNG`, screenshot, pngFile(png));
+        await expectSamePixels(page, `the ${theme} PNG of ${view}`, screenshot, pngFile(png));
         const drawnSvg = await screenshotOffscreenPicture(page, copy, svg);
-        await expectSamePixels(page, `the ${theme} SVG`, screenshot, pngFile(drawnSvg));
+        await expectSamePixels(page, `the ${theme} SVG of ${view}`, screenshot, pngFile(drawnSvg));
       }
-    });
+      await page.keyboard.press('Escape');
+    }
+  });
 
 test('The comparison finds one missing tick, cell or label', async ({ app, page }) => {
   await openLongWrite(app);

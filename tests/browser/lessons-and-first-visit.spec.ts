@@ -3,6 +3,7 @@ import { firstUnlessSoak } from '../support/sample-size.js';
 import { lessonActionLabel, greetingPattern, lessonTitle, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { boundingBoxOf } from './support/bounding-box.js';
+import { hideDrawings } from './support/cut-off-parts.js';
 import { switchLesson } from './support/switch-lesson.js';
 import { expect, test } from './support/fixtures.js';
 
@@ -119,6 +120,7 @@ for (const [path, viewport] of [
   }) => {
     await page.setViewportSize(viewport);
     await app.open(`${path}#lesson=own-term`);
+    await hideDrawings(page);
     const [answers, stepNumber] = [page.locator('.answers'), page.locator('.step-number')];
     let questions = 0;
     while ((await stepNumber.innerText()) !== words.lesson.step(14, 14)) {

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 
 /** An image file. For an animated GIF, `frame` counts from 0. */
 export interface ImageFile {
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
   readonly type: 'image/png' | 'image/gif';
   readonly frame?: number;
 }
@@ -14,14 +14,13 @@ export const pngFile = (bytes: Buffer): ImageFile => ({ bytes, type: 'image/png'
  * in px of a picture that is 1920 px wide.
  */
 export function findDifferentRegions(page: Page, a: ImageFile, b: ImageFile): Promise<string[]> {
-  const files = [a, b].map(({ bytes, ...file }) => ({ ...file, base64: bytes.toString('base64') }));
+  // Playwright passes a plain `Uint8Array` to the page, but not a `Buffer`.
+  const files = [a, b].map((file) => ({ ...file, bytes: new Uint8Array(file.bytes) }));
   return page.evaluate(compareRegions, files);
 }
 
 /** It runs in the browser, so it cannot use anything else in this file. */
-async function compareRegions(
-  files: readonly { base64: string; type: string; frame?: number }[],
-): Promise<string[]> {
+async function compareRegions(files: readonly ImageFile[]): Promise<string[]> {
   // Scaling both pictures down and blurring them evens out the antialiasing of thin lines and of letters.
   const scale = 4;
   const [width, height] = [1920 / scale, 1080 / scale];
@@ -37,8 +36,7 @@ async function compareRegions(
   })!;
   context.filter = 'blur(1px)';
   const pictures: Uint8ClampedArray[] = [];
-  for (const { base64, type, frame = 0 } of files) {
-    const data = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+  for (const { bytes: data, type, frame = 0 } of files) {
     const { image } = await new ImageDecoder({ data, type }).decode({ frameIndex: frame });
     const resizing = { resizeWidth: width, resizeHeight: height, resizeQuality: 'high' } as const;
     context.clearRect(0, 0, width, height);
