@@ -18,6 +18,12 @@ const previewUrl = process.env['PREVIEW_URL']?.replace(/\/$/, '');
 const LATE_OPTIMIZATION =
   '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=60000';
 
+/**
+ * Lets all tabs and sites of a context share one process. A test that opens a second tab, or embeds the page in another
+ * site, then finds the scripts compiled.
+ */
+const SHARED_PROCESS = '--renderer-process-limit=1';
+
 export default defineConfig<object, { other: OtherBrowser }>({
   testDir: 'tests/browser',
   outputDir: 'test-results/browser',
@@ -33,7 +39,7 @@ export default defineConfig<object, { other: OtherBrowser }>({
     baseURL: previewUrl ?? `http://localhost:${process.env['PREVIEW_PORT']}`,
     launchOptions: {
       ...launchOptions,
-      args: [...launchOptions.args, LATE_OPTIMIZATION],
+      args: [...launchOptions.args, LATE_OPTIMIZATION, SHARED_PROCESS],
       ...(executablePath !== null && { executablePath }),
     },
     // A service worker would answer the requests that a test intercepts.
