@@ -31,7 +31,9 @@ export class Visitor {
   async clickControl(name: string, selector = 'button'): Promise<void> {
     const findCenter = (): Promise<readonly [number, number] | null> =>
       this.page.evaluate(
-        ([start, query]) => {
+        async ([start, query]) => {
+          // A menu gets its place in the next frame, which a busy WebKit can delay for a second.
+          await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
           for (const control of document.querySelectorAll(query)) {
             if (!(control.ariaLabel ?? control.textContent).trim().startsWith(start)) continue;
             control.scrollIntoView({ block: 'nearest' });

@@ -117,7 +117,7 @@ async function launchWebKit(path: string): Promise<DrivenBrowser> {
       ...(parameters !== undefined && { method: 'POST', body: JSON.stringify(parameters) }),
     });
     const { value } = (await response.json()) as { value: any };
-    if (!response.ok) throw new Error(value.message);
+    if (!response.ok) throw new Error(`${command} failed with “${value.error}”. ${value.message}`);
     return value;
   };
   while (!(await send('status').catch(() => false)) && driver.exitCode === null) await sleep(50);
