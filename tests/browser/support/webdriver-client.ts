@@ -182,13 +182,28 @@ function createDrivenPage(send: SendCommand): DrivenPage {
   const performActions = async (source: object) => {
     await send('actions', { actions: [source] });
   };
+  const evaluate = (script: unknown, arg?: unknown) =>
+    send('execute/sync', {
+      script: `return (${String(script)})(...arguments)`,
+      args: [arg],
+    }) as Promise<any>;
+  const isOldPageShown = (): Promise<boolean> =>
+    evaluate(() => Reflect.get(window, 'isBeingLeft') === true).catch((error: Error) => {
+      if (error.message.includes('before the unload event')) return true;
+      throw error;
+    });
   return {
-    goto: (url) => send('url', { url }),
-    evaluate: (script: unknown, arg?: unknown) =>
-      send('execute/sync', {
-        script: `return (${String(script)})(...arguments)`,
-        args: [arg],
-      }) as Promise<any>,
+    // WebKit's driver can return while the old page is still shown, and a script fails if its page is unloaded.
+    goto: async (url) => {
+      // Another hash keeps the page.
+      await evaluate(
+        (next: string) => Reflect.set(window, 'isBeingLeft', location.href.split('#')[0] !== next),
+        url.split('#')[0],
+      );
+      await send('url', { url });
+      while (await isOldPageShown()) await sleep(20);
+    },
+    evaluate,
     screenshot: async () => Buffer.from((await send('screenshot')) as string, 'base64'),
     keyboard: {
       press: (key) => {
