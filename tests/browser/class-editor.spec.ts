@@ -212,7 +212,7 @@ test('Typed logs are added from Share, and get a typed headline', async ({ app, 
   await button(page, editor.start).click();
   await expect(page.locator('.log-slide h1')).toHaveText(QUESTION);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.log-rounds')).toBeVisible();
+  await expect(page.locator('.log-tenures')).toBeVisible();
   await expectNoAxeViolations(page, 'The slide of typed logs', '.sheet');
 });
 

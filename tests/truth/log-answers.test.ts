@@ -3,9 +3,9 @@ import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
 import * as describeLogs from '../../src/i18n/describe/log-answers.js';
 import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
-import { pairRoundsWithPriorLogs } from '../../src/teaching/log-questions/term-logs.js';
+import { pairTenuresWithPriorLogs } from '../../src/teaching/log-questions/term-logs.js';
 import { entryRangesOf } from '../../src/teaching/log-questions/entry-ranges.js';
-import { roundsToElect } from '../../src/teaching/log-questions/solver/future-rounds.js';
+import { tenuresToElect } from '../../src/teaching/log-questions/solver/future-tenures.js';
 import type {
   LogAnswer,
   LogQuestion,
@@ -22,7 +22,7 @@ import {
   toTerms,
   toText,
 } from '../teaching/log-questions/solver/brute-force.js';
-import { replayRounds } from '../teaching/log-questions/solver/compare-with-brute-force.js';
+import { replayTenures } from '../teaching/log-questions/solver/compare-with-brute-force.js';
 
 /* Reads the numbers and names out of each English sentence, and checks them against the question. */
 
@@ -123,8 +123,8 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
     impossible: () => !answer.possible && answer.isCertain,
     'probably-impossible': () => !answer.possible && !answer.isCertain,
     'search-incomplete': () => logs.length >= 6 && new Set(termsOfAll).size > 1,
-    rounds: (_, [count]) => answer.possible && answer.rounds.length === count,
-    'no-rounds': () => logs.flat().length === 0,
+    tenures: (_, [count]) => answer.possible && answer.tenures.length === count,
+    'no-tenures': () => logs.flat().length === 0,
     'majority-not-safe': (_, [index, term, copies = 0, size]) =>
       copies === logs.filter((__, s) => at(s, index) === term).length &&
       copies >= needed &&
@@ -183,7 +183,7 @@ function claimsAbout(question: LogQuestion, answer: LogAnswer): Record<string, C
     'votes-in-term': (_, [term = 0]) => termsOfAll.every((own) => own < term),
     rival: ([s = 0]) => winners.includes(s),
     'later-rival': ([s = 0]) =>
-      !winners.includes(s) && answer.possible && roundsToElect(question, answer, s) !== null,
+      !winners.includes(s) && answer.possible && tenuresToElect(question, answer, s) !== null,
     'vote-own-vote': ([s]) => grants(s, s),
     'vote-later-term': ([v, c], [later = 0, earlier = 0]) =>
       grants(v, c) && last(c) === later && last(v) === earlier && later > earlier,
@@ -237,7 +237,7 @@ it('The answer says which term a winner must reach if its voters have much highe
 
 const PASTS = everyPicture({ servers: 3, terms: 5, entries: 2 });
 
-/** Claims about one entry. Those about the future are checked in all that the next rounds can lead to. */
+/** Claims about one entry. Those about the future are checked in all that the next tenures can lead to. */
 function claimsAboutEntry(
   question: LogQuestion,
   answer: PossibleLogs,
@@ -266,7 +266,7 @@ function claimsAboutEntry(
     'will-be-lost': () => verdict.safety === 'will-be-lost',
     'all-servers-have': () => holders.length === logs.length && winnersHaveIt(),
     'all-winners-have': (named) =>
-      named.every((s) => has(logs[s]) && roundsToElect(question, answer, s) !== null) &&
+      named.every((s) => has(logs[s]) && tenuresToElect(question, answer, s) !== null) &&
       logs.every((_, s) => named.includes(s) || !winsWithPresentLog(s)),
     'holders-cannot-win': (_, [majority, size], text) => {
       const [named = [], ahead = []] = text.split('Such').map(serversIn);
@@ -286,8 +286,8 @@ function claimsAboutEntry(
     'may-be-committed': () => verdict.mayBeCommitted,
     'on-no-majority': () => holders.length < needed && isUncommitted,
     'late-majority': (_, [later = 0, own]) => {
-      const winner = pairRoundsWithPriorLogs(logs.length, answer.rounds).find(
-        ([, round]) => round.term === later,
+      const winner = pairTenuresWithPriorLogs(logs.length, answer.tenures).find(
+        ([, tenure]) => tenure.term === later,
       );
       const [before, { leader }] = winner!;
       return own === term && later > term && !has(toText(before[leader]!)) && isUncommitted;
@@ -304,8 +304,8 @@ it('The sentences about a range of entries are true of each entry in it', { tags
   const known = new Set<string>();
   const untrue: string[] = [];
   for (const { question, answer } of POSSIBLE) {
-    const rounds = question.logs.length === 3 ? 2 : 1;
-    const futures = futurePictures(question.logs.map(toText), answer.nextTerm, rounds, true);
+    const tenures = question.logs.length === 3 ? 2 : 1;
+    const futures = futurePictures(question.logs.map(toText), answer.nextTerm, tenures, true);
     const described = entryRangesOf(answer.entries).flatMap((range) => {
       const sentences = [
         ...describeLogs.entryVerdictPhrases(question, answer, range),
@@ -331,20 +331,22 @@ it('The sentences about a range of entries are true of each entry in it', { tags
   expect(seen).toEqual(known);
 });
 
-it('Replaying the described rounds produces the given logs', () => {
+it('Replaying the described tenures produces the given logs', () => {
   for (const { question, answer } of POSSIBLE) {
     const empty = question.logs.map(() => []);
-    const rounds = pairRoundsWithPriorLogs(empty.length, answer.rounds).map(([before, round]) => {
-      const sentences = describeLogs.roundPhrases(before, round);
-      const [won, appends, ...sends] = sentences.map(partsOf);
-      const [[leader = 0, ...voters], [term = 0]] = won!;
-      const indexes = appends![1];
-      const appended = indexes.length === 0 ? 0 : indexes.at(-1)! - indexes[0]! + 1;
-      const sentUpTo = empty.map(
-        (_, server) => sends.find(([to]) => to.includes(server))?.[1][0] ?? 0,
-      );
-      return { term, leader, voters, appended, sentUpTo };
-    });
-    expect(replayRounds(empty.map(toText), rounds)).toEqual(question.logs.map(toText));
+    const tenures = pairTenuresWithPriorLogs(empty.length, answer.tenures).map(
+      ([before, tenure]) => {
+        const sentences = describeLogs.tenurePhrases(before, tenure);
+        const [won, appends, ...sends] = sentences.map(partsOf);
+        const [[leader = 0, ...voters], [term = 0]] = won!;
+        const indexes = appends![1];
+        const appended = indexes.length === 0 ? 0 : indexes.at(-1)! - indexes[0]! + 1;
+        const sentUpTo = empty.map(
+          (_, server) => sends.find(([to]) => to.includes(server))?.[1][0] ?? 0,
+        );
+        return { term, leader, voters, appended, sentUpTo };
+      },
+    );
+    expect(replayTenures(empty.map(toText), tenures)).toEqual(question.logs.map(toText));
   }
 });

@@ -6,34 +6,34 @@ import { findLeader, linkName, type World } from '../../src/core/simulation/worl
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import { logDemoScenarioWords } from '../../src/i18n/catalogs/witness.js';
 import { logAnswerWords } from '../../src/i18n/catalogs/log-answers.js';
-import { roundPhrases } from '../../src/i18n/describe/log-answers.js';
+import { tenurePhrases } from '../../src/i18n/describe/log-answers.js';
 import { formatHeadline } from '../../src/i18n/phrases.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import {
-  roundsToElect,
-  roundsToCommitEntry,
-  roundsToLoseEntry,
-} from '../../src/teaching/log-questions/solver/future-rounds.js';
+  tenuresToElect,
+  tenuresToCommitEntry,
+  tenuresToLoseEntry,
+} from '../../src/teaching/log-questions/solver/future-tenures.js';
 import type {
   EntryId,
   LogQuestion,
   PossibleLogs,
-  LeaderRound,
+  LeaderTenure,
 } from '../../src/teaching/log-questions/log-question.js';
 import {
   commonPrefixLength,
   electableServers,
   hasEntry,
-  logsAfterRound,
-  planRound,
+  logsAfterTenure,
+  planTenure,
   serverName,
   serversOf,
   type TermLogs,
 } from '../../src/teaching/log-questions/term-logs.js';
 import {
-  freePlayFromRounds,
-  scenarioFromRounds,
+  freePlayFromTenures,
+  scenarioFromTenures,
   type LogDemoGoal,
 } from '../../src/teaching/log-questions/witness/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
@@ -69,15 +69,15 @@ type Replay = ReturnType<typeof replay>;
 
 type Stop = NonNullable<NonNullable<ScenarioDocument['runDescription']>['stops']>[number];
 
-/** Reads a round from the engine: from the logs at `since`, and the state at `at`. */
-function roundIn({ worldAt, facts }: Replay, since: number, at: number) {
+/** Reads a tenure from the engine: from the logs at `since`, and the state at `at`. */
+function tenureIn({ worldAt, facts }: Replay, since: number, at: number) {
   const [before, after] = [logsIn(worldAt(since)), logsIn(worldAt(at))];
   const { id, node } = findLeader(worldAt(at))!;
   const [term, leader] = [node.currentTerm, Number(id.slice(1)) - 1];
   const granted = facts.flatMap((fact) =>
     fact.kind === 'vote-granted' && fact.term === term ? fact.node : [],
   );
-  const round = {
+  const tenure = {
     term,
     leader,
     voters: serversOf(after).filter((one) => [id, ...granted].includes(serverName(one))),
@@ -88,11 +88,11 @@ function roundIn({ worldAt, facts }: Replay, since: number, at: number) {
         : commonPrefixLength(log, after[leader]!),
     ),
   };
-  const phrases = roundPhrases(before, round);
+  const phrases = tenurePhrases(before, tenure);
   const [en, zh] = [logAnswerWords.en, logAnswerWords.zh].map((table) =>
     formatHeadline(table, phrases),
   );
-  return { ...round, id, before, after, en: en!, zh: zh! };
+  return { ...tenure, id, before, after, en: en!, zh: zh! };
 }
 
 /** Adds the sentence about the leader's cut links, if it has any. */
@@ -104,15 +104,15 @@ function withCutIn(world: World, language: 'en' | 'zh', text = ''): string {
   return ids.length === 0 ? text : words.join(text, words.cutOff(leader, ids)).trim();
 }
 
-/** Compares the sentences of each stop with those of the round that the engine played. */
+/** Compares the sentences of each stop with those of the tenure that the engine played. */
 function expectTrueStops({ runDescription }: ScenarioDocument, played: Replay) {
   const stops = runDescription?.stops ?? [];
   for (const [i, stop] of stops.entries()) {
-    const { id, term, en, zh } = roundIn(played, stops[i - 1]?.at ?? 0, stop.at);
+    const { id, term, en, zh } = tenureIn(played, stops[i - 1]?.at ?? 0, stop.at);
     expect(stop).toMatchObject({
       name: {
-        en: logDemoScenarioWords.en.roundName(id, term),
-        zh: logDemoScenarioWords.zh.roundName(id, term),
+        en: logDemoScenarioWords.en.tenureName(id, term),
+        zh: logDemoScenarioWords.zh.tenureName(id, term),
       },
       title: { en: en.title, zh: zh.title },
       why: {
@@ -126,7 +126,7 @@ function expectTrueStops({ runDescription }: ScenarioDocument, played: Replay) {
 const losersBetween = (before: TermLogs, after: TermLogs, entry: EntryId) =>
   serversOf(after).filter((one) => hasEntry(before[one]!, entry) && !hasEntry(after[one]!, entry));
 
-/** The English stops that a future should have, from the engine's states alone. `ends` has a time after each round. */
+/** The English stops that a future should have, from the engine's states alone. `ends` has a time after each tenure. */
 function expectedFutureStops(
   played: Replay,
   from: number,
@@ -137,7 +137,7 @@ function expectedFutureStops(
   const { worldAt } = played;
   return ends.flatMap((end, i) => {
     const since = ends[i - 1] ?? from;
-    const { id, term, leader, voters, before, after, en } = roundIn(played, since, end);
+    const { id, term, leader, voters, before, after, en } = tenureIn(played, since, end);
     const times = Array.from({ length: end - since + 1 }, (_, ms) => since + ms);
     const log = before[leader]!;
     expect(voters.filter((one) => !grantsVote(toText(before[one]!), toText(log)))).toEqual([]);
@@ -196,17 +196,17 @@ function expectTrueFutureStops(story: ScenarioDocument, played: Replay, lost?: E
   }
 }
 
-function expectStoryOf(question: LogQuestion, rounds: readonly LeaderRound[]): Replay {
-  const story = scenarioFromRounds(logDemoScenarioWords, question, rounds);
+function expectStoryOf(question: LogQuestion, tenures: readonly LeaderTenure[]): Replay {
+  const story = scenarioFromTenures(logDemoScenarioWords, question, tenures);
   const played = replay(story);
   expect(story.run.origin.disks).toBeUndefined();
   expect(logsIn(played.worldAt(story.runDescription?.end?.at ?? 0))).toEqual(question.logs);
-  expect(story.runDescription?.stops).toHaveLength(rounds.length);
+  expect(story.runDescription?.stops).toHaveLength(tenures.length);
   expectTrueStops(story, played);
   return played;
 }
 
-/** Any rounds that Figure 2 allows, with skipped terms and prefixes of any length. */
+/** Any tenures that Figure 2 allows, with skipped terms and prefixes of any length. */
 const randomHistory = fc
   .tuple(
     fc.integer({ min: 3, max: 7 }),
@@ -215,19 +215,19 @@ const randomHistory = fc
   .map(([size, choices]) => {
     let logs: TermLogs = Array.from({ length: size }, () => []);
     let term = 0;
-    const rounds = choices.map(([skip = 0, pick = 0, appended = 0, ...shares]) => {
+    const tenures = choices.map(([skip = 0, pick = 0, appended = 0, ...shares]) => {
       const candidates = electableServers(logs);
       term += skip === 6 ? 3 : 1;
-      const round = planRound(logs, {
+      const tenure = planTenure(logs, {
         term,
         leader: candidates[pick % candidates.length]!,
         appended: appended % 4,
         sendUpTo: (follower) => shares[follower] ?? 0,
       });
-      logs = logsAfterRound(logs, round);
-      return round;
+      logs = logsAfterTenure(logs, tenure);
+      return tenure;
     });
-    return { logs, rounds };
+    return { logs, tenures };
   });
 
 /** `112|11|` has the logs 1 1 2, 1 1 and an empty one. */
@@ -240,7 +240,7 @@ function answerOf(question: LogQuestion): PossibleLogs {
 }
 
 const fileOf = (logs: TermLogs) =>
-  scenarioToJson(scenarioFromRounds(logDemoScenarioWords, { logs }, answerOf({ logs }).rounds));
+  scenarioToJson(scenarioFromTenures(logDemoScenarioWords, { logs }, answerOf({ logs }).tenures));
 
 const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
   ...Object.entries(EXAMPLE_LOGS),
@@ -253,10 +253,10 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
 ];
 
 describe('the scenario that shows how given logs can occur', () => {
-  it('plays any rounds, with correct text at each stop', { tags: 'slow' }, () => {
+  it('plays any tenures, with correct text at each stop', { tags: 'slow' }, () => {
     fc.assert(
-      fc.property(randomHistory, ({ logs, rounds }) => {
-        expect(logsIn(expectStoryOf({ logs }, rounds).last)).toEqual(logs);
+      fc.property(randomHistory, ({ logs, tenures }) => {
+        expect(logsIn(expectStoryOf({ logs }, tenures).last)).toEqual(logs);
       }),
       { numRuns: 15 },
     );
@@ -267,7 +267,7 @@ describe('the scenario that shows how given logs can occur', () => {
     { tags: 'slow' },
     (_, question) => {
       const { logs, currentTerms, leader, crashed = [] } = question;
-      const { last } = expectStoryOf(question, answerOf(question).rounds);
+      const { last } = expectStoryOf(question, answerOf(question).tenures);
       const { servers } = last;
       expect(logsIn(last)).toEqual(logs);
       const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
@@ -279,8 +279,8 @@ describe('the scenario that shows how given logs can occur', () => {
   );
 
   it('replicates entries in their own term where it can', () => {
-    const { rounds } = answerOf({ logs: logsOf('112|112|11') });
-    expect(rounds.map(({ sentUpTo }) => sentUpTo)).toEqual([
+    const { tenures } = answerOf({ logs: logsOf('112|112|11') });
+    expect(tenures.map(({ sentUpTo }) => sentUpTo)).toEqual([
       [0, 2, 2],
       [0, 3, 0],
     ]);
@@ -293,17 +293,17 @@ describe('the scenario that shows how given logs can occur', () => {
 
   it('fits in a link with 7 servers and 30 terms', { tags: 'slow' }, async () => {
     let logs = logsOf('||||||');
-    const rounds = Array.from({ length: 30 }, (_, i) => {
-      const round = planRound(logs, {
+    const tenures = Array.from({ length: 30 }, (_, i) => {
+      const tenure = planTenure(logs, {
         term: i + 1,
         leader: electableServers(logs).at(i % 2 === 0 ? 0 : -1)!,
         appended: i % 3 === 0 ? 0 : 1,
         sendUpTo: (follower) => (follower * 5 + i * 3) % 22,
       });
-      logs = logsAfterRound(logs, round);
-      return round;
+      logs = logsAfterTenure(logs, tenure);
+      return tenure;
     });
-    const story = scenarioFromRounds(logDemoScenarioWords, { logs }, rounds);
+    const story = scenarioFromTenures(logDemoScenarioWords, { logs }, tenures);
     const opened = await decodeRunLink((await encodeRunLink(story)) ?? '');
     expect(opened).toMatchObject({ ok: true, value: { runDescription: story.runDescription } });
   });
@@ -320,10 +320,10 @@ describe.each<[string, LogQuestion]>([
   const answer = answerOf(question);
 
   /** Returns the world at the end. */
-  function play(goal: LogDemoGoal, rounds: readonly LeaderRound[] | null): World {
-    const story = scenarioFromRounds(logDemoScenarioWords, question, answer.rounds, {
+  function play(goal: LogDemoGoal, tenures: readonly LeaderTenure[] | null): World {
+    const story = scenarioFromTenures(logDemoScenarioWords, question, answer.tenures, {
       goal,
-      rounds: rounds ?? [],
+      tenures: tenures ?? [],
     });
     const played = replay(story);
     expect(logsIn(played.worldAt(story.from ?? 0))).toEqual(question.logs);
@@ -336,26 +336,26 @@ describe.each<[string, LogQuestion]>([
 
   it('ends with the server elected', () => {
     const server = answer.futureLeaders.at(-1)!;
-    const world = play({ kind: 'elect', server }, roundsToElect(question, answer, server));
+    const world = play({ kind: 'elect', server }, tenuresToElect(question, answer, server));
     expect(findLeader(world)?.id).toBe(serverName(server));
   });
 
   const entry = answer.entries.find(({ safety }) => safety === 'may-be-lost')!;
 
   it('ends with the entry in no log when it is lost', () => {
-    const world = play({ kind: 'lose', entry }, roundsToLoseEntry(question, answer, entry));
+    const world = play({ kind: 'lose', entry }, tenuresToLoseEntry(question, answer, entry));
     expect(logsIn(world).filter((log) => hasEntry(log, entry))).toEqual([]);
   });
 
   it('ends with the entry in every log when it is kept', () => {
-    const world = play({ kind: 'keep', entry }, roundsToCommitEntry(question, answer, entry));
+    const world = play({ kind: 'keep', entry }, tenuresToCommitEntry(question, answer, entry));
     expect(logsIn(world).filter((log) => !hasEntry(log, entry))).toEqual([]);
   });
 });
 
 describe('free play from given logs', () => {
   it.each(QUESTIONS)('starts from %s without a warning', { tags: 'slow' }, (_, question) => {
-    const document = freePlayFromRounds(question, answerOf(question).rounds);
+    const document = freePlayFromTenures(question, answerOf(question).tenures);
     const { world } = playScenario(document, []).last;
     const down = serversOf(question.logs).filter((one) => world.servers[one]?.status === 'down');
     expect(findDiskProblems(document.run.origin)).toEqual([]);
@@ -365,7 +365,7 @@ describe('free play from given logs', () => {
 
   it('keeps the votes, so that a term gets no second leader', () => {
     const question = { logs: logsOf('1|1|'), currentTerms: [1, 1, 0] };
-    const { disks } = freePlayFromRounds(question, answerOf(question).rounds).run.origin;
+    const { disks } = freePlayFromTenures(question, answerOf(question).tenures).run.origin;
     expect(disks?.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 0]);
     expect(disks?.filter(({ votedFor }) => votedFor !== null)).toHaveLength(2);
   });

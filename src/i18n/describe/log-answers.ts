@@ -12,7 +12,7 @@ import type {
   LogVote,
   LostElection,
   PossibleLogs,
-  LeaderRound,
+  LeaderTenure,
   TermLog,
 } from '../../teaching/log-questions/log-question.js';
 import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
@@ -126,8 +126,8 @@ export function possibilityPhrases(question: LogQuestion, answer: LogAnswer) {
         : [];
     return [...impossiblePhrases(question, answer), ...details];
   }
-  const count = answer.rounds.length;
-  return [phrase('possible'), count === 0 ? phrase('no-rounds') : phrase('rounds', { count })];
+  const count = answer.tenures.length;
+  return [phrase('possible'), count === 0 ? phrase('no-tenures') : phrase('tenures', { count })];
 }
 
 export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPairCheckResult) {
@@ -137,15 +137,15 @@ export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPa
     : [phrase('pair-possible', names)];
 }
 
-export function roundPhrases(before: TermLogs, round: LeaderRound, question: Named = {}) {
-  const { term, appended, sentUpTo } = round;
-  const leader = nameOf(question, round.leader);
-  const { length } = before[round.leader] ?? [];
+export function tenurePhrases(before: TermLogs, tenure: LeaderTenure, question: Named = {}) {
+  const { term, appended, sentUpTo } = tenure;
+  const leader = nameOf(question, tenure.leader);
+  const { length } = before[tenure.leader] ?? [];
   const lastIndexes = [...new Set(sentUpTo)].filter((index) => index > 0);
   const receiversOf = (index: number) =>
     sentUpTo.flatMap((sent, server) => (sent === index ? [nameOf(question, server)] : []));
   return [
-    phrase('round-won', { leader, term, voters: namesOf(question, round.voters) }),
+    phrase('tenure-won', { leader, term, voters: namesOf(question, tenure.voters) }),
     appended === 0
       ? phrase('appends-nothing')
       : phrase('appends', { entries: indexesPhrase(length + 1, length + appended) }),
@@ -340,7 +340,7 @@ const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` 
 export type LogAnswerPhrase = PhrasesReturnedBy<{
   possibility: typeof possibilityPhrases;
   pair: typeof logPairPhrases;
-  rounds: typeof roundPhrases;
+  tenures: typeof tenurePhrases;
   vote: typeof logVotePhrase;
   election: typeof logElectionPhrases;
   electionTerm: typeof electionTermPhrases;

@@ -13,8 +13,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'probably-impossible': 'These logs probably cannot occur with these currentTerms.',
   'search-incomplete':
     'The search found no way to reach them, but it can miss one when six or seven servers have different currentTerms.',
-  rounds: 'Here is one way, with {count} {count|election|elections}.',
-  'no-rounds': 'Every cluster starts with empty logs.',
+  tenures: 'Here is one way, with {count} {count|election|elections}.',
+  'no-tenures': 'Every cluster starts with empty logs.',
   'majority-not-safe':
     'Entry {index} from term {term} is on {copies} of {size} servers, and can still be lost.',
 
@@ -51,7 +51,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '{server}’s log can occur together with {other}’s, if the other logs are ignored.',
   'pair-impossible': '{server}’s log cannot occur together with {other}’s.',
 
-  'round-won': '{leader} wins term {term} with votes from {voters}.',
+  'tenure-won': '{leader} wins term {term} with votes from {voters}.',
   appends: 'It appends {entries}.',
   'appends-nothing': 'It appends nothing.',
   sends: 'It sends its log up to index {index} to {followers}.',

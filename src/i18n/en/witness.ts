@@ -17,7 +17,7 @@ export const enWitness: LogDemoWords = {
   overwritten: (entry, servers) => `This overwrites the ${entryName(entry)} on ${list(servers)}.`,
   cutOff: (leader, servers) => `${leader} is now cut off from ${list(servers)}.`,
   join: (first, second) => `${first} ${second}`,
-  roundName: (leader, term) => `${leader} leads term ${term}`,
+  tenureName: (leader, term) => `${leader} leads term ${term}`,
   winName: (leader, term) => `${leader} wins term ${term}`,
   winningLog: (log) =>
     log.length === 0

@@ -12,8 +12,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'probably-impossible': '在给定的 currentTerm 下，这些日志很可能无法出现。',
   'search-incomplete':
     '搜索没有找到得到这些日志的过程；但当六七台服务器的 currentTerm 不同时，搜索可能有遗漏。',
-  rounds: '下面是一种过程，共 {count} 次选举。',
-  'no-rounds': '每个集群开始时，日志都是空的。',
+  tenures: '下面是一种过程，共 {count} 次选举。',
+  'no-tenures': '每个集群开始时，日志都是空的。',
   'majority-not-safe':
     '{size} 台服务器里有 {copies} 台存有任期 {term} 的条目 {index}，但它仍可能丢失。',
 
@@ -48,7 +48,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'pair-possible': '不考虑其他日志时，{server} 的日志可以与 {other} 的日志同时出现。',
   'pair-impossible': '{server} 的日志不可能与 {other} 的日志同时出现。',
 
-  'round-won': '{leader} 得到 {voters} 的选票，在任期 {term} 当选。',
+  'tenure-won': '{leader} 得到 {voters} 的选票，在任期 {term} 当选。',
   appends: '它追加 {entries}。',
   'appends-nothing': '它不追加条目。',
   sends: '它把索引 {index} 及之前的条目发给 {followers}。',

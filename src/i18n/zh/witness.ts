@@ -15,7 +15,7 @@ export const zhWitness: LogDemoWords = {
   overwritten: (entry, servers) => `这覆盖了 ${servers.join('、')} 上${entryName(entry)}。`,
   cutOff: (leader, servers) => `现在 ${leader} 已与 ${servers.join('、')} 隔离。`,
   join: (first, second) => first + second,
-  roundName: (leader, term) => `任期 ${term} 的领导者 ${leader}`,
+  tenureName: (leader, term) => `任期 ${term} 的领导者 ${leader}`,
   winName: (leader, term) => `${leader} 在任期 ${term} 当选`,
   winningLog: (log) =>
     log.length === 0

@@ -11,7 +11,7 @@ import {
   logProblemPhrase,
   logVotePhrase,
   possibilityPhrases,
-  roundPhrases,
+  tenurePhrases,
   simulatedServerNamePhrases,
 } from '../../i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../i18n/en/log-answers.js';
@@ -26,10 +26,10 @@ import {
 import { parseLogs } from '../../teaching/log-questions/reader/parse-logs.js';
 import {
   serverName,
-  pairRoundsWithPriorLogs,
+  pairTenuresWithPriorLogs,
   userEnteredServerName,
 } from '../../teaching/log-questions/term-logs.js';
-import { scenarioFromRounds } from '../../teaching/log-questions/witness/witness-scenario.js';
+import { scenarioFromTenures } from '../../teaching/log-questions/witness/witness-scenario.js';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import type { CliOutput } from './output.js';
@@ -106,10 +106,10 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
     ),
     // Programs that read this run expect only key-value commands.
     run: scenarioToJson(
-      scenarioFromRounds(
+      scenarioFromTenures(
         logDemoScenarioWords,
         question,
-        answer.rounds,
+        answer.tenures,
         undefined,
         placeholderCommandFor,
       ),
@@ -132,8 +132,8 @@ function formatReport(
       ...answer.pairs.map((pair) => `  ${say(...logPairPhrases(question, pair))}`),
     ];
 
-  const rounds = pairRoundsWithPriorLogs(question.logs.length, answer.rounds).map(
-    ([before, round]) => `  ${say(...roundPhrases(before, round, question))}`,
+  const tenures = pairTenuresWithPriorLogs(question.logs.length, answer.tenures).map(
+    ([before, tenure]) => `  ${say(...tenurePhrases(before, tenure, question))}`,
   );
   const elections = answer.elections.flatMap((election) => [
     `  ${say(...logElectionPhrases(question, election))}`,
@@ -146,7 +146,7 @@ function formatReport(
   );
   return [
     ...possibility,
-    ...rounds,
+    ...tenures,
     '',
     say(...electablePhrases(question, answer), ...electionTermPhrases(question, answer)),
     ...elections,

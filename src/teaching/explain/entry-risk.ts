@@ -1,6 +1,6 @@
 import type { Entry, Log, NodeId, RaftNode } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { futureLeaders } from '../log-questions/solver/future-rounds.js';
+import { futureLeaders } from '../log-questions/solver/future-tenures.js';
 import {
   couldWinElection,
   holdersOf,

@@ -48,7 +48,7 @@ export interface EntryId {
 }
 
 /** One term that has a leader: it wins, appends entries, and then sends a prefix of its log to each follower. */
-export interface LeaderRound {
+export interface LeaderTenure {
   readonly term: number;
   readonly leader: number;
   /** A majority, which includes the leader. */
@@ -178,9 +178,9 @@ export interface EntryVerdict extends EntryId {
 
 export interface PossibleLogs {
   readonly possible: true;
-  /** A sequence of rounds that produces these logs from empty logs. */
-  readonly rounds: readonly LeaderRound[];
-  /** The term of the next election: above all rounds and all given currentTerms. */
+  /** A sequence of tenures that produces these logs from empty logs. */
+  readonly tenures: readonly LeaderTenure[];
+  /** The term of the next election: above all tenures and all given currentTerms. */
   readonly nextTerm: number;
   /** The election result with each server as the candidate. */
   readonly elections: readonly LogElection[];

@@ -3,7 +3,7 @@ import type {
   DifferentCommands,
   EntryId,
   LogQuestion,
-  LeaderRound,
+  LeaderTenure,
   TermLog,
 } from './log-question.js';
 
@@ -101,7 +101,7 @@ export const withAppended = (log: TermLog, term: number, count: number): TermLog
   ...Array<number>(count).fill(term),
 ];
 
-export interface RoundPlan {
+export interface TenurePlan {
   readonly term: number;
   readonly leader: number;
   readonly appended?: number;
@@ -111,8 +111,8 @@ export interface RoundPlan {
   readonly absent?: readonly number[];
 }
 
-/** Builds a round from a plan. The caller must check that the leader can win. */
-export function planRound(logs: TermLogs, plan: RoundPlan): LeaderRound {
+/** Builds a tenure from a plan. The caller must check that the leader can win. */
+export function planTenure(logs: TermLogs, plan: TenurePlan): LeaderTenure {
   const { term, leader, appended = 0, sendUpTo = () => 0, absent } = plan;
   const leaderLog = withAppended(logOf(logs, leader), term, appended);
   const sentUpTo = logs.map((log, server) => {
@@ -122,26 +122,26 @@ export function planRound(logs: TermLogs, plan: RoundPlan): LeaderRound {
   return { term, leader, voters: votersFor(logs, leader, absent), appended, sentUpTo };
 }
 
-export function logsAfterRound(logs: TermLogs, round: LeaderRound): TermLogs {
-  const leaderLog = withAppended(logOf(logs, round.leader), round.term, round.appended);
+export function logsAfterTenure(logs: TermLogs, tenure: LeaderTenure): TermLogs {
+  const leaderLog = withAppended(logOf(logs, tenure.leader), tenure.term, tenure.appended);
   return logs.map((log, server) => {
     const received =
-      server === round.leader ? leaderLog : leaderLog.slice(0, round.sentUpTo[server]);
+      server === tenure.leader ? leaderLog : leaderLog.slice(0, tenure.sentUpTo[server]);
     // AppendEntries 3: only a conflict deletes entries.
     return isPrefixOf(received, log) ? log : received;
   });
 }
 
-/** Each round of a history from empty logs, with the logs before it. */
-export function pairRoundsWithPriorLogs(
+/** Each tenure of a history from empty logs, with the logs before it. */
+export function pairTenuresWithPriorLogs(
   servers: number,
-  rounds: readonly LeaderRound[],
-): readonly (readonly [TermLogs, LeaderRound])[] {
+  tenures: readonly LeaderTenure[],
+): readonly (readonly [TermLogs, LeaderTenure])[] {
   let logs: TermLogs = Array.from({ length: servers }, () => []);
-  const pairs: [TermLogs, LeaderRound][] = [];
-  for (const round of rounds) {
-    pairs.push([logs, round]);
-    logs = logsAfterRound(logs, round);
+  const pairs: [TermLogs, LeaderTenure][] = [];
+  for (const tenure of tenures) {
+    pairs.push([logs, tenure]);
+    logs = logsAfterTenure(logs, tenure);
   }
   return pairs;
 }

@@ -2,8 +2,8 @@ import { RandomPurpose, seededRandom } from '../../../core/simulation/random.js'
 import {
   canWin,
   logOf,
-  logsAfterRound,
-  planRound,
+  logsAfterTenure,
+  planTenure,
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
@@ -35,7 +35,7 @@ export function generateLogsUntilAccepted(
   accept: (logs: TermLogs) => boolean,
 ): TermLogs {
   for (let draw = 0; draw < MAX_DRAWS; draw++) {
-    const logs = playRandomRounds(roll, servers, flaw);
+    const logs = playRandomTenures(roll, servers, flaw);
     const isVaried = new Set(logs.map(String)).size >= Math.min(4, servers);
     if (isVaried && logs.every((log) => log.length <= MAX_ENTRIES) && accept(logs)) return logs;
   }
@@ -48,25 +48,25 @@ export function generateLogsUntilAccepted(
  * A follower that receives entries gets at least the log that the leader was elected with, so the result never depends
  * on a partly sent log. The last leader always appends an entry, so the highest term appears in the logs.
  */
-function playRandomRounds(
+function playRandomTenures(
   roll: RandomIntegerGenerator,
   servers: number,
   flaw: ElectionFlaw | null,
 ): TermLogs {
   const start = roll(2) === 0 ? [1] : [1, 1];
   let logs: TermLogs = Array.from({ length: servers }, () => start);
-  const rounds = 3 + roll(3);
-  const flawedRound = rounds - roll(2);
-  for (let round = 1, term = 1; round <= rounds; round++) {
+  const tenures = 3 + roll(3);
+  const flawedTenure = tenures - roll(2);
+  for (let tenure = 1, term = 1; tenure <= tenures; tenure++) {
     const before = logs;
-    const flawNow = round === flawedRound ? flaw : null;
+    const flawNow = tenure === flawedTenure ? flaw : null;
     const needsMajority = flawNow !== 'no-majority';
     const candidates = serversOf(before).filter((one) => canWin(before, one) === needsMajority);
     const leader = candidates[roll(candidates.length)] ?? 0;
     if (flawNow !== 'two-starts') term++;
-    const appended = round === rounds || roll(4) > 0 ? 1 + Number(roll(3) === 0) : 0;
+    const appended = tenure === tenures || roll(4) > 0 ? 1 + Number(roll(3) === 0) : 0;
     const sendUpTo = () => (roll(4) === 0 ? logOf(before, leader).length + roll(appended + 1) : 0);
-    logs = logsAfterRound(before, planRound(before, { term, leader, appended, sendUpTo }));
+    logs = logsAfterTenure(before, planTenure(before, { term, leader, appended, sendUpTo }));
   }
   return logs;
 }

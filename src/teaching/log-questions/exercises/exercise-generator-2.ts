@@ -15,7 +15,7 @@ import {
 } from './exercise-rules-of-thumb.js';
 import { areSameOptions, type TaskKind } from './exercise-task.js';
 import { findStructuralLogFlaw } from '../solver/log-shape.js';
-import { explainImpossibleElections } from '../solver/past-rounds.js';
+import { explainImpossibleElections } from '../solver/past-tenures.js';
 import {
   compareLogs,
   electableServers,

@@ -3,7 +3,7 @@
  * opposite would be a good shortcut.
  */
 import type { TermLog } from '../log-question.js';
-import { explainImpossibleElections } from '../solver/past-rounds.js';
+import { explainImpossibleElections } from '../solver/past-tenures.js';
 import {
   canWin,
   electableServers,

@@ -5,9 +5,10 @@ import {
   type LogQuestion,
   type ParsedLogs,
 } from '../log-question.js';
-import { findRoundsProducingLogs } from '../solver/log-history.js';
+import { findTenuresProducingLogs } from '../solver/log-history.js';
 
-const canOccur = (question: LogQuestion): boolean => !('kind' in findRoundsProducingLogs(question));
+const canOccur = (question: LogQuestion): boolean =>
+  !('kind' in findTenuresProducingLogs(question));
 
 function withoutGuess({ leader, ...question }: LogQuestion, guess: GuessedLeader): LogQuestion {
   const { logs, currentTerms: term } = question;

@@ -1,13 +1,13 @@
 /*
- * The solver for questions about given logs. It models a history as rounds: in each, one leader wins a term, appends
+ * The solver for questions about given logs. It models a history as tenures: in each, one leader wins a term, appends
  * entries and sends prefixes of its log to followers.
  *
- * `findRoundsProducingLogs` checks the logs' structure, and then searches backwards for rounds that produce them. If it finds some,
+ * `findTenuresProducingLogs` checks the logs' structure, and then searches backwards for tenures that produce them. If it finds some,
  * `futureLeaders` computes which servers can still lead. An entry is safe if all of those servers have it.
  */
 import { withEarliestReplication } from './early-copies.js';
-import { futureLeaders } from './future-rounds.js';
-import { findRoundsProducingLogs } from './log-history.js';
+import { futureLeaders } from './future-tenures.js';
+import { findTenuresProducingLogs } from './log-history.js';
 import type {
   EntryId,
   EntryVerdict,
@@ -17,7 +17,7 @@ import type {
   LogElection,
   LogPairCheckResult,
   LogQuestion,
-  LeaderRound,
+  LeaderTenure,
   VoteReason,
 } from '../log-question.js';
 import { currentTermOf, findStructuralLogFlaw } from './log-shape.js';
@@ -40,12 +40,12 @@ import { MIN_SERVERS_FOR_VANISHED_ENTRY } from './vanished-entry.js';
  * `findLogLimitViolation`.
  */
 export function answerLogQuestion(question: LogQuestion): LogAnswer {
-  const history = findRoundsProducingLogs(question);
+  const history = findTenuresProducingLogs(question);
   if ('kind' in history) return impossibleLogs(question, history);
   const leaders = futureLeaders(question.logs);
   return {
     possible: true,
-    rounds: withEarliestReplication(question, history),
+    tenures: withEarliestReplication(question, history),
     nextTerm: Math.max(history.at(-1)?.term ?? 0, ...knownTermsOf(question)) + 1,
     elections: serversOf(question.logs).map((candidate) => electionOf(question, candidate)),
     futureLeaders: leaders,
@@ -129,14 +129,14 @@ function findTermToReach(
 
 function entryVerdicts(
   question: LogQuestion,
-  rounds: readonly LeaderRound[],
+  tenures: readonly LeaderTenure[],
   leaders: readonly number[],
 ): readonly EntryVerdict[] {
   const { logs, leader } = question;
   const entries = distinctEntries(logs).toSorted((a, b) => a.term - b.term);
 
   // §5.4.2: a leader counts copies only of entries from its own term. All later leaders then have the entry.
-  const leaderTerm = rounds.findLast((round) => round.leader === leader)?.term ?? 0;
+  const leaderTerm = tenures.findLast((tenure) => tenure.leader === leader)?.term ?? 0;
   const knownTerm = (server: number) =>
     server === leader ? leaderTerm : lastTermOf(logOf(logs, server));
   const termWonWithout = (entry: EntryId) =>

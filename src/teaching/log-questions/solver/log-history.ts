@@ -1,6 +1,6 @@
-import type { ImpossibleReason, LogQuestion, LeaderRound } from '../log-question.js';
+import type { ImpossibleReason, LogQuestion, LeaderTenure } from '../log-question.js';
 import { currentTermOf, findStructuralLogFlaw } from './log-shape.js';
-import { createBackwardRoundSearch, explainImpossibleElections } from './past-rounds.js';
+import { createBackwardTenureSearch, explainImpossibleElections } from './past-tenures.js';
 import {
   canWin,
   hasUnknownTerm,
@@ -13,96 +13,96 @@ import {
   votersFor,
   type TermLogs,
 } from '../term-logs.js';
-import { roundsWithVanishedEntry } from './vanished-entry.js';
+import { tenuresWithVanishedEntry } from './vanished-entry.js';
 
-/** The rounds that lead to the question's logs and end in the lowest term that works, or why there are none. */
-export function findRoundsProducingLogs(
+/** The tenures that lead to the question's logs and end in the lowest term that works, or why there are none. */
+export function findTenuresProducingLogs(
   question: LogQuestion,
-): readonly LeaderRound[] | ImpossibleReason {
+): readonly LeaderTenure[] | ImpossibleReason {
   const flaw = findStructuralLogFlaw(question);
   if (flaw) return flaw;
 
   const { logs, leader, currentTerms } = question;
-  const rounds = roundsWithLowestTerm(logs);
-  if (!rounds) return explainImpossibleElections(logs);
+  const tenures = tenuresWithLowestTerm(logs);
+  if (!tenures) return explainImpossibleElections(logs);
 
-  const lowestTerm = rounds.at(-1)?.term ?? 0;
+  const lowestTerm = tenures.at(-1)?.term ?? 0;
   const terms = serversOf(logs).map((server) => currentTermOf(question, server));
   const haveReached = terms.filter((term) => term >= lowestTerm).length;
   if (haveReached < majorityOf(logs)) return laterTermNeeded(logs, lowestTerm);
 
   const lowTerm: ImpossibleReason = { kind: 'low-term', servers: [], cells: [] };
-  if (leader === undefined && haveReached === logs.length) return rounds;
-  if (hasUnknownTerm(question)) return roundsWithUnknownTerms(question, lowestTerm) ?? lowTerm;
-  if (leader === undefined) return roundsWithinTerms(logs, terms) ?? lowTerm;
+  if (leader === undefined && haveReached === logs.length) return tenures;
+  if (hasUnknownTerm(question)) return tenuresWithUnknownTerms(question, lowestTerm) ?? lowTerm;
+  if (leader === undefined) return tenuresWithinTerms(logs, terms) ?? lowTerm;
 
   // The leader of the highest term must still be able to win, because its voters can since have received entries only
   // from that leader.
   if (terms[leader] === Math.max(...terms) && !canWin(logs, leader))
     return leaderBehind(logs, leader);
-  if (currentTerms !== undefined) return roundsWithLeader(question, leader) ?? lowTerm;
+  if (currentTerms !== undefined) return tenuresWithLeader(question, leader) ?? lowTerm;
   return (
-    roundsWithLeader({ logs, leader, currentTerms: lowestTerm }, leader) ??
-    roundsWithLeader({ logs, leader, currentTerms: lowestTerm + 1 }, leader) ??
+    tenuresWithLeader({ logs, leader, currentTerms: lowestTerm }, leader) ??
+    tenuresWithLeader({ logs, leader, currentTerms: lowestTerm + 1 }, leader) ??
     lowTerm
   );
 }
 
-function roundsWithLowestTerm(logs: TermLogs): readonly LeaderRound[] | null {
-  const rewind = createBackwardRoundSearch();
+function tenuresWithLowestTerm(logs: TermLogs): readonly LeaderTenure[] | null {
+  const rewind = createBackwardTenureSearch();
   const search = (term: number) =>
-    rewind(logs, term) ?? roundsWithVanishedEntry(logs, term, rewind);
+    rewind(logs, term) ?? tenuresWithVanishedEntry(logs, term, rewind);
   // Try the upper bound first, to fail early. A history needs at most one term per server beyond the highest term in
   // the logs.
   if (!search(highestTermOf(logs) + logs.length)) return null;
   for (let term = highestTermOf(logs); ; term++) {
-    const rounds = search(term);
-    if (rounds) return rounds;
+    const tenures = search(term);
+    if (tenures) return tenures;
   }
 }
 
 /**
- * Finds rounds that respect each server's currentTerm. The fallback search (see vanished-entry.ts) uses only terms that
+ * Finds tenures that respect each server's currentTerm. The fallback search (see vanished-entry.ts) uses only terms that
  * all servers have reached, so it can miss a history if the servers' terms differ.
  */
-function roundsWithinTerms(
+function tenuresWithinTerms(
   logs: TermLogs,
   terms: readonly number[],
-): readonly LeaderRound[] | null {
+): readonly LeaderTenure[] | null {
   const commonTerm = Math.min(...terms);
   return (
-    createBackwardRoundSearch(terms)(logs, Math.max(...terms)) ??
+    createBackwardTenureSearch(terms)(logs, Math.max(...terms)) ??
     (commonTerm < highestTermOf(logs)
       ? null
-      : roundsWithVanishedEntry(logs, commonTerm, createBackwardRoundSearch()))
+      : tenuresWithVanishedEntry(logs, commonTerm, createBackwardTenureSearch()))
   );
 }
 
 /**
- * Finds rounds in which `leader` wins its currentTerm. To force that win, it temporarily appends an entry from that
+ * Finds tenures in which `leader` wins its currentTerm. To force that win, it temporarily appends an entry from that
  * term to the leader's log alone.
  */
-function roundsWithLeader(question: LogQuestion, leader: number): readonly LeaderRound[] | null {
+function tenuresWithLeader(question: LogQuestion, leader: number): readonly LeaderTenure[] | null {
   const { logs } = question;
   const term = currentTermOf(question, leader);
   if (term === 0 || findStructuralLogFlaw(question)) return null;
-  const rounds = roundsWithinTerms(
+  const tenures = tenuresWithinTerms(
     logs.with(leader, [...logOf(logs, leader), term]),
     serversOf(logs).map((server) => currentTermOf(question, server)),
   );
-  const withoutAddedEntry = (round: LeaderRound) =>
-    round.term === term ? { ...round, appended: round.appended - 1 } : round;
-  return rounds?.map(withoutAddedEntry) ?? null;
+  const withoutAddedEntry = (tenure: LeaderTenure) =>
+    tenure.term === term ? { ...tenure, appended: tenure.appended - 1 } : tenure;
+  return tenures?.map(withoutAddedEntry) ?? null;
 }
 
 /**
- * Finds rounds for any values of the unknown currentTerms. A follower's term only limits what it can have done, so
+ * Finds tenures for any values of the unknown currentTerms. A follower's term only limits what it can have done, so
  * the unknown ones share one limit. A leader must have won its own term, so each of its terms is tried, lowest first.
  */
-function roundsWithUnknownTerms(
+function tenuresWithUnknownTerms(
   question: LogQuestion,
   lowestTerm: number,
-): readonly LeaderRound[] | null {
+): readonly LeaderTenure[] | null {
   const { logs, leader } = question;
   const terms = serversOf(logs).map((server) => currentTermOf(question, server));
   const highest = Math.max(lowestTerm, ...knownTermsOf(question));
@@ -114,11 +114,11 @@ function roundsWithUnknownTerms(
     const currentTerms = terms.map((own, server) =>
       Math.min(own, isLeaderTermOpen && server !== leader ? last : term),
     );
-    const rounds =
+    const tenures =
       leader === undefined
-        ? roundsWithinTerms(logs, currentTerms)
-        : roundsWithLeader({ ...question, currentTerms }, leader);
-    if (rounds) return rounds;
+        ? tenuresWithinTerms(logs, currentTerms)
+        : tenuresWithLeader({ ...question, currentTerms }, leader);
+    if (tenures) return tenures;
   }
   return null;
 }

@@ -9,8 +9,8 @@
  * This needs at least six servers, and seven allow only one carrier. That argument is informal, so the soak test checks
  * it against a brute-force search.
  */
-import type { LeaderRound, TermLog } from '../log-question.js';
-import type { BackwardRoundSearch } from './past-rounds.js';
+import type { LeaderTenure, TermLog } from '../log-question.js';
+import type { BackwardTenureSearch } from './past-tenures.js';
 import {
   compareLogs,
   electableServers,
@@ -20,7 +20,7 @@ import {
   isPrefixOf,
   lastTermOf,
   logOf,
-  planRound,
+  planTenure,
   serversOf,
   withAppended,
   type TermLogs,
@@ -47,11 +47,11 @@ function possibleCarriers(logs: TermLogs, branch: TermLog): number[] {
   });
 }
 
-export function roundsWithVanishedEntry(
+export function tenuresWithVanishedEntry(
   logs: TermLogs,
   lastTerm: number,
-  rewind: BackwardRoundSearch,
-): readonly LeaderRound[] | null {
+  rewind: BackwardTenureSearch,
+): readonly LeaderTenure[] | null {
   if (logs.length < MIN_SERVERS_FOR_VANISHED_ENTRY) return null;
   const branch = oldestBranchOf(logs);
   const unusedTerms = Array.from({ length: lastTerm }, (_, term) => term).filter(
@@ -79,7 +79,7 @@ function createFinisher(goal: TermLogs, lastTerm: number, carrier: number) {
   // By Log Matching, the last index and term identify a log.
   const keyOf = (log: TermLog) => log.length * (lastTerm + 1) + lastTermOf(log);
 
-  return function finish(carried: TermLog, term: number): readonly LeaderRound[] | null {
+  return function finish(carried: TermLog, term: number): readonly LeaderTenure[] | null {
     if (term > lastTerm) return compareLogs(carried, logOf(goal, carrier)) === 0 ? [] : null;
     if (failures[term]?.has(keyOf(carried))) return null;
 
@@ -100,7 +100,7 @@ function createFinisher(goal: TermLogs, lastTerm: number, carrier: number) {
         const sent = leader === carrier ? leaderLog : leaderLog.slice(0, length);
         const later = finish(isPrefixOf(sent, carried) ? carried : sent, term + 1);
         const sendUpTo = (server: number) => (server === carrier ? length : 0);
-        if (later) return [planRound(logs, { term, leader, appended, sendUpTo }), ...later];
+        if (later) return [planTenure(logs, { term, leader, appended, sendUpTo }), ...later];
       }
     }
     failures[term]?.add(keyOf(carried));

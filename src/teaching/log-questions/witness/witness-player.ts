@@ -3,7 +3,7 @@ import { SCRIPT_TIMINGS } from '../../../core/history/script-timing.js';
 import type { RaftNode } from '../../../core/raft/node.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { findLeader, linkName } from '../../../core/simulation/world.js';
-import type { LogQuestion, LeaderRound, TermLog } from '../log-question.js';
+import type { LogQuestion, LeaderTenure, TermLog } from '../log-question.js';
 import { currentTermOf } from '../solver/log-shape.js';
 import { ScriptRecorder } from '../../../core/simulation/script-recorder.js';
 import {
@@ -31,8 +31,8 @@ export interface MomentBeforeLogOverwrite {
   readonly followers: readonly number[];
 }
 
-/** A round as the engine played it. Its voters are all servers that voted for its leader. */
-export interface PlayedRound extends LeaderRound {
+/** A tenure as the engine played it. Its voters are all servers that voted for its leader. */
+export interface PlayedTenure extends LeaderTenure {
   /** The times in ms at which its votes have arrived, and at which it is complete. */
   readonly wonAt: number;
   readonly at: number;
@@ -42,8 +42,8 @@ export interface PlayedRound extends LeaderRound {
   readonly cutOff: readonly number[];
 }
 
-/** Plays rounds in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
-export class LeaderRoundSimulator {
+/** Plays tenures in the engine, from empty disks, with timeouts, partitions, crashes and short requests. */
+export class LeaderTenureSimulator {
   readonly script: ScriptRecorder;
   readonly #question: LogQuestion;
   readonly #servers: readonly number[];
@@ -62,12 +62,12 @@ export class LeaderRoundSimulator {
     this.script.wait(PAUSE);
   }
 
-  /** Plays the rounds that produce the question's logs, then sets up its current terms and crashed servers. */
-  playPast(rounds: readonly LeaderRound[]): PlayedRound[] {
-    const played = rounds.map((round) =>
-      this.#playRound(
-        round,
-        this.#servers.filter((server) => currentTermOf(this.#question, server) >= round.term),
+  /** Plays the tenures that produce the question's logs, then sets up its current terms and crashed servers. */
+  playPast(tenures: readonly LeaderTenure[]): PlayedTenure[] {
+    const played = tenures.map((tenure) =>
+      this.#playTenure(
+        tenure,
+        this.#servers.filter((server) => currentTermOf(this.#question, server) >= tenure.term),
       ),
     );
     this.#reachGivenTerms();
@@ -77,15 +77,15 @@ export class LeaderRoundSimulator {
     return played;
   }
 
-  /** Plays further rounds, restarting any crashed server that a round needs. */
-  playFuture(rounds: readonly LeaderRound[]): PlayedRound[] {
-    return rounds.map((round) => {
+  /** Plays further tenures, restarting any crashed server that a tenure needs. */
+  playFuture(tenures: readonly LeaderTenure[]): PlayedTenure[] {
+    return tenures.map((tenure) => {
       const needed = this.#servers.filter(
-        (server) => round.voters.includes(server) || round.sentUpTo[server] !== 0,
+        (server) => tenure.voters.includes(server) || tenure.sentUpTo[server] !== 0,
       );
       for (const server of needed.filter((one) => this.#server(one).status === 'down'))
         this.script.do({ do: 'restart', node: serverName(server) });
-      return this.#playRound(round, this.#servers);
+      return this.#playTenure(tenure, this.#servers);
     });
   }
 
@@ -114,9 +114,9 @@ export class LeaderRoundSimulator {
     return this.script.world.servers[server] as RaftServer;
   }
 
-  /** Plays one round. Only `listeners` are connected to the candidate during the election. */
-  #playRound(round: LeaderRound, listeners: readonly number[]): PlayedRound {
-    const { term, leader } = round;
+  /** Plays one tenure. Only `listeners` are connected to the candidate during the election. */
+  #playTenure(tenure: LeaderTenure, listeners: readonly number[]): PlayedTenure {
+    const { term, leader } = tenure;
     const logsBefore = this.logs;
     const previous = findLeader(this.script.world);
     if (previous !== null) this.#crashAndRestart(previous.id);
@@ -133,17 +133,17 @@ export class LeaderRoundSimulator {
       const { currentTerm, votedFor } = this.node(server);
       return currentTerm === term && votedFor === serverName(leader);
     });
-    const overwrites = this.#replicate(round);
+    const overwrites = this.#replicate(tenure);
     const cutOff = this.#servers.filter((server) =>
       this.script.world.cuts.includes(linkName(serverName(leader), serverName(server))),
     );
-    return { ...round, voters, logsBefore, wonAt, overwrites, cutOff, at: this.pause() };
+    return { ...tenure, voters, logsBefore, wonAt, overwrites, cutOff, at: this.pause() };
   }
 
   /** Appends the leader's entries one by one, and disconnects each follower once it has reached its `sentUpTo`. */
-  #replicate(round: LeaderRound): MomentBeforeLogOverwrite[] {
+  #replicate(tenure: LeaderTenure): MomentBeforeLogOverwrite[] {
     const overwrites: MomentBeforeLogOverwrite[] = [];
-    const { term, leader, appended, sentUpTo } = round;
+    const { term, leader, appended, sentUpTo } = tenure;
     const start = this.node(leader).log.length;
     for (let length = start; length <= start + appended; length++) {
       if (length > start) {
@@ -156,7 +156,7 @@ export class LeaderRoundSimulator {
           ...(isForeignCommand(command) && { foreign: true }),
         });
       }
-      overwrites.push(...this.#catchUp(round, length));
+      overwrites.push(...this.#catchUp(tenure, length));
       this.script.wait(length > start ? LATENCY + 10 : LATENCY);
     }
     return overwrites;
@@ -166,7 +166,7 @@ export class LeaderRoundSimulator {
    * Runs the simulation until each follower has the leader's entries up to `length` or its own `sentUpTo`, whichever is
    * lower.
    */
-  #catchUp({ leader, sentUpTo }: LeaderRound, length: number): MomentBeforeLogOverwrite[] {
+  #catchUp({ leader, sentUpTo }: LeaderTenure, length: number): MomentBeforeLogOverwrite[] {
     const overwrites: MomentBeforeLogOverwrite[] = [];
     const log = this.#termsOf(leader);
     const upTo = (server: number) => Math.min(sentUpTo[server] ?? 0, length);
@@ -185,7 +185,7 @@ export class LeaderRoundSimulator {
       this.script.wait(1);
       const followers = behind.filter((one) => !isPrefixOf(before[one] ?? [], this.#termsOf(one)));
       if (followers.length > 0) overwrites.push({ at, followers });
-      if (this.script.now > ELECTION_TIMEOUT) throw new Error('These rounds cannot be played.');
+      if (this.script.now > ELECTION_TIMEOUT) throw new Error('These tenures cannot be played.');
     }
   }
 

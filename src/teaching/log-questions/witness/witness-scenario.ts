@@ -4,23 +4,23 @@ import type { RunClaim } from '../../scenarios/claim.js';
 import type { ScenarioDocument } from '../../scenarios/scenario-document.js';
 import type { ScenarioStop } from '../../scenarios/scenario-stops.js';
 import type { HighlightTarget } from '../../scenarios/highlight-target.js';
-import type { EntryId, LogQuestion, LeaderRound, TermLog } from '../log-question.js';
+import type { EntryId, LogQuestion, LeaderTenure, TermLog } from '../log-question.js';
 import {
   commonPrefixLength,
   hasEntry,
   holdersOf,
   logOf,
-  logsAfterRound,
+  logsAfterTenure,
   serverName,
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
 import type { CommandSource } from '../typed-commands.js';
-import { LeaderRoundSimulator, type PlayedRound } from './witness-player.js';
+import { LeaderTenureSimulator, type PlayedTenure } from './witness-player.js';
 import { findLastCommit } from '../../../core/history/commit-history.js';
 import { createFirstMoment, nextMoment } from '../../../core/history/moment.js';
 
-/** Of a longer history, only the last rounds get stops. */
+/** Of a longer history, only the last tenures get stops. */
 const MAX_STOPS = 20;
 
 /** What a scenario that continues from the question's logs should demonstrate. */
@@ -28,9 +28,9 @@ export type LogDemoGoal =
   | { readonly kind: 'elect'; readonly server: number }
   | { readonly kind: 'lose' | 'keep'; readonly entry: EntryId };
 
-export interface LogDemoGoalAndRounds {
+export interface LogDemoGoalAndTenures {
   readonly goal: LogDemoGoal;
-  readonly rounds: readonly LeaderRound[];
+  readonly tenures: readonly LeaderTenure[];
 }
 
 interface StopText {
@@ -53,7 +53,7 @@ export interface LogDemoWords {
   readonly cutOff: (leader: string, servers: readonly string[]) => string;
   /** Puts one sentence after another. */
   readonly join: (first: string, second: string) => string;
-  readonly roundName: (leader: string, term: number) => string;
+  readonly tenureName: (leader: string, term: number) => string;
   readonly winName: (leader: string, term: number) => string;
   /** Why the votes went to a server with this log. */
   readonly winningLog: (log: TermLog) => string;
@@ -75,29 +75,29 @@ export interface LogDemoWords {
   readonly kept: (entry: EntryId) => Omit<StopText, 'name'>;
 }
 
-export interface LogDemoWordsWithRoundText extends LogDemoWords {
-  readonly round: (round: PlayedRound) => Omit<StopText, 'name'>;
+export interface LogDemoWordsWithTenureText extends LogDemoWords {
+  readonly tenure: (tenure: PlayedTenure) => Omit<StopText, 'name'>;
 }
 
 /**
- * Builds a scenario that plays `rounds` from empty disks, with a stop after each round. `languages` maps language codes
+ * Builds a scenario that plays `tenures` from empty disks, with a stop after each tenure. `languages` maps language codes
  * to the scenario's text.
  *
- * If `future` is given, the scenario opens at the end of `rounds`. It then stops after each election and after each
+ * If `future` is given, the scenario opens at the end of `tenures`. It then stops after each election and after each
  * leader has sent its entries. If the goal is to lose an entry, it also stops before that entry is overwritten.
  */
-export function scenarioFromRounds(
-  languages: Readonly<Record<string, LogDemoWordsWithRoundText>>,
+export function scenarioFromTenures(
+  languages: Readonly<Record<string, LogDemoWordsWithTenureText>>,
   question: LogQuestion,
-  rounds: readonly LeaderRound[],
-  future?: LogDemoGoalAndRounds,
+  tenures: readonly LeaderTenure[],
+  future?: LogDemoGoalAndTenures,
   commandFor?: CommandSource,
 ): ScenarioDocument {
-  const write = (text: (words: LogDemoWordsWithRoundText) => string) =>
+  const write = (text: (words: LogDemoWordsWithTenureText) => string) =>
     Object.fromEntries(Object.entries(languages).map(([code, words]) => [code, text(words)]));
   const endOf = (
     at: number,
-    text: (words: LogDemoWordsWithRoundText) => Omit<StopText, 'name'>,
+    text: (words: LogDemoWordsWithTenureText) => Omit<StopText, 'name'>,
   ) => ({
     at,
     title: write((words) => text(words).title),
@@ -105,36 +105,36 @@ export function scenarioFromRounds(
   });
   const stopOf = (
     at: number,
-    text: (words: LogDemoWordsWithRoundText) => StopText,
+    text: (words: LogDemoWordsWithTenureText) => StopText,
   ): ScenarioStop => ({
     name: write((words) => text(words).name),
     ...endOf(at, text),
   });
-  const stopAfter = (round: PlayedRound) =>
-    stopOf(round.at, (words) => ({
-      name: words.roundName(serverName(round.leader), round.term),
-      title: words.round(round).title,
-      why: withCut(words, round, words.round(round).why),
+  const stopAfter = (tenure: PlayedTenure) =>
+    stopOf(tenure.at, (words) => ({
+      name: words.tenureName(serverName(tenure.leader), tenure.term),
+      title: words.tenure(tenure).title,
+      why: withCut(words, tenure, words.tenure(tenure).why),
     }));
   const lostEntry = future?.goal.kind === 'lose' ? future.goal.entry : null;
-  const futureStopsOf = (round: PlayedRound): ScenarioStop[] =>
-    momentsOfRound(round, lostEntry).map(({ at, text, logs }) => ({
+  const futureStopsOf = (tenure: PlayedTenure): ScenarioStop[] =>
+    momentsOfTenure(tenure, lostEntry).map(({ at, text, logs }) => ({
       ...stopOf(at, text),
       ...highlightTargetOf(lostEntry, logs),
     }));
 
-  const player = new LeaderRoundSimulator(question, commandFor);
-  const past = player.playPast(rounds);
+  const player = new LeaderTenureSimulator(question, commandFor);
+  const past = player.playPast(tenures);
   const reachedAt = player.pause();
-  const describeLogs = (words: LogDemoWordsWithRoundText) => words.logs(rounds.length);
-  const describeOpening = (words: LogDemoWordsWithRoundText) => {
+  const describeLogs = (words: LogDemoWordsWithTenureText) => words.logs(tenures.length);
+  const describeOpening = (words: LogDemoWordsWithTenureText) => {
     const text = describeLogs(words);
     return { ...text, why: words.join(text.why, words.timers) };
   };
   const stops = future
     ? [
         { ...stopOf(reachedAt, describeOpening), ...highlightTargetOf(lostEntry, question.logs) },
-        ...player.playFuture(future.rounds).flatMap(futureStopsOf),
+        ...player.playFuture(future.tenures).flatMap(futureStopsOf),
       ]
     : past.map(stopAfter);
   const logs = future ? player.logs : question.logs;
@@ -155,8 +155,8 @@ export function scenarioFromRounds(
   };
 }
 
-/** Appends a sentence about the partition that is visible at the end of a round, if there is one. */
-function withCut(words: LogDemoWords, { leader, cutOff }: PlayedRound, text: string): string {
+/** Appends a sentence about the partition that is visible at the end of a tenure, if there is one. */
+function withCut(words: LogDemoWords, { leader, cutOff }: PlayedTenure, text: string): string {
   if (cutOff.length === 0) return text;
   return words.join(text, words.cutOff(serverName(leader), cutOff.map(serverName))).trim();
 }
@@ -178,34 +178,34 @@ function highlightTargetOf(
   return { about: { entry: entry.index, on: serverName(holder) } };
 }
 
-interface RoundMoment {
+interface TenureMoment {
   readonly at: number;
   readonly logs: TermLogs;
-  readonly text: (words: LogDemoWordsWithRoundText) => StopText;
+  readonly text: (words: LogDemoWordsWithTenureText) => StopText;
 }
 
 /**
- * Returns the moments of a future round at which the scenario stops. `lostEntry` is the entry whose loss the scenario
+ * Returns the moments of a future tenure at which the scenario stops. `lostEntry` is the entry whose loss the scenario
  * demonstrates, if any.
  */
-function momentsOfRound(round: PlayedRound, lostEntry: EntryId | null): readonly RoundMoment[] {
-  const changesLogs = round.appended > 0 || round.sentUpTo.some((index) => index > 0);
+function momentsOfTenure(tenure: PlayedTenure, lostEntry: EntryId | null): readonly TenureMoment[] {
+  const changesLogs = tenure.appended > 0 || tenure.sentUpTo.some((index) => index > 0);
   return [
-    winOf(round, lostEntry),
-    ...(lostEntry === null ? [] : firstOverwriteOf(round, lostEntry)),
-    ...(changesLogs ? [replicationOf(round, lostEntry)] : []),
+    winOf(tenure, lostEntry),
+    ...(lostEntry === null ? [] : firstOverwriteOf(tenure, lostEntry)),
+    ...(changesLogs ? [replicationOf(tenure, lostEntry)] : []),
   ];
 }
 
-function winOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
-  const log = logOf(round.logsBefore, round.leader);
+function winOf(tenure: PlayedTenure, lostEntry: EntryId | null): TenureMoment {
+  const log = logOf(tenure.logsBefore, tenure.leader);
   const lacksEntry = lostEntry !== null && !hasEntry(log, lostEntry);
   return {
-    at: round.wonAt,
-    logs: round.logsBefore,
+    at: tenure.wonAt,
+    logs: tenure.logsBefore,
     text: (words) => ({
-      name: words.winName(serverName(round.leader), round.term),
-      title: words.round(round).title,
+      name: words.winName(serverName(tenure.leader), tenure.term),
+      title: words.tenure(tenure).title,
       why: lacksEntry
         ? words.join(words.winningLog(log), words.winsWithout(lostEntry))
         : words.winningLog(log),
@@ -213,43 +213,43 @@ function winOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
   };
 }
 
-/** The servers that have the entry before the round, and not after it. */
-function losersOf(round: PlayedRound, entry: EntryId): number[] {
-  const remaining = holdersOf(logsAfterRound(round.logsBefore, round), entry);
-  return holdersOf(round.logsBefore, entry).filter((server) => !remaining.includes(server));
+/** The servers that have the entry before the tenure, and not after it. */
+function losersOf(tenure: PlayedTenure, entry: EntryId): number[] {
+  const remaining = holdersOf(logsAfterTenure(tenure.logsBefore, tenure), entry);
+  return holdersOf(tenure.logsBefore, entry).filter((server) => !remaining.includes(server));
 }
 
-function firstOverwriteOf(round: PlayedRound, entry: EntryId): readonly RoundMoment[] {
-  const { logsBefore: logs, leader, overwrites } = round;
-  const losers = losersOf(round, entry);
+function firstOverwriteOf(tenure: PlayedTenure, entry: EntryId): readonly TenureMoment[] {
+  const { logsBefore: logs, leader, overwrites } = tenure;
+  const losers = losersOf(tenure, entry);
   const overwrite = overwrites.find(({ followers }) =>
     followers.some((one) => losers.includes(one)),
   );
   if (overwrite === undefined) return [];
   const followers = overwrite.followers.filter((one) => losers.includes(one)).map(serverName);
-  const leaderLog = logOf(logsAfterRound(logs, round), leader);
+  const leaderLog = logOf(logsAfterTenure(logs, tenure), leader);
   const common = commonPrefixLength(leaderLog, logOf(logs, losers[0] ?? 0));
   const conflict = { index: common + 1, term: leaderLog[common] ?? 0 };
-  const text = (words: LogDemoWordsWithRoundText) =>
+  const text = (words: LogDemoWordsWithTenureText) =>
     words.beforeOverwrite(entry, followers, serverName(leader), conflict);
   return [{ at: overwrite.at, logs, text }];
 }
 
-function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMoment {
-  const leader = serverName(round.leader);
-  const losers = lostEntry === null ? [] : losersOf(round, lostEntry).map(serverName);
+function replicationOf(tenure: PlayedTenure, lostEntry: EntryId | null): TenureMoment {
+  const leader = serverName(tenure.leader);
+  const losers = lostEntry === null ? [] : losersOf(tenure, lostEntry).map(serverName);
   const isOverwritten = lostEntry !== null && losers.length > 0;
   return {
-    at: round.at,
-    logs: logsAfterRound(round.logsBefore, round),
+    at: tenure.at,
+    logs: logsAfterTenure(tenure.logsBefore, tenure),
     text(words) {
-      const { why } = words.round(round);
+      const { why } = words.tenure(tenure);
       return {
-        name: words.roundName(leader, round.term),
-        title: words.leads(leader, round.term),
+        name: words.tenureName(leader, tenure.term),
+        title: words.leads(leader, tenure.term),
         why: withCut(
           words,
-          round,
+          tenure,
           isOverwritten ? words.join(why, words.overwritten(lostEntry, losers)) : why,
         ),
       };
@@ -257,9 +257,9 @@ function replicationOf(round: PlayedRound, lostEntry: EntryId | null): RoundMome
   };
 }
 
-function describeOutcome(words: LogDemoWords, { goal, rounds }: LogDemoGoalAndRounds) {
+function describeOutcome(words: LogDemoWords, { goal, tenures }: LogDemoGoalAndTenures) {
   if (goal.kind === 'elect')
-    return words.elected(serverName(goal.server), rounds.at(-1)?.term ?? 0);
+    return words.elected(serverName(goal.server), tenures.at(-1)?.term ?? 0);
   return goal.kind === 'lose' ? words.lost(goal.entry) : words.kept(goal.entry);
 }
 
@@ -267,17 +267,17 @@ const claimsOfLogs = (logs: TermLogs): RunClaim[] =>
   logs.map((log, server) => ({ log, on: [serverName(server)] }));
 
 /**
- * Builds a free-play scenario that starts from the disk contents after `rounds`. The disks include currentTerm and
- * votedFor, so that no term can get a second leader. They also say what the rounds have committed, so that the safety
+ * Builds a free-play scenario that starts from the disk contents after `tenures`. The disks include currentTerm and
+ * votedFor, so that no term can get a second leader. They also say what the tenures have committed, so that the safety
  * check notices its loss. If the question names a leader, that server still leads.
  */
-export function freePlayFromRounds(
+export function freePlayFromTenures(
   question: LogQuestion,
-  rounds: readonly LeaderRound[],
+  tenures: readonly LeaderTenure[],
   setup: Pick<Origin, 'settings' | 'capabilities'> = {},
 ): ScenarioDocument {
-  const player = new LeaderRoundSimulator(question);
-  player.playPast(rounds);
+  const player = new LeaderTenureSimulator(question);
+  player.playPast(tenures);
   let moment = createFirstMoment(player.script.origin);
   while (moment.world.events < player.script.world.events) moment = nextMoment(moment);
   const { committedUpTo: committed = 0, term } = findLastCommit(moment.commits) ?? {};

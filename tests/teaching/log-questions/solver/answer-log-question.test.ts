@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { EXAMPLE_LOGS } from '../../../../src/teaching/log-questions/example-logs.js';
-import { roundsToElect } from '../../../../src/teaching/log-questions/solver/future-rounds.js';
+import { tenuresToElect } from '../../../../src/teaching/log-questions/solver/future-tenures.js';
 import { formatLogs, impossibleAnswer, possibleAnswer, questionOf } from '../ask.js';
 import {
-  checkFutureRounds,
-  checkPastRounds,
+  checkFutureTenures,
+  checkPastTenures,
   compareCurrentTerms,
   compareFuture,
   comparePast,
@@ -101,12 +101,12 @@ describe('A tempting rule fails:', () => {
   });
 
   it('a past leader may have left no entry in any log', () => {
-    expect(possibleAnswer('112|11|13').rounds.at(-1)).toMatchObject({ term: 4, appended: 0 });
+    expect(possibleAnswer('112|11|13').tenures.at(-1)).toMatchObject({ term: 4, appended: 0 });
   });
 
   it('a history can require an entry that is no longer in any log', () => {
-    const { rounds } = possibleAnswer('1|1|2|44|45|45|term 7');
-    expect(rounds.find(({ term }) => term === 3)?.appended).toBe(1);
+    const { tenures } = possibleAnswer('1|1|2|44|45|45|term 7');
+    expect(tenures.find(({ term }) => term === 3)?.appended).toBe(1);
   });
 
   it.each([
@@ -115,9 +115,9 @@ describe('A tempting rule fails:', () => {
     '125|14|14|3|-',
     '1|1|2|44|45|45',
     '1|1|2|44|45|45|leader S5',
-  ])('the rounds before and after %s follow Figure 2', (text) => {
-    expect(() => checkPastRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
-    expect(() => checkFutureRounds(questionOf(text), possibleAnswer(text))).not.toThrow();
+  ])('the tenures before and after %s follow Figure 2', (text) => {
+    expect(() => checkPastTenures(questionOf(text), possibleAnswer(text))).not.toThrow();
+    expect(() => checkFutureTenures(questionOf(text), possibleAnswer(text))).not.toThrow();
   });
 });
 
@@ -129,7 +129,7 @@ describe('A crashed server', () => {
 
   it('is left out of a further election that does not need it', () => {
     const text = '1|1|1|crashed S3';
-    expect(roundsToElect(questionOf(text), possibleAnswer(text), 0)?.[0]?.voters).toEqual([0, 1]);
+    expect(tenuresToElect(questionOf(text), possibleAnswer(text), 0)?.[0]?.voters).toEqual([0, 1]);
   });
 });
 
@@ -140,8 +140,8 @@ describe('The Raft paper (Ongaro and Ousterhout, 2014)', () => {
   });
 
   it('has S1 lead term 8 in Figure 7', () => {
-    const { rounds } = possibleAnswer(formatLogs(EXAMPLE_LOGS['figure-7']));
-    expect(rounds.at(-1)).toMatchObject({ term: 8, leader: 0, appended: 0 });
+    const { tenures } = possibleAnswer(formatLogs(EXAMPLE_LOGS['figure-7']));
+    expect(tenures.at(-1)).toMatchObject({ term: 8, leader: 0, appended: 0 });
   });
 
   it('has entry 2 unsafe in Figure 8 (c), and safe in (e)', () => {
@@ -153,8 +153,8 @@ describe('The Raft paper (Ongaro and Ousterhout, 2014)', () => {
 describe('The quiz in Diego Ongaro’s dissertation (2014, appendix A)', () => {
   it('gets the published answers to question 1', () => {
     expect(impossibleAnswer('1 1 3 2 2').reason.kind).toBe('terms-fall');
-    expect(possibleAnswer('1 1 2 2 2 3').rounds).toHaveLength(3);
-    expect(possibleAnswer('1 1 3 3 5').rounds).toHaveLength(3);
+    expect(possibleAnswer('1 1 2 2 2 3').tenures).toHaveLength(3);
+    expect(possibleAnswer('1 1 3 3 5').tenures).toHaveLength(3);
   });
 
   it('gets the published answer to question 2', () => {
@@ -169,6 +169,6 @@ describe('The quiz in Diego Ongaro’s dissertation (2014, appendix A)', () => {
   });
 
   it.each(['1166666', '111111'])('lets %s occur beside the leader in question 3', (log) => {
-    expect(possibleAnswer(`leader for term 7: 113335\n${log}`).rounds.at(-1)?.term).toBe(7);
+    expect(possibleAnswer(`leader for term 7: 113335\n${log}`).tenures.at(-1)?.term).toBe(7);
   });
 });

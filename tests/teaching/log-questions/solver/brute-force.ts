@@ -1,5 +1,5 @@
 /*
- * Tries every round that Figure 2 allows. It imports nothing, so that it cannot share a mistake with the procedures.
+ * Tries every tenure that Figure 2 allows. It imports nothing, so that it cannot share a mistake with the procedures.
  * A log is a string with one character for each entry's term.
  */
 
@@ -35,7 +35,7 @@ export const canLead = (logs: readonly string[], log: string): boolean =>
 export const afterAppendEntries = (log: string, sent: string): string =>
   log.startsWith(sent) ? log : sent;
 
-function* everyRound(
+function* everyTenure(
   logs: readonly string[],
   term: number,
   maxEntries: number,
@@ -70,7 +70,7 @@ export function everyPicture(size: BruteForceSize) {
   const pictures = new Map([[pictureKey(empty), { logs: empty, lowestTerm: 0, committed: '' }]]);
   for (let term = 1; term <= size.terms; term++) {
     for (const { logs, committed } of structuredClone([...pictures.values()])) {
-      for (const { after, counted } of everyRound(logs, term, size.entries)) {
+      for (const { after, counted } of everyTenure(logs, term, size.entries)) {
         const key = pictureKey(after);
         const known = pictures.get(key) ?? { logs: after, lowestTerm: term, committed: '' };
         for (const prefix of [committed, counted])
@@ -98,7 +98,7 @@ export function everyDetailedState(size: BruteForceSize): DetailedState[] {
   const voteChoices = product(zeros.map(() => [false, true]));
   for (let term = 1; term <= size.terms; term++) {
     for (const { logs, terms, led, committed } of Array.from(states.values())) {
-      for (const { leader, after, counted } of everyRound(logs, term, size.entries, true)) {
+      for (const { leader, after, counted } of everyTenure(logs, term, size.entries, true)) {
         for (const votes of voteChoices) {
           if (!votes[leader] || !isMajority(votes.filter(Boolean).length, logs)) continue;
           if (logs.some((log, i) => votes[i] && !grantsVote(log, logs[leader]!))) continue;
@@ -121,30 +121,30 @@ export function everyDetailedState(size: BruteForceSize): DetailedState[] {
   return [...states.values()];
 }
 
-/** The logs as they are now, and as they can be after up to `rounds` further rounds. */
+/** The logs as they are now, and as they can be after up to `tenures` further tenures. */
 export function futurePictures(
   start: readonly string[],
   nextTerm: number,
-  rounds: number,
+  tenures: number,
   namesMatter = false,
 ): (readonly string[])[] {
   const maxEntries = Math.max(...start.map((log) => log.length)) + 1;
   const keyOf = namesMatter ? String : pictureKey;
   const pictures = new Map([[keyOf(start), start]]);
-  for (let term = nextTerm; term < nextTerm + rounds; term++)
+  for (let term = nextTerm; term < nextTerm + tenures; term++)
     for (const logs of Array.from(pictures.values()))
-      for (const { after } of everyRound(logs, term, maxEntries, namesMatter))
+      for (const { after } of everyTenure(logs, term, maxEntries, namesMatter))
         pictures.set(keyOf(after), after);
   return [...pictures.values()];
 }
 
-/** The logs with which a server can win an election, now or after up to `rounds` further rounds. */
+/** The logs with which a server can win an election, now or after up to `tenures` further tenures. */
 export function logsOfFutureLeaders(
   start: readonly string[],
   nextTerm: number,
-  rounds: number,
+  tenures: number,
 ): string[] {
-  const pictures = futurePictures(start, nextTerm, rounds);
+  const pictures = futurePictures(start, nextTerm, tenures);
   return [...new Set(pictures.flatMap((logs) => logs.filter((log) => canLead(logs, log))))];
 }
 

@@ -1,15 +1,15 @@
 import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import { answerLogQuestion } from '../../../../src/teaching/log-questions/solver/answer-log-question.js';
 import {
-  roundsToElect,
-  roundsToCommitEntry,
-  roundsToLoseEntry,
-} from '../../../../src/teaching/log-questions/solver/future-rounds.js';
+  tenuresToElect,
+  tenuresToCommitEntry,
+  tenuresToLoseEntry,
+} from '../../../../src/teaching/log-questions/solver/future-tenures.js';
 import type {
   EntryId,
   LogQuestion,
   PossibleLogs,
-  LeaderRound,
+  LeaderTenure,
 } from '../../../../src/teaching/log-questions/log-question.js';
 import {
   afterAppendEntries,
@@ -29,16 +29,16 @@ import {
 
 const holds = (log: string, { index, term }: EntryId) => toTerms(log)[index - 1] === term;
 
-/** Plays rounds by the brute force's rules, and throws if one is not allowed. */
-export function replayRounds(
+/** Plays tenures by the brute force's rules, and throws if one is not allowed. */
+export function replayTenures(
   start: readonly string[],
-  rounds: readonly LeaderRound[],
+  tenures: readonly LeaderTenure[],
   afterTerm = 0,
 ) {
   let logs = start;
-  for (const [i, { term, leader, voters, appended, sentUpTo }] of rounds.entries()) {
+  for (const [i, { term, leader, voters, appended, sentUpTo }] of tenures.entries()) {
     const before = logs;
-    ok(term > (rounds[i - 1]?.term ?? afterTerm), 'terms rise');
+    ok(term > (tenures[i - 1]?.term ?? afterTerm), 'terms rise');
     ok(voters.includes(leader) && 2 * new Set(voters).size > logs.length, 'a majority votes');
     ok(
       voters.every((voter) => grantsVote(before[voter]!, before[leader]!)),
@@ -52,34 +52,35 @@ export function replayRounds(
   return logs;
 }
 
-export function checkPastRounds(
+export function checkPastTenures(
   { logs, currentTerms, leader }: LogQuestion,
-  { rounds }: PossibleLogs,
+  { tenures }: PossibleLogs,
 ): void {
   deepStrictEqual(
-    replayRounds(
+    replayTenures(
       logs.map(() => ''),
-      rounds,
+      tenures,
     ),
     logs.map(toText),
   );
   const termOf = (server: number) =>
     typeof currentTerms === 'object'
       ? currentTerms[server]!
-      : (currentTerms ?? rounds.at(-1)!.term);
-  for (const { term, voters, sentUpTo } of rounds)
+      : (currentTerms ?? tenures.at(-1)!.term);
+  for (const { term, voters, sentUpTo } of tenures)
     for (const server of logs.keys())
       if (voters.includes(server) || sentUpTo[server])
         ok(term <= termOf(server), 'within its term');
   if (leader !== undefined)
-    strictEqual(rounds.find(({ term }) => term === termOf(leader))?.leader, leader);
+    strictEqual(tenures.find(({ term }) => term === termOf(leader))?.leader, leader);
 }
 
-export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): void {
+export function checkFutureTenures(question: LogQuestion, answer: PossibleLogs): void {
   const logs = question.logs.map(toText);
-  const play = (rounds: readonly LeaderRound[]) => replayRounds(logs, rounds, answer.nextTerm - 1);
+  const play = (tenures: readonly LeaderTenure[]) =>
+    replayTenures(logs, tenures, answer.nextTerm - 1);
   for (const entry of answer.entries) {
-    const [losing, keeping] = [roundsToLoseEntry, roundsToCommitEntry].map((find) =>
+    const [losing, keeping] = [tenuresToLoseEntry, tenuresToCommitEntry].map((find) =>
       find(question, answer, entry),
     );
     strictEqual(losing === null, entry.safety === 'safe');
@@ -92,11 +93,11 @@ export function checkFutureRounds(question: LogQuestion, answer: PossibleLogs): 
       );
   }
   for (const { candidate, wins } of answer.elections) {
-    const rounds = roundsToElect(question, answer, candidate);
-    if (wins) strictEqual(rounds?.length, 1);
-    if (!rounds) continue;
-    strictEqual(rounds.at(-1)?.leader, candidate);
-    strictEqual(play(rounds)[candidate], logs[candidate]);
+    const tenures = tenuresToElect(question, answer, candidate);
+    if (wins) strictEqual(tenures?.length, 1);
+    if (!tenures) continue;
+    strictEqual(tenures.at(-1)?.leader, candidate);
+    strictEqual(play(tenures)[candidate], logs[candidate]);
   }
 }
 
@@ -118,19 +119,19 @@ export function comparePast(size: BruteForceSize, onlyPossible = false): number 
     const lowestTerm = answer.possible ? answer.nextTerm - 1 : Infinity;
     const known = pictures.get(key);
     strictEqual(lowestTerm > size.terms ? undefined : lowestTerm, known?.lowestTerm, key);
-    if (answer.possible) checkPastRounds(question, answer);
+    if (answer.possible) checkPastTenures(question, answer);
     if (answer.possible && known) checkCommitted(answer, known.committed, key);
   }
   return drawings.length;
 }
 
-export function compareFuture(size: BruteForceSize, furtherRounds: number): number {
+export function compareFuture(size: BruteForceSize, furtherTenures: number): number {
   const pictures = everyPicture(size);
   for (const [key, { logs, lowestTerm }] of pictures) {
     const question = { logs: logs.map(toTerms) };
     const answer = answerLogQuestion(question);
     ok(answer.possible, key);
-    const leaders = logsOfFutureLeaders(logs, lowestTerm + 1, furtherRounds);
+    const leaders = logsOfFutureLeaders(logs, lowestTerm + 1, furtherTenures);
     for (const entry of answer.entries) {
       strictEqual(
         entry.safety === 'safe',
@@ -139,7 +140,7 @@ export function compareFuture(size: BruteForceSize, furtherRounds: number): numb
       );
       strictEqual(entry.safety === 'will-be-lost', !leaders.some((log) => holds(log, entry)), key);
     }
-    checkFutureRounds(question, answer);
+    checkFutureTenures(question, answer);
   }
   return pictures.size;
 }
@@ -171,7 +172,7 @@ export function compareCurrentTerms(size: BruteForceSize): number {
         strictEqual(answer.possible, matching.length > 0, label);
         count++;
         if (!answer.possible) continue;
-        checkPastRounds(question, answer);
+        checkPastTenures(question, answer);
         const prefixes = matching.map(({ committed }) => committed);
         checkCommitted(answer, prefixes.toSorted().at(-1)!, label);
       }

@@ -14,8 +14,8 @@ it('still checks the terms that are known', () => {
 });
 
 it('lets a leader of unknown term be one that others have left behind', () => {
-  const { rounds } = possibleAnswer('1 | 1 2 | 1 2 | currentTerm: - 2 2 | leader: S1');
-  expect(rounds.find(({ leader }) => leader === 0)?.term).toBe(1);
+  const { tenures } = possibleAnswer('1 | 1 2 | 1 2 | currentTerm: - 2 2 | leader: S1');
+  expect(tenures.find(({ leader }) => leader === 0)?.term).toBe(1);
 });
 
 it('names no term for an election if a voter’s term is unknown', () => {

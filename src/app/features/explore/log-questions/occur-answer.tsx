@@ -1,11 +1,11 @@
 import {
   logPairPhrases,
   possibilityPhrases,
-  roundPhrases,
+  tenurePhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import {
   userEnteredServerName,
-  pairRoundsWithPriorLogs,
+  pairTenuresWithPriorLogs,
 } from '../../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
@@ -27,12 +27,12 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
         <p>
           <b className={answer.possible ? undefined : 'no'}>{verdict}</b> {say(...phrases.slice(1))}
         </p>
-        {answer.possible && answer.rounds.length > 0 && (
+        {answer.possible && answer.tenures.length > 0 && (
           <PlayExampleRunButton question={question} answer={answer} about={verdict} />
         )}
       </div>
       {answer.possible ? (
-        <Rounds question={question} answer={answer} />
+        <Tenures question={question} answer={answer} />
       ) : (
         answer.pairs.map((pair) => {
           const pairPhrases = logPairPhrases(question, pair);
@@ -48,15 +48,15 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
   );
 }
 
-function Rounds({ question, answer: { rounds } }: QuestionWithPossibleLogs) {
+function Tenures({ question, answer: { tenures } }: QuestionWithPossibleLogs) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
-  const phrases = pairRoundsWithPriorLogs(question.logs.length, rounds).map(([before, round]) =>
-    roundPhrases(before, round, question),
+  const phrases = pairTenuresWithPriorLogs(question.logs.length, tenures).map(([before, tenure]) =>
+    tenurePhrases(before, tenure, question),
   );
   return (
-    <ol className="log-rounds">
-      {rounds.map(({ term, leader }, i) => (
+    <ol className="log-tenures">
+      {tenures.map(({ term, leader }, i) => (
         <li key={term} className={`grid-row ${termColorClass(term)}`}>
           <b>{words.leads(userEnteredServerName(question, leader), term)}</b>
           <p>{withNonBreakingPhrases(say(...(phrases[i] ?? [])))}</p>

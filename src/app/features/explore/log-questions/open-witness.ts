@@ -1,13 +1,13 @@
 import { logDemoScenarioWords } from '../../../../i18n/catalogs/witness.js';
 import {
-  roundsToElect,
-  roundsToCommitEntry,
-  roundsToLoseEntry,
-} from '../../../../teaching/log-questions/solver/future-rounds.js';
+  tenuresToElect,
+  tenuresToCommitEntry,
+  tenuresToLoseEntry,
+} from '../../../../teaching/log-questions/solver/future-tenures.js';
 import type { LogQuestion, PossibleLogs } from '../../../../teaching/log-questions/log-question.js';
 import {
-  freePlayFromRounds,
-  scenarioFromRounds,
+  freePlayFromTenures,
+  scenarioFromTenures,
   type LogDemoGoal,
 } from '../../../../teaching/log-questions/witness/witness-scenario.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
@@ -24,8 +24,8 @@ export async function playRunProducingLogs(
   goal?: LogDemoGoal,
 ): Promise<void> {
   const { sheet } = raftarium.store.getState();
-  const future = goal && { goal, rounds: roundsToReach(question, answer, goal) ?? [] };
-  const scenario = scenarioFromRounds(logDemoScenarioWords, question, answer.rounds, future);
+  const future = goal && { goal, tenures: tenuresToReach(question, answer, goal) ?? [] };
+  const scenario = scenarioFromTenures(logDemoScenarioWords, question, answer.tenures, future);
   const suspended = raftarium.captureRun();
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
@@ -36,20 +36,20 @@ export async function playRunProducingLogs(
   raftarium.selectTab('story');
 }
 
-function roundsToReach(question: LogQuestion, answer: PossibleLogs, goal: LogDemoGoal) {
-  if (goal.kind === 'elect') return roundsToElect(question, answer, goal.server);
-  if (goal.kind === 'lose') return roundsToLoseEntry(question, answer, goal.entry);
-  return roundsToCommitEntry(question, answer, goal.entry);
+function tenuresToReach(question: LogQuestion, answer: PossibleLogs, goal: LogDemoGoal) {
+  if (goal.kind === 'elect') return tenuresToElect(question, answer, goal.server);
+  if (goal.kind === 'lose') return tenuresToLoseEntry(question, answer, goal.entry);
+  return tenuresToCommitEntry(question, answer, goal.entry);
 }
 
 /** Starts free play with the question's logs and leader, paused. */
 export async function continueFromLogs(
   raftarium: Raftarium,
   question: LogQuestion,
-  { rounds }: PossibleLogs,
+  { tenures }: PossibleLogs,
 ): Promise<void> {
   const { settings, capabilities } = freePlayWorldOf(raftarium);
-  const freePlay = freePlayFromRounds(question, rounds, { settings, capabilities });
+  const freePlay = freePlayFromTenures(question, tenures, { settings, capabilities });
   const problems = await openRunDocumentWithProgress(raftarium, freePlay);
   if (problems === null) return;
   raftarium.showProblems(problems);

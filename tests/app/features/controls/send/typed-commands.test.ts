@@ -13,8 +13,8 @@ import { fileVersionOfRun } from '../../../../../src/core/history/run-versions.j
 import { EMPTY_KV_STATE } from '../../../../../src/core/kv/machine.js';
 import { parseLogSheetHash } from '../../../../../src/formats/parse-logs-link.js';
 import {
-  freePlayFromRounds,
-  scenarioFromRounds,
+  freePlayFromTenures,
+  scenarioFromTenures,
 } from '../../../../../src/teaching/log-questions/witness/witness-scenario.js';
 import { possibleAnswer, questionOf } from '../../../../teaching/log-questions/ask.js';
 import { decodeRunLink, encodeRunLink } from '../../../../../src/formats/run-link.js';
@@ -27,16 +27,16 @@ it.each([
   ['S1: 1 x←3, 2 y=1\nS2: 1 x=3\nS3: 1 x=3', ['SET x = 3', 'SET y = 1'], 1],
   ['1 2 | 1 | 1', ['#1', '#2'], 9],
 ])('simulates %j with only the typed commands', (text, commands, version) => {
-  const { run } = freePlayFromRounds(questionOf(text), possibleAnswer(text).rounds);
+  const { run } = freePlayFromTenures(questionOf(text), possibleAnswer(text).tenures);
   expect(run.origin.disks?.[0]?.log.map(({ command }) => command)).toEqual(commands);
   expect(fileVersionOfRun(run)).toBe(version);
 });
 
 it('keeps commands such as jmp in the links of both simulations', async () => {
-  const [question, { rounds }] = [questionOf(WORDS), possibleAnswer(WORDS)];
+  const [question, { tenures }] = [questionOf(WORDS), possibleAnswer(WORDS)];
   const documents = [
-    freePlayFromRounds(question, rounds),
-    scenarioFromRounds(logDemoScenarioWords, question, rounds),
+    freePlayFromTenures(question, tenures),
+    scenarioFromTenures(logDemoScenarioWords, question, tenures),
   ];
   const opened = await Promise.all(
     documents.map(async (one) => decodeRunLink((await encodeRunLink(one)) ?? '')),

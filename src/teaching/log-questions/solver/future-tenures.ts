@@ -1,5 +1,5 @@
 /* What can still happen, if no message is in flight, no deposed leader still acts, and crashed servers return. */
-import type { EntryId, LogQuestion, PossibleLogs, LeaderRound, TermLog } from '../log-question.js';
+import type { EntryId, LogQuestion, PossibleLogs, LeaderTenure, TermLog } from '../log-question.js';
 import {
   canWin,
   commonPrefixLength,
@@ -8,11 +8,11 @@ import {
   hasEntry,
   isPrefixOf,
   logOf,
-  logsAfterRound,
+  logsAfterTenure,
   serversByMostUpToDateLog,
-  planRound,
+  planTenure,
   serversOf,
-  type RoundPlan,
+  type TenurePlan,
   type TermLogs,
 } from '../term-logs.js';
 
@@ -42,7 +42,7 @@ export function futureLeaders(logs: TermLogs): number[] {
   }
 }
 
-type Move = Omit<RoundPlan, 'term' | 'absent'>;
+type Move = Omit<TenurePlan, 'term' | 'absent'>;
 
 /**
  * Returns moves that make one more server electable. That server is `target` if possible, and otherwise the server that
@@ -67,7 +67,7 @@ function movesTowards(logs: TermLogs, target: number): readonly Move[] {
   });
 
   for (const move of electable.map(pushBack))
-    if (canWin(logsAfterRound(logs, planRound(logs, { ...move, term: 0 })), next)) return [move];
+    if (canWin(logsAfterTenure(logs, planTenure(logs, { ...move, term: 0 })), next)) return [move];
 
   // No single move worked, because too many logs already contain the leader's prefix and so delete nothing. Let a rival
   // overwrite those logs first.
@@ -84,43 +84,43 @@ function movesTowards(logs: TermLogs, target: number): readonly Move[] {
   throw new RangeError('The target is not a future leader.');
 }
 
-/** The rounds that make `last.leader` electable, and then `last`. Crashed servers vote only if they are needed. */
-function roundsEndingWith(
+/** The tenures that make `last.leader` electable, and then `last`. Crashed servers vote only if they are needed. */
+function tenuresEndingWith(
   question: LogQuestion,
   firstTerm: number,
   last: Move,
-): readonly LeaderRound[] {
+): readonly LeaderTenure[] {
   const { crashed = [] } = question;
-  const rounds: LeaderRound[] = [];
+  const tenures: LeaderTenure[] = [];
   let { logs } = question;
   for (;;) {
     const isLast = canWin(logs, last.leader);
     for (const move of isLast ? [last] : movesTowards(logs, last.leader)) {
       const absent = canWin(logs, move.leader, crashed) ? crashed : [];
-      const round = planRound(logs, { ...move, absent, term: firstTerm + rounds.length });
-      rounds.push(round);
-      logs = logsAfterRound(logs, round);
+      const tenure = planTenure(logs, { ...move, absent, term: firstTerm + tenures.length });
+      tenures.push(tenure);
+      logs = logsAfterTenure(logs, tenure);
     }
-    if (isLast) return rounds;
+    if (isLast) return tenures;
   }
 }
 
-/** Returns future rounds that end with `server` being elected with its current log, or null if that is impossible. */
-export function roundsToElect(
+/** Returns future tenures that end with `server` being elected with its current log, or null if that is impossible. */
+export function tenuresToElect(
   question: LogQuestion,
   answer: PossibleLogs,
   server: number,
-): readonly LeaderRound[] | null {
+): readonly LeaderTenure[] | null {
   if (!answer.futureLeaders.includes(server)) return null;
-  return roundsEndingWith(question, answer.nextTerm, { leader: server });
+  return tenuresEndingWith(question, answer.nextTerm, { leader: server });
 }
 
 /** Elects a server with a suitable log, which appends an entry and replicates its log to all servers. */
-function roundsToSpread(
+function tenuresToSpread(
   question: LogQuestion,
   answer: PossibleLogs,
   isSuitable: (log: TermLog) => boolean,
-): readonly LeaderRound[] | null {
+): readonly LeaderTenure[] | null {
   const { logs } = question;
   const suitable = serversByMostUpToDateLog(logs, answer.futureLeaders).filter((server) =>
     isSuitable(logOf(logs, server)),
@@ -128,20 +128,21 @@ function roundsToSpread(
   const leader = suitable.find((server) => answer.elections[server]?.wins) ?? suitable[0];
   if (leader === undefined) return null;
   const spread: Move = { leader, appended: 1, sendUpTo: () => Infinity };
-  return roundsEndingWith(question, answer.nextTerm, spread);
+  return tenuresEndingWith(question, answer.nextTerm, spread);
 }
 
-/** Further rounds after which no log has the entry. Null if it is safe. */
-export const roundsToLoseEntry = (
+/** Further tenures after which no log has the entry. Null if it is safe. */
+export const tenuresToLoseEntry = (
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryId,
-): readonly LeaderRound[] | null =>
-  roundsToSpread(question, answer, (log) => !hasEntry(log, entry));
+): readonly LeaderTenure[] | null =>
+  tenuresToSpread(question, answer, (log) => !hasEntry(log, entry));
 
-/** Further rounds after which every log has the entry, and it is committed. Null if it will be lost. */
-export const roundsToCommitEntry = (
+/** Further tenures after which every log has the entry, and it is committed. Null if it will be lost. */
+export const tenuresToCommitEntry = (
   question: LogQuestion,
   answer: PossibleLogs,
   entry: EntryId,
-): readonly LeaderRound[] | null => roundsToSpread(question, answer, (log) => hasEntry(log, entry));
+): readonly LeaderTenure[] | null =>
+  tenuresToSpread(question, answer, (log) => hasEntry(log, entry));

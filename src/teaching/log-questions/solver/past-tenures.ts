@@ -1,11 +1,11 @@
 /*
  * Finds a way to some logs by undoing their terms, from the highest down.
  *
- * A server's term never falls, so every run can be sorted into rounds. An empty log votes for any candidate, so
+ * A server's term never falls, so every run can be sorted into tenures. An empty log votes for any candidate, so
  * copying entries as late as possible never costs a vote. That leaves one choice: whether a term that is in no log had
  * a leader that only copied old entries.
  */
-import type { ImpossibleReason, LeaderRound } from '../log-question.js';
+import type { ImpossibleReason, LeaderTenure } from '../log-question.js';
 import {
   canWin,
   compareLogs,
@@ -16,7 +16,7 @@ import {
   lastTermOf,
   logOf,
   serversByMostUpToDateLog,
-  planRound,
+  planTenure,
   serversOf,
   type TermLogs,
 } from '../term-logs.js';
@@ -34,10 +34,10 @@ function lastUsefulTerm(logs: TermLogs): number {
 }
 
 /**
- * Returns the logs as they were before a round. The leader loses its entries from `term`. A follower whose log is a
- * prefix of the leader's becomes empty, because it could have received every entry in this round.
+ * Returns the logs as they were before a tenure. The leader loses its entries from `term`. A follower whose log is a
+ * prefix of the leader's becomes empty, because it could have received every entry in this tenure.
  */
-function undoRound(
+function undoTenure(
   logs: TermLogs,
   term: number,
   leader: number,
@@ -49,19 +49,19 @@ function undoRound(
   });
 }
 
-/** Returns rounds up to `term` that lead from empty logs to these and overwrite nothing, or null. */
-export type BackwardRoundSearch = (logs: TermLogs, term: number) => readonly LeaderRound[] | null;
+/** Returns tenures up to `term` that lead from empty logs to these and overwrite nothing, or null. */
+export type BackwardTenureSearch = (logs: TermLogs, term: number) => readonly LeaderTenure[] | null;
 
 /**
- * Creates a backward search that caches its failures between calls. A server takes no part in rounds above its
+ * Creates a backward search that caches its failures between calls. A server takes no part in tenures above its
  * currentTerm.
  */
-export function createBackwardRoundSearch(
+export function createBackwardTenureSearch(
   currentTerms: readonly number[] = [],
-): BackwardRoundSearch {
+): BackwardTenureSearch {
   const failures = new Set<string>();
 
-  const rewind: BackwardRoundSearch = (logs, lastTerm) => {
+  const rewind: BackwardTenureSearch = (logs, lastTerm) => {
     const term = Math.min(lastTerm, lastUsefulTerm(logs));
     if (term === 0) return [];
     const absent = serversOf(logs).filter((server) => (currentTerms[server] ?? term) < term);
@@ -78,13 +78,13 @@ export function createBackwardRoundSearch(
       ? serversByMostUpToDateLog(logs).slice(0, 1)
       : electableServers(logs, absent);
     for (const leader of leaders) {
-      const before = undoRound(logs, term, leader, absent);
+      const before = undoTenure(logs, term, leader, absent);
       const growth = (server: number) => logOf(logs, server).length - logOf(before, server).length;
       const isUseful = serversOf(logs).some((server) => growth(server) > 0);
       const earlier = isUseful && canWin(before, leader, absent) ? rewind(before, term - 1) : null;
       if (!earlier) continue;
       const plan = { term, leader, absent, appended: growth(leader), sendUpTo: growth };
-      return [...earlier, planRound(before, plan)];
+      return [...earlier, planTenure(before, plan)];
     }
     failures.add(key);
     return null;
@@ -105,10 +105,10 @@ export function explainImpossibleElections(
     const [leader = 0] = serversByMostUpToDateLog(logs);
     if (lastTermOf(logOf(logs, leader)) < term) {
       for (const server of serversByMostUpToDateLog(logs))
-        if (canWin(logs, server)) logs = undoRound(logs, term, server);
+        if (canWin(logs, server)) logs = undoTenure(logs, term, server);
       continue;
     }
-    logs = undoRound(logs, term, leader);
+    logs = undoTenure(logs, term, leader);
     if (!canWin(logs, leader)) return lostElection(logs, term, leader);
   }
   return { kind: 'too-few-terms', servers: [], cells: [] };
