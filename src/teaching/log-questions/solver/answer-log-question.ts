@@ -2,8 +2,8 @@
  * The solver for questions about given logs. It models a history as tenures: in each, one leader wins a term, appends
  * entries and sends prefixes of its log to followers.
  *
- * `findTenuresProducingLogs` checks the logs' structure, and then searches backwards for tenures that produce them. If it finds some,
- * `futureLeaders` computes which servers can still lead. An entry is safe if all of those servers have it.
+ * `findTenuresProducingLogs` checks the logs' structure, and then searches backwards for tenures that produce them.
+ * If it finds some, `futureLeaders` computes which servers can still lead. An entry is safe if all of those have it.
  */
 import { withEarliestReplication } from './early-copies.js';
 import { futureLeaders } from './future-tenures.js';
