@@ -2,7 +2,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { World } from '../../core/simulation/world.js';
-import { findFailureOf } from '../explain/failed-election.js';
+import { findFailureOf, isSettled } from '../explain/failed-election.js';
 import { tallyOf } from './election-annotations.js';
 import type { AnnotatedEvent, Highlight, TallyAnnotation } from './annotation-types.js';
 
@@ -25,7 +25,17 @@ export function findServerEvent(highlight: Highlight | null, id: NodeId): Server
   return null;
 }
 
-const RESULT_BY_FAILURE = { 'split-election': 'split', 'lost-election': 'lost' } as const;
+/** A tally does not give a split away while its replies are still arriving, unless the highlight shows that split. */
+function shownResultOf(
+  moment: Moment,
+  candidate: NodeId,
+  highlighted: TallyAnnotation | undefined,
+): TallyAnnotation['result'] {
+  const failure = findFailureOf(moment, candidate);
+  if (failure === null) return 'open';
+  if (failure.kind === 'lost-election') return 'lost';
+  return highlighted?.result === 'split' || isSettled(failure, moment) ? 'split' : 'open';
+}
 
 /**
  * Returns the tally of each candidate, and of a leader whose election is highlighted. `moment` tells which elections
@@ -47,8 +57,7 @@ export function visibleTallies(
     );
     if (node.leadership !== null) return annotation?.result === 'elected' ? [annotation] : [];
     if (node.candidacy === null) return [];
-    const failure = moment && findFailureOf(moment, id);
-    const result = failure === null ? 'open' : RESULT_BY_FAILURE[failure.kind];
+    const result = moment === null ? 'open' : shownResultOf(moment, id, annotation);
     // More replies may have arrived since the highlighted event, so use the candidate's current count.
     return tallyOf(node, result);
   });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { visibleTallies } from '../../../src/teaching/annotations/server-annotations.js';
+import { scenarioAt } from '../../support/opened-scenario.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { findSplitOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
@@ -90,4 +92,13 @@ describe('A vote in which all five servers are candidates', () => {
       'S5',
     ]);
   });
+});
+
+it('The split after a crash strikes no tally while its stop asks who wins', () => {
+  const resultsAt = (time: number) => {
+    const { moment, highlight } = scenarioAt('split-after-crash', time).store.getState();
+    return visibleTallies(moment.world, highlight, moment).map(({ result }) => result);
+  };
+  expect(resultsAt(333)).toEqual(['open', 'open']);
+  expect(resultsAt(356)).toEqual(['split', 'split']);
 });
