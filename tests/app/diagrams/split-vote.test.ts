@@ -94,11 +94,10 @@ describe('A vote in which all five servers are candidates', () => {
   });
 });
 
-it('The split after a crash strikes no tally while its stop asks who wins', () => {
-  const resultsAt = (time: number) => {
-    const { moment, highlight } = scenarioAt('split-after-crash', time).store.getState();
-    return visibleTallies(moment.world, highlight, moment).map(({ result }) => result);
-  };
-  expect(resultsAt(333)).toEqual(['open', 'open']);
-  expect(resultsAt(356)).toEqual(['split', 'split']);
+it.each([
+  [333, 'open'],
+  [356, 'split'],
+])('At %i ms, the tallies of the split after a crash are %s', (time, result) => {
+  const { moment, highlight } = scenarioAt('split-after-crash', time).store.getState();
+  expect(visibleTallies(moment.world, highlight, moment)).toMatchObject([{ result }, { result }]);
 });
