@@ -66,6 +66,8 @@ describe('A result line with a correct checksum', () => {
   it.each([
     [[3, 5], { answered: 3, questions: 5 }],
     [[0, 5], { answered: 0, questions: 5 }],
+    [[5, 5], { answered: 5, questions: 5 }],
+    [[1, 1], { answered: 1, questions: 1 }],
     [[6, 5], undefined],
     [[-1, 5], undefined],
     [[0, 0], undefined],

@@ -25,6 +25,13 @@ const disk = (currentTerm: number, ...terms: number[]): InitialDisk => ({
 
 const crash = (node: string): TimedCommand => ({ at: 0, command: { do: 'kill', node } });
 
+const isolate = (node: string): TimedCommand => ({ at: 0, command: { do: 'isolate', node } });
+
+const timeOut = (node: string, at: number): TimedCommand => ({
+  at,
+  command: { do: 'time-out', node },
+});
+
 const WRITE: TimedCommand = { at: 0, command: { do: 'request', to: 'S1', command: 'SET x = 2' } };
 
 /** S1 leads term 2 and gets a write. S2 lacks its first entry, and S3 is down. */
@@ -39,6 +46,9 @@ const withoutS3: Partial<Origin> = { agenda: [crash('S3')] };
 const timeouts = (least: number, most: number): Partial<Origin> => ({
   settings: { electionTimeout: [least, most], latency: [10, 10] },
 });
+
+/** No election starts by itself during the run. */
+const patient = timeouts(7000, 8000);
 
 const voting = (cause: string, more: object = {}): object => ({
   kind: 'no-winner',
@@ -56,17 +66,55 @@ const STAGED_MS = 6000;
 
 describe('The reason for a stall', () => {
   it.each<[string, LineEdits, Partial<Origin>, object]>([
-    [
-      'no timer runs out',
-      {},
-      timeouts(7000, 8000),
-      { kind: 'no-election', isDecidedByEdit: false },
-    ],
+    ['no timer runs out', {}, patient, { kind: 'no-election', isDecidedByEdit: false }],
     [
       'a majority is too few',
       { majority: 'n' },
       withoutS3,
       { kind: 'too-few-votes', votes: 2, needed: 3, isDecidedByEdit: true },
+    ],
+    [
+      'a majority of pre-votes is too few',
+      { majority: 'n' },
+      { ...withoutS3, capabilities: ['pre-vote'] },
+      { kind: 'too-few-votes', isPreVote: true, votes: 2, needed: 3 },
+    ],
+    [
+      'even four of five votes are too few',
+      { majority: 'n' },
+      { ...withoutS3, nodes: 5 },
+      { kind: 'too-few-votes', isPreVote: false, votes: 4, needed: 5 },
+    ],
+    [
+      'a shorter log is rightly refused',
+      {},
+      { ...patient, disks: [disk(1, 1), disk(1)], agenda: [crash('S3'), timeOut('S2', 5000)] },
+      {
+        obstacles: [{ cause: 'log-behind', voters: ['S1'], candidates: ['S2'] }],
+        logs: [
+          { nodes: ['S1'], index: 1, term: 1 },
+          { nodes: ['S2'], index: 0, term: 0 },
+        ],
+        misjudged: null,
+      },
+    ],
+    [
+      'each voter refuses other candidates',
+      { 'up-to-date': 'lastLogIndex > myLastIndex + 1' },
+      { nodes: 5, agenda: ['S4', 'S5'].map(crash), disks: [disk(1, 1, 1), disk(1, 1), disk(1)] },
+      { obstacles: [{ cause: 'log-behind', voters: ['S1', 'S2', 'S3'], candidates: null }] },
+    ],
+    [
+      'logs differ in their last term or their length',
+      { 'up-to-date': 'false' },
+      { nodes: 4, disks: [disk(2, 1), disk(2, 1), disk(2, 2), disk(2, 2, 2)] },
+      {
+        logs: [
+          { nodes: ['S1', 'S2'], index: 1, term: 1 },
+          { nodes: ['S3'], index: 1, term: 2 },
+          { nodes: ['S4'], index: 2, term: 2 },
+        ],
+      },
     ],
     [
       'two servers refuse each other, after the first leader has stepped down',
@@ -81,7 +129,7 @@ describe('The reason for a stall', () => {
       'pre-votes are refused',
       { 'up-to-date': 'false' },
       { capabilities: ['pre-vote'] },
-      voting('log-behind', { isPreVote: true }),
+      { ...voting('log-behind', { isPreVote: true }), keepsTerm: false },
     ],
     [
       'votes are refused after the pre-vote',
@@ -110,6 +158,12 @@ describe('The reason for a stall', () => {
       {},
       { nodes: 2, ...timeouts(20, 20) },
       { kind: 'no-winner', keepsTerm: false, isTimeoutTooShort: true },
+    ],
+    [
+      'timers are 1 ms slower than replies',
+      { 'count-vote': 'false' },
+      { nodes: 2, ...timeouts(21, 21) },
+      { kind: 'no-winner', isTimeoutTooShort: false },
     ],
     [
       'timers are slower than the fastest replies',
@@ -142,6 +196,47 @@ describe('The reason for a stall', () => {
       { ...writing(), agenda: [] },
       { kind: 'uncommitted-entry', index: 1, entryTerm: 1, copies: 3, obstacles: [] },
     ],
+    ['every entry is committed', {}, writing(), { kind: 'no-entry', leader: 'S1', term: 2 }],
+    [
+      'two writes wait',
+      { commit: 'false' },
+      { ...writing(), agenda: [WRITE, WRITE] },
+      { kind: 'uncommitted-entry', index: 2, copies: 3 },
+    ],
+    [
+      'the leader has two entries from an older term',
+      {},
+      { leader: 'S1', disks: [disk(2, 1, 1), disk(2), disk(2)] },
+      { kind: 'uncommitted-entry', index: 2, entryTerm: 1 },
+    ],
+    [
+      'a follower lacks the entry, but is not needed',
+      { commit: 'false' },
+      { ...writing(), ...patient, agenda: [isolate('S3'), WRITE] },
+      { copies: 2, obstacles: [] },
+    ],
+    [
+      'no request arrives, and a follower has another entry at that index',
+      {},
+      {
+        ...patient,
+        leader: 'S1',
+        disks: [disk(2, 1), disk(2, 1, 1), disk(2)],
+        agenda: [isolate('S1'), WRITE],
+      },
+      { index: 2, copies: 1, obstacles: [{ cause: 'not-sent', followers: ['S2', 'S3'] }] },
+    ],
+    [
+      'each follower lacks the entry for its own reason',
+      { 'next-index': 'nextIndex' },
+      { ...writing(), ...patient, agenda: [isolate('S3'), WRITE] },
+      {
+        obstacles: [
+          { cause: 'rejects-mismatch', followers: ['S2'] },
+          { cause: 'not-sent', followers: ['S3'] },
+        ],
+      },
+    ],
     ['a copy is not recorded', { 'match-index': '0' }, writing(), copying('not-recorded')],
     [
       'an entry is not stored',
@@ -168,6 +263,37 @@ describe('The reason for a stall', () => {
       expect(words.stallReason(reason)).not.toMatch(/undefined|null|\[object/);
   });
 });
+
+// A leader steps down 10 ms after another server's timeout. The last quarter of the whole run begins at 4500 ms.
+it.each<[string, readonly TimedCommand[], number, string]>([
+  ['one steps down', [timeOut('S2', 5000)], 0, 'no-entry'],
+  [
+    'the second steps down as the last quarter begins',
+    [timeOut('S2', 1000), timeOut('S3', 4490)],
+    0,
+    'changing-leaders',
+  ],
+  ['the second steps down 1 ms earlier', [timeOut('S2', 1000), timeOut('S3', 4489)], 0, 'no-entry'],
+  [
+    'the first steps down as the stall begins',
+    [timeOut('S2', 1000), timeOut('S3', 5000)],
+    1010,
+    'changing-leaders',
+  ],
+  [
+    'the first steps down before the stall',
+    [timeOut('S2', 1000), timeOut('S3', 5000)],
+    1011,
+    'no-entry',
+  ],
+  ['the second crashes', [timeOut('S2', 1000), { ...crash('S2'), at: 5000 }], 0, 'no-election'],
+])(
+  'Leaders count as changing only if two step down in a stall, and one late: %s',
+  (_, agenda, from, kind) => {
+    const origin = { seed: 1, leader: 'S1', ...patient, agenda };
+    expect(runGeneratorToEnd(findStallReason(origin, from, STAGED_MS)).kind).toBe(kind);
+  },
+);
 
 /** Returns the stall that the search finds in runs of up to this many steps. */
 function searchForStall(edits: LineEdits, steps: number): Stall | null {

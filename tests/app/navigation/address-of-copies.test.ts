@@ -1,4 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
+import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
 import { openUserFiles } from '../../../src/app/features/explore/open-files/open-files.js';
 import { updateStep } from '../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { syncRunWithBrowser } from '../../../src/app/navigation/run-url-and-storage-sync.js';
@@ -43,4 +45,12 @@ it('A built-in lesson loses its address when it is edited', async () => {
   expect(window.location.hash).toBe('#lesson=majority');
   updateStep(page, 0, { say: 'Mine' });
   expect(window.location.hash).toBe('');
+});
+
+it('A built-in lesson keeps its address at a later step, but does not hand it to another lesson', async () => {
+  const page = await openAt('#lesson=majority');
+  openLessonStep(page, page.store.getState().runDescription!, 3);
+  expect(window.location.hash).toBe('#lesson=majority');
+  await openLessonByName(page, 'one-two');
+  expect(window.location.hash).not.toContain('majority');
 });

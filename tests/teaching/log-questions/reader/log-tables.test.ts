@@ -25,6 +25,10 @@ describe('A column', () => {
     ['Could become', ['leader', 'leader', 'follower']],
     ['Committed log', ['1 1', '1 1', '1']],
     ['Term 1', ['2', '0', '0']],
+    ['Role', ['leader', 'leader', 'follower']],
+    ['Role', ['leader?', 'follower', 'follower']],
+    ['Role', ['leader 2', 'follower', 'follower']],
+    ['Note', ['-', '-', '-']],
     ['是否最新', ['是', '否', '否']],
   ])('is left out with a note if it is called %j and has %j', (title, cells) => {
     expect(parseLogs(tableWith(title, cells))).toEqual({
@@ -38,6 +42,11 @@ describe('A column', () => {
     ['类型', ['领导者', '-', '宕机'], `${WITH_LEADER} | crashed: S3`],
     ['Terms (current)', ['3', '3', '2'], WITH_TERMS],
     ['Term', ['3', '', '-'], `${LOGS} | currentTerm: 3 - -`],
+    ['Term', ['3', '?', 'n/a'], `${LOGS} | currentTerm: 3 - -`],
+    ['Term', ['t12', 'term 12', '0'], `${LOGS} | currentTerm: 12 12 0`],
+    ['Role', ['-', '-', '-'], LOGS],
+    ['State', ['StateLeader', 'Role.FOLLOWER', 'offline'], `${WITH_LEADER} | crashed: S3`],
+    ['Role', ['leader (crashed)', 'candidate', 'up'], `${WITH_LEADER} | crashed: S1`],
     ['Term', ['-', '-', '-'], LOGS],
   ])('is read if it is called %j and has %j', (title, cells, reading) => {
     expect(summarizeReading(tableWith(title, cells))).toBe(reading);
@@ -104,6 +113,84 @@ it.each([
   ['S1 term=3 log=[1,1,2] 3\nS2 term=3 log=[1,1] 2', 'number-beside-list in line 1'],
 ])('refuses %j, because its entries are uncertain', (text, problem) => {
   expect(summarizeReading(text)).toBe(problem);
+});
+
+it.each([
+  ['two columns of logs', 'Server | Log | Log\nS1 | 1 1 | 1\nS2 | 1 | 1', 'given-twice in line 1'],
+  [
+    'a row without a name',
+    'Server | Term | Log\nS1 | 3 | 1 1\n   | 3 | 1 1\nS3 | 2 | 1',
+    'no-name in line 3',
+  ],
+  [
+    'a bad entry after a cell of two lines',
+    'Server,Notes,Log\nS1,"two\nlines",1 1\nS2,,1 ? 2',
+    'not-a-term in line 4',
+  ],
+])('names the line of %s', (_, text, problem) => {
+  expect(summarizeReading(text)).toBe(problem);
+});
+
+it.each([
+  ['Role | State', ['leader | follower', 'follower | leader'], 'leader: S1', 'State'],
+  ['Next | Role', ['leader | follower', 'follower | leader'], 'leader: S2', 'Next'],
+  ['Term | Current term', ['1 | 4', '1 | 3'], 'currentTerm: 4 3 -', 'Term'],
+  ['Term (old) | Term', ['1 | 4', '1 | 3'], 'currentTerm: 4 3 -', 'Term (old)'],
+])('reads the clearer of the columns %s, and names the other', (titles, cells, reading, other) => {
+  expect(
+    parseLogs(
+      `Server | Log | ${titles}\nS1 | 1 | ${cells[0]}\nS2 | 1 | ${cells[1]}\nS3 | 1 | - | -`,
+    ),
+  ).toEqual({
+    question: questionOf(`1 | 1 | 1 | ${reading}`),
+    notes: [{ kind: 'columns-skipped', columns: [other] }],
+  });
+});
+
+it.each([
+  [
+    'takes no names from a column of votes',
+    'Voted for | Log\nS3 | 1 1 2\nS2 | 1 1\nS1 | 1',
+    `${LOGS}; columns-skipped`,
+  ],
+  [
+    'reads a dash as an empty log',
+    'Server Log Term\nS1 [1,1,2] 3\nS2 - 2\nS3 [] 2',
+    '1 1 2 | - | - | currentTerm: 3 2 2',
+  ],
+  [
+    'reads a leader’s only entry as its log',
+    'Server | Log\nLeader | 2\nS2 | 2\nS3 | -',
+    '2 | 2 | - | leader: S1',
+  ],
+  [
+    'reads settings below a table',
+    `${tableWith('Term', ['3', '3', '2'])}\nleader: S1`,
+    `${WITH_TERMS} | leader: S1`,
+  ],
+  [
+    'applies a leader’s term to all if no other is mentioned',
+    'S1 (leader, term 3): 1 1 2\nS2: 1 1\nS3: 1',
+    `${LOGS} | currentTerm: 3 | leader: S1`,
+  ],
+  [
+    'keeps the terms of followers unknown if their cells are empty',
+    tableWith('Term | Role', ['3 | leader', ' | ', ' | ']),
+    `${LOGS} | currentTerm: 3 - - | leader: S1`,
+  ],
+  [
+    'keeps an unknown term with its server when it sorts the rows',
+    'Server | Log | Term\nS3 | 1 | -\nS1 | 1 1 2 | 3\nS2 | 1 1 | 2',
+    `${LOGS} | currentTerm: 3 2 -`,
+  ],
+  ['reads brackets around one entry as a mark', 'S1: 1 1 [2]\nS2: 1 1\nS3: 1', LOGS],
+  [
+    'refuses such brackets if every log has them',
+    'S1: 3 [2]\nS2: 3 [1]\nS3: 2 [1]',
+    'number-beside-list in line 1',
+  ],
+])('%s', (_, text, reading) => {
+  expect(summarizeReading(text)).toBe(reading);
 });
 
 it('says that it numbered the servers if their names cannot be used', () => {

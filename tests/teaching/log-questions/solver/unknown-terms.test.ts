@@ -18,6 +18,22 @@ it('lets a leader of unknown term be one that others have left behind', () => {
   expect(tenures.find(({ leader }) => leader === 0)?.term).toBe(1);
 });
 
+it.each([
+  ['1 | 1 | - | currentTerm: 1 - 0', true],
+  ['1 | - | - | currentTerm: - 0 0', false],
+  ['- | - | - | currentTerm: - 1 0 | leader: S1', true],
+  ['- | - | - | currentTerm: - 0 0 | leader: S1', false],
+  ['1 | 1 | 1 | currentTerm: 3 - 1 | leader: S1', true],
+  ['1 | 1 | 1 | currentTerm: - 1 1 | leader: S2', true],
+])('needs a majority that may have reached the leader’s term: %s', (text, isPossible) => {
+  expect(canOccur(questionOf(text))).toBe(isPossible);
+});
+
+it('gives a leader of unknown term the lowest term that it can have won', () => {
+  const { tenures } = possibleAnswer('1 2 | 1 2 | 1 | currentTerm: - 5 5 | leader: S1');
+  expect(tenures.findLast(({ leader }) => leader === 0)?.term).toBe(2);
+});
+
 it('names no term for an election if a voter’s term is unknown', () => {
   const text = '1 | 1 | 1 | currentTerm: 1 5 -';
   const answer = possibleAnswer(text);
@@ -26,7 +42,7 @@ it('names no term for an election if a voter’s term is unknown', () => {
 });
 
 it('keeps an unknown term in a link', () => {
-  const sheet = { question: questionOf('1 | 1 | 1 | currentTerm: 1 - 2'), hidden: [] };
+  const sheet = { question: questionOf('1 | 1 | - | currentTerm: 1 - 0'), hidden: [] };
   expect(parseLogSheetHash(formatLogSheetHash(sheet))).toEqual(sheet);
 });
 

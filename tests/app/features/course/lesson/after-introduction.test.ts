@@ -1,11 +1,14 @@
-import { createElement } from 'react';
+import { createElement, Suspense, type ReactElement } from 'react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { LessonCard } from '../../../../../src/app/features/course/lesson/lesson-card.js';
+import { LessonListSheet } from '../../../../../src/app/features/course/lesson/lesson-list.js';
 import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { listMissedQuestions } from '../../../../../src/app/features/course/lesson/missed-questions.js';
+import { NextLessonButton } from '../../../../../src/app/features/course/lesson/next-lesson-button.js';
+import { NextLessonOffer } from '../../../../../src/app/features/course/lesson/next-lesson-offer.js';
 import {
   lessonIdOf,
   loadLessonProgress,
@@ -18,6 +21,7 @@ import {
   findNextLesson,
   isRevision,
   loadBuiltInLessons,
+  loadCourseTests,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { enLessonUi } from '../../../../../src/i18n/en/lesson-ui.js';
@@ -41,6 +45,19 @@ function openEnd(lesson: RunDescription): Raftarium {
   answerLessonQuestion(page, 0);
   return page;
 }
+
+/** Renders a part again, once the lessons and then the tests that it waits for have arrived. */
+async function loadedHtmlOf(part: ReactElement): Promise<string> {
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  for (const load of [loadBuiltInLessons, loadCourseTests]) {
+    renderInPage(page, createElement(Suspense, null, part));
+    await load();
+  }
+  return renderInPage(page, part);
+}
+
+const loadedTextOf = async (part: ReactElement): Promise<string> =>
+  (await loadedHtmlOf(part)).replaceAll(/<[^>]*>/g, '').trim();
 
 /** Finishes each lesson that is offered, and returns their numbers. */
 function followOffers(): readonly number[] {
@@ -112,4 +129,69 @@ it('The ending names the chapter for each missed question, and going there keeps
   const { answers } = loadLessonProgress(introduction);
   openLessonStep(page, introduction, listMissedQuestions(introduction)[0]!.chapter.start);
   expect(loadLessonProgress(introduction)).toMatchObject({ answers, done: true });
+});
+
+it('Your turn stays the main button of a lesson that is revision', () => {
+  finish(introduction);
+  expect(htmlOf(openEnd(course[2]!))).toContain('class="your-turn primary"');
+});
+
+it('Lesson 7 says that it is finished before its goal only after the introduction', () => {
+  expect(htmlOf(openEnd(course[6]!))).not.toContain(enLessonUi.finished);
+  finish(introduction);
+  expect(htmlOf(openEnd(course[6]!))).toContain(enLessonUi.finished);
+});
+
+it('Going forward from the end of lesson 7 opens its goal without the introduction', () => {
+  const { store } = openEnd(course[6]!);
+  store.getState().tool!.onAdvance!('step');
+  expect(store.getState().tool).toHaveProperty('requestedGoal');
+});
+
+it('The ending has no heading for missed questions if every answer is right', () => {
+  expect(htmlOf(openEnd(introduction))).toContain(enLessonUi.ending.missed);
+  for (const { step, answers } of questionsOf(introduction))
+    saveLessonAnswer(
+      introduction,
+      step,
+      answers.findIndex(({ right }) => right),
+    );
+  expect(htmlOf(openEnd(introduction))).not.toContain(enLessonUi.ending.missed);
+});
+
+it('The home page offers a lesson only between the introduction and the end of the course', async () => {
+  const offer = createElement(NextLessonOffer);
+  expect(await loadedTextOf(offer)).toBe('');
+  finish(introduction);
+  expect(await loadedTextOf(offer)).toBe('Continue with lesson 7');
+  followOffers();
+  expect(await loadedTextOf(offer)).toBe('');
+});
+
+it.each([
+  ['the introduction', introduction, enLessonUi.introduction.toNext],
+  ['lesson 9', course[8]!, 'Next lesson'],
+  ['lesson 10', course[9]!, 'All lessons'],
+  ['a changed introduction', { ...introduction, title: 'Mine' }, 'See the full course'],
+  ['a changed lesson 9', { ...course[8]!, title: 'Mine' }, ''],
+])('The button after %s says where it leads', async (_, runDescription, label) => {
+  expect(
+    await loadedTextOf(createElement(NextLessonButton, { runDescription, isPrimary: true })),
+  ).toBe(label);
+});
+
+it('The list marks six lessons as revision only after the introduction', async () => {
+  const list = createElement(LessonListSheet);
+  expect(await loadedTextOf(list)).not.toContain('Revision.');
+  finish(introduction);
+  expect((await loadedTextOf(list)).match(/Revision\. It/g)).toHaveLength(6);
+});
+
+it('The list marks lesson 7 as next after the introduction, and a test after lesson 10', async () => {
+  const list = createElement(LessonListSheet);
+  expect(await loadedHtmlOf(list)).not.toContain('card next');
+  finish(introduction);
+  expect(await loadedHtmlOf(list)).toContain('card next"><i class="counter">7<');
+  followOffers();
+  expect((await loadedHtmlOf(list)).split('>Tests</h2>')[1]).toContain('card next');
 });

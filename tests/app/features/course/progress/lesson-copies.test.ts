@@ -13,13 +13,17 @@ import {
   saveCurrentStep,
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
+import { countLessonSteps } from '../../../../../src/app/features/course/progress/step-lookup.js';
 import {
   findNextLesson,
   loadBuiltInLessons,
   loadCourseLessons,
   loadCourseTests,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import {
+  buildLessonResult,
+  SubmitResultForm,
+} from '../../../../../src/app/features/course/submit-result/submit-result.js';
 import {
   assignmentKeyOf,
   findLessonOfResult,
@@ -136,6 +140,10 @@ describe('The link to the introduction', () => {
     expect(await createRunLink(copyOf(INTRODUCTION, change))).toBeNull();
   });
 
+  it('is not its address if the sender adds a note, which would be lost', async () => {
+    expect(await createRunLink({ ...copyOf(INTRODUCTION), says: 'Look.' })).toBeNull();
+  });
+
   it('contains a copy that is short enough', async () => {
     const short = copyOf(INTRODUCTION, (file) => (file.next = []));
     expect(await createRunLink(short)).toContain('#run=');
@@ -184,6 +192,16 @@ describe('A copy of the introduction', () => {
     expect(own).toEqual(builtIn);
   });
 
+  it('keeps the learner’s place up to its own last step, and no further', () => {
+    const short = lessonOf(INTRODUCTION, (file) => (file.next = file.next.slice(0, 1)));
+    const last = countLessonSteps(short.lesson!) - 1;
+    const opened = [last, last + 1].map((step) => {
+      saveCurrentStep(lessonOf(INTRODUCTION), step);
+      return loadLessonProgress(short).step;
+    });
+    expect(opened).toEqual([last, 0]);
+  });
+
   it('opens at a step that it has, if the learner was further in the built-in lesson', () => {
     saveCurrentStep(lessonOf(INTRODUCTION), 20);
     const short = lessonOf(INTRODUCTION, (file) => (file.next = file.next.slice(0, 1)));
@@ -210,4 +228,38 @@ it.each<[string, Change]>([
   const html = renderInPage(tab.page, createElement(WrongAnswersReview, { runDescription }));
   expect(html).toContain('wrong-answers');
   expect(html).not.toContain('<button');
+});
+
+it.each([
+  [{}, /^1-\w{4}$/],
+  [{ version: '12' }, /^12-\w{4}$/],
+  [{ version: 'fall 2' }, /^fall 2$/],
+  [{ version: '12', lesson: 'mine' }, /^12$/],
+])('The results of a changed introduction with %j state the version %s', (fields, version) => {
+  const copy = lessonOf(INTRODUCTION, (file) => Object.assign(file, { title: 'Mine' }, fields));
+  expect(resultOf(copy).version).toMatch(version);
+});
+
+it('A result from an earlier version belongs to a built-in lesson, but not to a teacher’s', () => {
+  const lessons = [lessonOf(INTRODUCTION), lessonOf(INTRODUCTION, addQuestion)];
+  const found = lessons.map((one) => findLessonOfResult({ ...resultOf(one), version: '0' }, [one]));
+  expect(found).toEqual([lessons[0], undefined]);
+});
+
+it.each<[string, Partial<LessonResult>, boolean]>([
+  ['a built-in lesson', { about: 'leader', version: '2' }, false],
+  ['a changed copy of it', { about: 'leader', version: '2-abcd', answerTexts: [] }, true],
+  ['a built-in challenge', { about: 'lost-write' }, false],
+  ['a teacher’s challenge', { about: 'Mine', version: 'abcd' }, true],
+])('The form for handing in is open only for a teacher’s task: %s', (_, fields, isOpen) => {
+  const result = {
+    about: '',
+    firstAnswers: [],
+    correctAnswers: [],
+    minutes: 1,
+    run: null,
+    ...fields,
+  };
+  const html = renderInPage(tab.page, createElement(SubmitResultForm, { result }));
+  expect(/<details[^>]* open/.test(html)).toBe(isOpen);
 });

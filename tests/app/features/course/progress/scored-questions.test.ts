@@ -45,6 +45,30 @@ it.each<[number, Choice, number[], number]>([
   },
 );
 
+it('In version 14, a written question with scored = true leaves the other questions scored', () => {
+  const steps = [
+    { ask: 'Is it?', answers },
+    { ask: 'Why?', points: ['So.'], scored: true },
+  ];
+  expect(countedIn(read({ raftarium: 14, steps }))).toEqual([0]);
+});
+
+it.each([
+  ['votes', 12],
+  ['check', 15],
+  ['majorities', 15],
+  ['crown', 15],
+])('A lesson with the mark %s is saved in version %i', (mark, raftarium) => {
+  const steps = [{ ask: 'Is it?', answers, picture: { marks: [mark] } }];
+  expect(scenarioToJson(read({ raftarium: 15, steps }))).toMatchObject({ raftarium });
+});
+
+it('The result of a lesson without questions states no participation', () => {
+  expect(resultOf(read({ raftarium: 14, steps: [{ bet: true }] }))).not.toHaveProperty(
+    'participation',
+  );
+});
+
 /** What release c7e6b734 computed. */
 const releasedVersion = (choice: Choice): string =>
   resultChecksum(
@@ -88,4 +112,12 @@ it.each<[object, object, string[]]>([
   expect(findLessonFileNotes(read({ raftarium: 14, steps, ...more }).runDescription!)).toEqual(
     faults.map((fault) => ({ fault, run: null, step: 2 })),
   );
+});
+
+it('A label for the next step has no effect only in the last run, which the warning names', () => {
+  const steps = [{ bet: true, nextLabel: 'On' }];
+  const { runDescription } = read({ raftarium: 14, steps, next: [{ seed: 2, steps }] });
+  expect(findLessonFileNotes(runDescription!)).toEqual([
+    { fault: 'no-next-step', run: 2, step: 1 },
+  ]);
 });

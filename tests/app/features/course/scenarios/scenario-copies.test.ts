@@ -8,6 +8,7 @@ import {
   toRunDocument,
 } from '../../../../../src/app/store/runs/run-document.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
+import { enScenarios } from '../../../../../src/i18n/en/scenarios.js';
 import { en } from '../../../../../src/i18n/en/words.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import {
@@ -51,4 +52,25 @@ it('A copy of a scenario is introduced by its own texts', async () => {
   const texts = { title: 'Mine', why: 'Look.' };
   expect(openingTextOf(state.runDescription)).toEqual(texts);
   expect(shownHeadlineOf(state, en)).toMatchObject(texts);
+});
+
+const { about, watch } = enScenarios.descriptions['leader-crash'];
+
+it.each([
+  [{ title: 'Mine' }, { title: 'Mine', why: watch }],
+  [{ watch: 'Look.' }, { title: about, why: 'Look.' }],
+  [
+    { title: 'Mine', headline: 'Begin' },
+    { title: 'Begin', why: watch },
+  ],
+])('A copy with %j takes only its missing texts from the scenario', async (changes, texts) => {
+  const page = await openCopy(changes);
+  page.showDescription();
+  expect(shownHeadlineOf(page.store.getState(), en)).toMatchObject(texts);
+});
+
+it('A class contains an unchanged scenario once the teacher has acted in it', async () => {
+  const page = await openCopy({});
+  page.dispatch({ do: 'kill', node: 'S1' });
+  expect(itemOfCurrentRun(page)).toHaveProperty('run');
 });

@@ -1,3 +1,4 @@
+import { createElement } from 'react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   withoutServer,
@@ -16,6 +17,10 @@ import {
   withRowText,
   withWholeText,
 } from '../../../../../src/app/features/explore/log-questions/log-input.js';
+import { LogRows } from '../../../../../src/app/features/explore/log-questions/log-rows.js';
+import { QuestionOptions } from '../../../../../src/app/features/explore/log-questions/question-options.js';
+import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
+import { withNewServer } from '../../../../../src/teaching/log-questions/reader/log-limits.js';
 import { formatLogSheetHash } from '../../../../../src/app/urls/log-sheet-hash.js';
 import {
   openLogSheetForRun,
@@ -47,6 +52,7 @@ import type {
   PossibleLogs,
 } from '../../../../../src/teaching/log-questions/log-question.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
 
 const FIGURE_8: LogQuestion = EXAMPLE_LOGS['figure-8'];
 const answerOf = (question: LogQuestion) => answerLogQuestion(question) as PossibleLogs;
@@ -188,6 +194,29 @@ describe('Editing a question', () => {
       crashed: [0, 1],
     });
     expect(withoutServer(question, 4)).not.toHaveProperty('leader');
+  });
+
+  it('has no current terms once the only server with a known one is removed', () => {
+    const question = { logs: [[1], [1], [1]], currentTerms: [3, null, null] };
+    expect(withoutServer(question, 1).currentTerms).toEqual([3, null]);
+    expect(withoutServer(question, 0)).not.toHaveProperty('currentTerms');
+  });
+
+  it.each([
+    [[2, 5, 3], 5],
+    [[2, 5, null], null],
+  ])('gives a new server after the terms %j the term %j', (currentTerms, added) => {
+    const question = withNewServer({ logs: [[1], [1], [1]], currentTerms });
+    expect(question.currentTerms).toEqual([...currentTerms, added]);
+  });
+
+  it('shows an unknown term as a dash in the field and not beside its log, unlike term 0', async () => {
+    await loadAllLanguages();
+    const question = { logs: [[1], [1], []], currentTerms: [2, null, 0] };
+    const options = createElement(QuestionOptions, { question, onChange: () => true });
+    expect(renderInPage(openPage(), options)).toContain('value="2 - 0"');
+    const rows = renderInPage(openPage(), createElement(LogRows, { question }));
+    expect(rows.match(/(?<=>)term\s\w+/g)).toEqual(['term 2', 'term 0']);
   });
 
   it('raises a clicked term, and starts again at 1 after the highest', () => {

@@ -1,16 +1,21 @@
 import { readFileSync } from 'node:fs';
+import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { openLessonStep } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { findCustomLessonProblems } from '../../../../../src/app/features/course/lesson/open-lesson.js';
 import { lessonIdOf } from '../../../../../src/app/features/course/progress/progress-storage.js';
+import { withDistinctIds } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
+import { stepsWithStartMoments } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-parts.js';
 import { removeStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-removal.js';
 import {
   addStepAtPlayhead,
   moveStepStartToPlayhead,
   updateStep,
 } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
+import { StepFields } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editor-step.js';
 import { openRunDocument, toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
+import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import type { LessonStep } from '../../../../../src/teaching/scenarios/lesson-steps.js';
 import { textInFirstLanguage } from '../../../../../src/teaching/scenarios/localized-text.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
@@ -20,6 +25,7 @@ import {
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
 
 /* The editor does not show every field of a lesson file. An edit must neither lose nor misapply the others. */
 
@@ -65,6 +71,11 @@ describe('Chapters, their labels and the visible parts of the page', () => {
     { chapter: 'One', shows: 'terms' },
     { nextLabel: 'on' },
     { chapter: 'Two', shows: 'log' },
+    {},
+  );
+  const ownChapters = stepsWith(
+    { chapter: 'One', shows: 'terms', nextLabel: 'on' },
+    { chapter: 'Two', shows: 'log', nextLabel: 'off' },
     {},
   );
 
@@ -113,6 +124,27 @@ describe('Chapters, their labels and the visible parts of the page', () => {
     expect(outlineOf(page)).toBe('One terms B on, Two log C, D');
   });
 
+  it.each([0, 1])('stay with the neighbour that has its own when step %i is removed', (index) => {
+    const page = open({ steps: ownChapters });
+    removeStep(page, index);
+    expect(outlineOf(page)).toBe(['Two log B off, C', 'One terms A off, Two log C'][index]);
+  });
+
+  it.each([0, 1])('stay with both neighbours when the removal of step %i is undone', (index) => {
+    const page = open({ steps: ownChapters });
+    removeStep(page, index);
+    updateStep(page, 1, { ask: 'E' });
+    page.undo();
+    expect(outlineOf(page)).toBe('One terms A on, Two log B off, E');
+  });
+
+  it('stay in the first run when a step of the second run is removed', () => {
+    const page = open({ steps: steps.slice(0, 2), next: [{ seed: 2, steps: steps.slice(2) }] });
+    openLessonStep(page, page.store.getState().runDescription!, 2);
+    removeStep(page, 0);
+    expect(outlineOf(page)).toBe('One terms A, B on, Two log D');
+  });
+
   it('move with the only step of a chapter', () => {
     const page = open({ steps: stepsWith({ chapter: 'One' }, { chapter: 'Two' }) });
     moveStepStartToPlayhead(moveTo(page, 450), 0);
@@ -128,6 +160,39 @@ it('An added question counts, and gets an id that no other question has', () => 
     [2, true],
     [1, true],
   ]);
+});
+
+it.each([
+  ['its position is free', [5, undefined], [5, undefined]],
+  ['a deleted question has left a gap', [1, undefined, 7], [1, 8, 7]],
+  ['two questions need one', [2, 3, undefined, undefined], [2, 3, 4, 5]],
+  ['the highest id is still free', [1, undefined, 998], [1, 999, 998]],
+  ['the highest id is taken', [1, undefined, 999], [1, 0, 999]],
+])('A question without an id gets an unused one only if it needs one: %s', (_, ids, expected) => {
+  const steps = ids.map((id) => ({ answers, ...(id !== undefined && { id }) }));
+  expect(withDistinctIds(steps).map(({ id }) => id)).toEqual(expected);
+});
+
+it.each([
+  ['week-4', 'week-4'],
+  ['untitled-abc', 'Mine'],
+])('After an edit, a lesson with a title and the ID %s is known as %s', (lesson, id) => {
+  const page = open({ lesson, steps: stepsWith({}) });
+  updateStep(page, 0, { ask: 'Changed' });
+  expect(lessonIdOf(savedLesson(page))).toBe(id);
+});
+
+it('Only a question with answers has a box for the score, which is ticked unless it does not count', async () => {
+  await loadAllLanguages();
+  const page = open({
+    steps: stepsWith({}, { scored: false }, { answers: undefined, points: ['So.'] }),
+  });
+  const boxes = stepsWithStartMoments(savedLesson(page).lesson!.parts[0]!).map((placed, index) =>
+    /<input type="checkbox"[^>]*>/
+      .exec(renderInPage(page, createElement(StepFields, { index, placed })))?.[0]
+      .includes('checked'),
+  );
+  expect(boxes).toEqual([true, false, undefined]);
 });
 
 it('Stepping moves the run and keeps the editor open, if the author was taking the lesson', () => {
