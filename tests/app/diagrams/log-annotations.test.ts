@@ -74,10 +74,36 @@ it('finds a tick in the gap above its own row, and in no other gap', () => {
   expect(counts).toEqual([0, 1, 0, 0, 0]);
 });
 
+it('measures a tick in a gap from the first cell', () => {
+  const count: QuorumCountAnnotation = {
+    kind: 'count',
+    node: 'S1',
+    column: 1,
+    counted: ['S2'],
+    isEnough: true,
+  };
+  const latest = { ...highlight!.latest, annotations: [count] };
+  const [atEdge, indented] = [0, 100].map((left) => {
+    const moved = { ...geometry, spans: { ...geometry.spans, cells: { ...span, left } } };
+    return badgesUnderRow(placeHighlight(highlightOfEvents(latest), moved), 0, moved)![0]!;
+  });
+  expect(indented!.left).toBeCloseTo(atEdge!.left);
+});
+
 it.each([
   ['after its triangle', 100, [], 'after'],
   ['before a triangle at the end of the row', 380, [], 'before'],
   ['on the side that has no cross', 100, [{ left: 120, width: 10 }], 'before'],
+  ['after a triangle that leaves exactly its width', 320, [], 'after'],
+  [
+    'between two crosses that just touch it',
+    100,
+    [
+      { left: 90, width: 10 },
+      { left: 180, width: 10 },
+    ],
+    'after',
+  ],
   ['nowhere if a cross would cover it', 380, [{ left: 350, width: 10 }], null],
 ])('puts the name of nextIndex %s', (_, x, badges, side) => {
   expect(sideOfNextIndexName(x, 80, 400, badges)).toBe(side);

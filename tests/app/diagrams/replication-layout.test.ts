@@ -4,7 +4,11 @@ import {
   chooseMessageForms,
   spreadMessages,
 } from '../../../src/app/diagrams/replication/track-layout.js';
-import { layOutView, viewCssVariables } from '../../../src/app/diagrams/replication/view-layout.js';
+import {
+  GROWN_WIDTH_EM,
+  layOutView,
+  viewCssVariables,
+} from '../../../src/app/diagrams/replication/view-layout.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import { enReplication } from '../../../src/i18n/en/replication.js';
 
@@ -47,6 +51,14 @@ describe('The view', () => {
     ['has more than its margins can take', 26, 0.75, 1.2],
   ])('that %s gets its margins before it grows', (_, height, margin, scale) => {
     expect(layOutView(106, height, 3)).toMatchObject({ margin: expect.closeTo(margin), scale });
+  });
+
+  it('grows further in a lesson, and further still without the leader’s records', () => {
+    const { anyRun, lesson, withoutRecords } = GROWN_WIDTH_EM;
+    const scales = [anyRun, lesson, withoutRecords].map(
+      (em) => layOutView(58, 60, 3, true, em).scale,
+    );
+    expect(scales).toEqual([1, 1.1, 1.3]);
   });
 
   it('gives its heights to the style sheets, enlarged by its scale', () => {

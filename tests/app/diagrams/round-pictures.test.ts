@@ -208,3 +208,40 @@ describe('Space-time after a round', () => {
     expect(renderInPage(page, createElement(Emphasis))).toBe('S3,S5,vote-granted,vote-granted');
   });
 });
+
+/** Returns how Replication draws a message while the strip is about the one with the ID `discussed`. */
+function emphasisOn(page: Raftarium, message: Exchange, discussed?: number): string {
+  const Emphasis = (): string => useMessageEmphasis(discussed)(message);
+  return renderInPage(page, createElement(Emphasis));
+}
+
+describe('Replication emphasises', () => {
+  it('a selected message, although it is outside the subject of a round', () => {
+    const page = mixedRound();
+    const exchange = worldOf(page).exchanges.find(({ from, to }) => from === 'S2' && to === 'S4')!;
+    page.store.setState({ selection: { kind: 'message', exchange, hasEnded: false } });
+    expect(emphasisOn(page, exchange)).toBe('subject');
+  });
+
+  it('only the strip’s message after a single delivery, and makes no other quiet', () => {
+    const page = after(ledCluster(1, 'message', 3), [write(1)], 1);
+    const [first, second] = worldOf(page).exchanges.filter(({ from }) => from === 'S1');
+    expect([first!, second!].map((one) => emphasisOn(page, one, first!.id))).toEqual([
+      'subject',
+      'usual',
+    ]);
+  });
+});
+
+function DefeatEmphasis(): string {
+  return `${useStepMessageHighlights().isEventOfSubject?.({ kind: 'defeat', event: 0 } as never)}`;
+}
+
+it('Space-time emphasises the end of a candidacy only in a round about a failed election', () => {
+  const split = after(ledCluster(1, 'round', 3), rivals('S2', 'S3'), 2);
+  const pages = [split, mixedRound()];
+  expect(pages.map((page) => renderInPage(page, createElement(DefeatEmphasis)))).toEqual([
+    'true',
+    'false',
+  ]);
+});

@@ -180,3 +180,18 @@ describe('In Space-time’s picture of an election', () => {
     expect(flights.flatMap(({ label }) => label?.text ?? [])).toEqual(['the cause']);
   });
 });
+
+describe('In Space-time’s picture of a round', () => {
+  it('the events outside the subject are quiet, and no other message is important', () => {
+    const usual = draw();
+    const round = draw({ ...NO_STEP, isEventOfSubject: ({ node }) => node === 'S2' });
+    expect(usual.events.filter(({ isQuiet }) => isQuiet)).toEqual([]);
+    expect(round.events.map(({ isQuiet }) => isQuiet)).toEqual(
+      usual.events.map(({ event }) => event.node !== 'S2'),
+    );
+    expect([usual, round].map(({ flights }) => flights.some((one) => one.isImportant))).toEqual([
+      true,
+      false,
+    ]);
+  });
+});

@@ -25,3 +25,11 @@ it('The majorities are about the last committed entry, and the votes in the lead
     voted: ['S1', 'S2'],
   });
 });
+
+it('A server that has voted for a rival is not among the leader’s voters', () => {
+  const { world } = playMoves([timeOut('S1'), timeOut('S3'), 50, write(1), 25]);
+  expect(findMajorityOverlap(world)).toMatchObject({
+    stored: ['S1', 'S2', 'S3'],
+    voted: ['S1', 'S2'],
+  });
+});

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findLogCheck } from '../../../src/teaching/replication/log-check.js';
+import { findLogCheck, highlightOfLogCheck } from '../../../src/teaching/replication/log-check.js';
 import {
   crash,
   isolate,
@@ -26,6 +26,13 @@ describe('The check of a follower’s log', () => {
     expect(findLogCheck(playWithLeader([...rivals, write(2, 'S1')]))?.leader).toBe('S2');
   });
 
+  it('is about the latest request, and ends when the last reply has arrived', () => {
+    const followers = [0, 19, 20].map(
+      (ms) => findLogCheck(playWithLeader([write(1), 25, write(2), ms]))?.follower,
+    );
+    expect(followers).toEqual(['S3', 'S3', undefined]);
+  });
+
   it('has no result before a rejection, and keeps each rejected index while it steps back', () => {
     const checks = [25, 35, 45, 65].map((ms) =>
       findLogCheck(playMoves([timeOut('S1'), ms], originOfLogs('1,2,2/1'))),
@@ -37,4 +44,13 @@ describe('The check of a follower’s log', () => {
       { index: 1, term: 1, passes: true, refused: [3, 2] },
     ]);
   });
+});
+
+it('The highlight of a check crosses out each rejected entry, and compares only the current one with the leader’s', () => {
+  const check = { leader: 'S1', follower: 'S2', index: 1, term: 1, passes: true, refused: [3, 2] };
+  expect(highlightOfLogCheck(check, playWithLeader([]).world).events[0]?.annotations).toEqual([
+    { kind: 'compare', node: 'S2', column: 3, other: null, passes: false },
+    { kind: 'compare', node: 'S2', column: 2, other: null, passes: false },
+    { kind: 'compare', node: 'S2', column: 1, other: { node: 'S1', column: 1 }, passes: true },
+  ]);
 });

@@ -2,11 +2,13 @@ import { expect, it } from 'vitest';
 import {
   findRecordOwner,
   recordOf,
+  recordsDisplayOf,
   type RecordName,
 } from '../../../../src/app/diagrams/replication/records.js';
 import { nextMoment } from '../../../../src/core/history/moment.js';
 import { annotateEvent } from '../../../../src/teaching/annotations/annotate-event.js';
 import { highlightOfEvents } from '../../../../src/teaching/annotations/highlight.js';
+import type { LessonStep } from '../../../../src/teaching/scenarios/lesson-steps.js';
 import {
   isolate,
   playMoves,
@@ -15,6 +17,7 @@ import {
   write,
   type Move,
 } from '../../../support/short-runs.js';
+import { stateInLesson } from '../../lesson-state.js';
 
 it.each([
   [null, null, 'S2'],
@@ -70,4 +73,32 @@ it('A record is not marked for the commit of another leader', () => {
     value: 0,
     mark: null,
   });
+});
+
+const marking = (...marks: RecordName[]): LessonStep => ({ picture: { marks } });
+
+it.each<[string, LessonStep[], string]>([
+  ['has one of them', [marking('matchIndex')], 'shown'],
+  ['has none, but a later step has one', [marking(), marking('nextIndex')], 'reserved'],
+  ['has none, like all other steps', [marking(), marking()], 'none'],
+])('The box for a leader’s records, in a step that %s', (_, steps, display) => {
+  expect(recordsDisplayOf(stateInLesson(steps, { moment: playWithLeader([]) }), null)).toBe(
+    display,
+  );
+});
+
+it('The box of a step without records still shows the count of a selected or sending candidate', () => {
+  const moment = playWithLeader([isolate('S2'), timeOut('S2')]);
+  const state = stateInLesson([marking()], { moment });
+  expect(recordsDisplayOf(state, null)).toBe('none');
+  expect(recordsDisplayOf(state, 'S2')).toBe('shown');
+  expect(recordsDisplayOf({ ...state, selection: { kind: 'node', id: 'S2' } }, null)).toBe('shown');
+});
+
+it('Without a leader or a candidate, the box is left out only if the lesson chooses who times out', () => {
+  const displays = [[], [{ at: 100, command: timeOut('S1') }]].map((agenda) => {
+    const moment = playMoves([], { agenda, settings: { electionTimeout: [150, 300] } });
+    return recordsDisplayOf(stateInLesson([marking()], { moment }), null);
+  });
+  expect(displays).toEqual(['shown', 'none']);
 });

@@ -1,14 +1,18 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
 import { placeHighlight } from '../../../../src/app/diagrams/log/annotation-geometry.js';
 import { layOutPanelColumns } from '../../../../src/app/diagrams/log/panel-columns.js';
 import { layOutRows } from '../../../../src/app/diagrams/log/row-layout.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { en } from '../../../../src/i18n/en/words.js';
+import { loadLanguage } from '../../../../src/i18n/languages.js';
 import { findNextIndexInSnapshot } from '../../../../src/teaching/explain/snapshot-repair.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { renderReplication, textOfClass } from '../../../support/rendered-replication.js';
 import { crash, restart, timeOut, write, type Move } from '../../../support/short-runs.js';
 import { factPattern } from '../../../support/words.js';
+
+beforeAll(() => loadLanguage('en'));
 
 const worldOf = (page: Raftarium) => page.playhead().moment.world;
 
@@ -58,7 +62,11 @@ describe.each([
   });
 
   it('has a note on nextIndex only if prevLogIndex is not just before it', () => {
-    expect(explainedNextIndex(pageAtRejection(moves))).toBe(nextIndex);
+    const page = pageAtRejection(moves);
+    expect(explainedNextIndex(page)).toBe(nextIndex);
+    expect(textOfClass(renderReplication(page), 'strip-note')).toBe(
+      nextIndex === null ? '' : ': the next one, 1, is in the snapshot',
+    );
   });
 
   it('outlines the leader’s whole snapshot, and one slot of the follower', () => {

@@ -434,3 +434,29 @@ describe('The conclusion of the sender', () => {
     expect(resultOf(steps, origin).atSender).toBe(reply.received('S1'));
   });
 });
+
+describe('A count in the conclusion of the sender', () => {
+  const TWO_OF_SEVEN: Step[] = [...['S4', 'S5', 'S6', 'S7'].map(crash), timeOut('S1'), 'S2', 20];
+
+  it('includes the votes that have arrived since', () => {
+    expect(resultOf(TWO_OF_SEVEN, { nodes: 7 }).atSender).toEqual({
+      conclusion: 'has 3 of the 4 votes it needs',
+    });
+  });
+
+  it.each<[string, Step[]]>([
+    ['has started another election', [timeOut('S1')]],
+    ['has become a follower', [timeOut('S2'), 10]],
+    ['has crashed', [crash('S1')]],
+  ])('is left out once the candidate %s', (_, steps) => {
+    expect(resultOf([...TWO_OF_SEVEN, ...steps], { nodes: 7 }).atSender).toBe(reply.received('S1'));
+  });
+
+  it('is left out once the leader has heard of more copies', () => {
+    const [current, outdated] = [0, 20].map(
+      (ms) => resultOf([...WRITE, 'deliver', 'deliver', ms], { nodes: 5 }).atSender,
+    );
+    expect(current).toHaveProperty('reason', expect.stringMatching(/\b2\b/));
+    expect(outdated).toEqual({ conclusion: expect.any(String) });
+  });
+});

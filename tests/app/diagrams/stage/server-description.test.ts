@@ -2,14 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { describeSelectionChange } from '../../../../src/app/diagrams/stage/selection-announcement.js';
 import {
   describeServer,
+  discContentOf,
   type DiscContent,
 } from '../../../../src/app/diagrams/stage/server-description.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { createRaftarium } from '../../../../src/app/store/store.js';
 import { enAnnouncements } from '../../../../src/i18n/en/screen-reader-announcements.js';
 import { en } from '../../../../src/i18n/en/words.js';
+import type { PagePart } from '../../../../src/teaching/scenarios/hidden-page-parts.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { crash, cutOneWay, playWithLeader, write, type Move } from '../../../support/short-runs.js';
+import { stateInLesson } from '../../lesson-state.js';
 
 describe('A screen reader hears what a disc shows', () => {
   const NOTHING: DiscContent = { hasRole: false, hasCrown: false, hasTerm: false, write: '' };
@@ -59,4 +62,22 @@ describe('The announcement of a selected', () => {
     expect(announce([write(1)], toS3!, toS2)).toContain('S3');
     expect(announce([write(1)], { ...toS3! }, toS3)).toBeNull();
   });
+});
+
+it.each<[PagePart, string]>([
+  ['servers', 'S1, x=1'],
+  ['elections', 'S1, Leader, x=1'],
+  ['terms', 'S1, Leader, term 1, x=1'],
+  ['log', 'S1, Leader, term 1'],
+])('In a lesson that shows the page up to %s, the leader’s disc is "%s"', (shows, text) => {
+  const moment = playWithLeader([write(1), 25]);
+  const leader = moment.world.servers[0]!;
+  const content = discContentOf(leader, stateInLesson([{ shows }], { moment }));
+  expect(describeServer(leader, content, en)).toBe(text);
+});
+
+it('A screen reader hears the question mark of a write as words', () => {
+  const leader = playWithLeader([]).world.servers[0]!;
+  const content = { hasRole: false, hasCrown: false, hasTerm: false, write: 'x=1?' };
+  expect(describeServer(leader, content, en)).toBe('S1, x=1 with a question mark');
 });

@@ -93,3 +93,10 @@ describe('While a round plays,', () => {
     expect(page.playhead().time).toBe(unhurried.playhead().time);
   });
 });
+
+it('A step by one message takes half a second', () => {
+  const page = pageInElection();
+  page.updatePreferences({ stepSize: 'message' });
+  const frames = framesOfStep(page, () => null);
+  expect((frames.length * FRAME_MS) / 1000).toBeCloseTo(0.5, 1);
+});

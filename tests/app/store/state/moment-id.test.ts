@@ -3,8 +3,10 @@ import { headlineSourceOf } from '../../../../src/app/diagrams/headline/headline
 import { stopHeadlineOf } from '../../../../src/app/diagrams/headline/stop-headline.js';
 import { togglePredictionMode } from '../../../../src/app/features/controls/predict/prediction-mode.js';
 import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
+import { visibleSenderNote } from '../../../../src/app/store/actions/view-actions.js';
 import { hasOpenQuestion } from '../../../../src/app/store/modes/is-awaiting-quiz-answer.js';
 import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
+import { isSharedEnd } from '../../../../src/app/store/playback/shared-end.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { isAtMoment, momentIdOf } from '../../../../src/app/store/state/moment-id.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
@@ -33,7 +35,7 @@ describe('A moment that is simulated again', () => {
     expect(isAtMoment({ ...state, branch: { id: 1 } }, id)).toBe(false);
   });
 
-  it('keeps the question of Predict', () => {
+  it('keeps the question of Predict, but only on its branch', () => {
     const page = openPage();
     togglePredictionMode(page);
     page.pause();
@@ -43,6 +45,7 @@ describe('A moment that is simulated again', () => {
     const state = afterReplay(page);
     expect(hasOpenQuestion(state)).toBe(true);
     expect(headlineSourceOf(state).kind).toBe('question');
+    expect(hasOpenQuestion({ ...state, branch: { ...state.branch, id: 1 } })).toBe(false);
   });
 
   it('keeps the description as its headline', () => {
@@ -75,4 +78,26 @@ it('Two events are the same if they have the same number and kind of fact', () =
   expect(isSameEvent(vote, eventOf(3, 'vote-granted'))).toBe(true);
   expect(isSameEvent(vote, eventOf(4, 'vote-granted'))).toBe(false);
   expect(isSameEvent(vote, eventOf(3, 'servers-named'))).toBe(false);
+});
+
+it('A note, a description and the end of a link’s run belong to one branch', () => {
+  const page = openPage();
+  page.stepEvent();
+  page.setRunDescription({ name: null, title: 'Mine', watch: null, expect: null });
+  page.showDescription();
+  page.setSenderNote('Look');
+  const here = page.store.getState();
+  const sharedEnd = { ...momentIdOf(here), pauses: false };
+  const shown = [0, 1].map((id) => {
+    const state = { ...here, sharedEnd, branch: { ...here.branch, id } };
+    return [
+      visibleSenderNote(state),
+      headlineSourceOf(state).kind,
+      isSharedEnd(state, state.moment),
+    ];
+  });
+  expect(shown).toEqual([
+    ['Look', 'sender-note', true],
+    [null, 'run', false],
+  ]);
 });

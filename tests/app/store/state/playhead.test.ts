@@ -79,6 +79,17 @@ describe('The playhead', () => {
     expect(advancePlayhead({ ...start(), ...wait }, 50, speeds, moments).time).toBeCloseTo(20, 6);
   });
 
+  it.each([
+    [49, undefined],
+    [50, 'question'],
+    [500, 'question'],
+  ])('stays at a step’s last event, and pauses when its animation ends (%i ms)', (ms, reason) => {
+    const speeds = { ...pace(1), highlightMs: () => 100 };
+    const from = { ...start(), highlightProgress: 0.5 };
+    const playhead = advancePlayhead(from, ms, speeds, moments, undefined, undefined, () => true);
+    expect([playhead.time, playhead.interruptedBy]).toEqual([0, reason]);
+  });
+
   it('slows down 3 ms before the next event', () => {
     const due = nextEventAt(start().moment.world);
     const near = advancePlayhead(

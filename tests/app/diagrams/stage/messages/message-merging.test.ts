@@ -107,6 +107,15 @@ describe('Repeated requests for votes', () => {
     expect(mergeAlikeMessages(roomy, null)).toEqual(roomy);
   });
 
+  it.each([
+    ['cause', false],
+    ['answer', false],
+    ['effect', true],
+  ] as const)('with the role %s in a step are merged: %s', (part, areMerged) => {
+    const inStep = messages.map((message) => ({ ...message, part }));
+    expect(mergeAlikeMessages(inStep, null).length < messages.length).toBe(areMerged);
+  });
+
   it('are each drawn alone while selected', () => {
     for (const message of messages)
       expect(mergeAlikeMessages(messages, message.exchange.id)).toContainEqual(message);
