@@ -11,7 +11,7 @@ import { repairTrailOf } from './repair-trail.js';
 export interface LogCheck extends LogEnd {
   readonly leader: NodeId;
   readonly follower: NodeId;
-  /** True if the follower has the entry, and false once it has said no. It is null before that. */
+  /** The follower's answer. Before it has answered, this is true if it has the entry, and otherwise null. */
   readonly passes: boolean | null;
   /** The indexes at which the follower has said no earlier in the same repair. */
   readonly refused: readonly number[];
@@ -37,7 +37,7 @@ export function findLogCheck(moment: Moment): LogCheck | null {
     follower,
     index,
     term,
-    passes: matches || reply !== null ? matches : null,
+    passes: reply?.body?.success ?? (matches || null),
     refused: checked.filter((one) => one > index),
   };
 }

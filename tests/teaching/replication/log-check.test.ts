@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { findLogCheck, highlightOfLogCheck } from '../../../src/teaching/replication/log-check.js';
 import {
@@ -5,6 +6,7 @@ import {
   isolate,
   playMoves,
   playWithLeader,
+  restart,
   timeOut,
   write,
 } from '../../support/short-runs.js';
@@ -31,6 +33,19 @@ describe('The check of a follower’s log', () => {
       (ms) => findLogCheck(playWithLeader([write(1), 25, write(2), ms]))?.follower,
     );
     expect(followers).toEqual(['S3', 'S3', undefined]);
+  });
+
+  it('still matches after a snapshot has replaced the checked entry', () => {
+    const catchUp = [write(1), 25, crash('S3'), write(2), 25, write(3), 25, restart('S3')];
+    const checks = range(1, 200, 5).map((ms) =>
+      findLogCheck(
+        playWithLeader([...catchUp, ms, { do: 'compact', node: 'S3' }], {
+          capabilities: ['snapshots'],
+        }),
+      ),
+    );
+    const results = checks.flatMap((check) => (check?.index === 1 ? [check.passes] : []));
+    expect(new Set(results)).toEqual(new Set([true]));
   });
 
   it('has no result before a rejection, and keeps each rejected index while it steps back', () => {
