@@ -235,3 +235,18 @@ describe('Pairs of keys and values', () => {
     expect(summarizeReading(text)).toBe('not-a-log in line 2');
   });
 });
+
+describe('The smallest tables', () => {
+  it('may have a single numbered column', () => {
+    expect(parseLogs('Server | Term | 1\nS1 | 2 | 1\nS2 | 2 | 1\nS3 | 1 |')).toMatchObject({
+      question: { logs: [[1], [1], []], currentTerms: [2, 2, 1] },
+    });
+  });
+
+  it('may have an empty column of notes after single spaces, because notes are no numbers', () => {
+    expect(parseLogs('Server Log Notes\nS1 1 1 2\nS2 1 1\nS3 1')).toEqual({
+      question: questionOf(LOGS),
+      notes: [{ kind: 'columns-skipped', columns: ['Notes'] }],
+    });
+  });
+});
