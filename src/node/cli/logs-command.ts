@@ -19,6 +19,8 @@ import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
 import { answerLogQuestion } from '../../teaching/log-questions/solver/answer-log-question.js';
 import { entryRangesOf } from '../../teaching/log-questions/entry-ranges.js';
 import {
+  isShownWithVerdict,
+  type LogParseNote,
   LOG_QUESTION_LIMITS,
   type LogAnswer,
   type LogQuestion,
@@ -72,12 +74,12 @@ export async function runLogsCommand(
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
-  const assumed = notes.map((note) => say(logParseNotePhrase(note)));
-  // A report shows the columns that were left out beside its verdict.
-  const leftOut = args.includes('--json')
-    ? []
-    : assumed.filter((_, i) => notes[i]?.kind === 'columns-skipped');
-  for (const sentence of assumed) if (!leftOut.includes(sentence)) err(sentence);
+  const assumed = notes.map(sayNote);
+  // JSON has no place for notes beside the verdict.
+  const isInReport = (note: LogParseNote): boolean =>
+    !args.includes('--json') && isShownWithVerdict(note);
+  for (const note of notes) if (!isInReport(note)) err(sayNote(note));
+  const leftOut = notes.filter(isInReport).map(sayNote);
   const answer = answerLogQuestion(question);
   if (args.includes('--json')) {
     if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
@@ -89,6 +91,8 @@ export async function runLogsCommand(
 }
 
 const say = (...phrases: readonly Phrase[]) => formatPhrases(enLogAnswers, phrases);
+
+const sayNote = (note: LogParseNote): string => say(logParseNotePhrase(note));
 
 function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
   if (!answer.possible)

@@ -288,3 +288,6 @@ export type ParsedLogs =
       readonly guessedLeader?: GuessedLeader | undefined;
     }
   | { readonly problem: LogInputProblem };
+
+/** The verdict ignores columns that were left out, so their note stands beside it, apart from the other notes. */
+export const isShownWithVerdict = ({ kind }: LogParseNote): boolean => kind === 'columns-skipped';

@@ -9,6 +9,7 @@ import {
 import { EXAMPLE_LOGS, isExample } from '../../../../teaching/log-questions/example-logs.js';
 import { withNewServer } from '../../../../teaching/log-questions/reader/log-limits.js';
 import {
+  isShownWithVerdict,
   LOG_QUESTION_LIMITS,
   type LogInputProblem,
   type LogQuestion,
@@ -21,7 +22,6 @@ import { LogField } from './log-field.js';
 import {
   findInputProblem,
   createLogEditorState,
-  isShownWithVerdict,
   withEmptyRow,
   withLineSkipped,
   withRowEditingEnded,

@@ -28,9 +28,6 @@ export interface LogEditorState {
   readonly notes: readonly LogParseNote[];
 }
 
-/** The verdict ignores columns that were left out, so their note stands beside it. Other notes stand below the logs. */
-export const isShownWithVerdict = ({ kind }: LogParseNote): boolean => kind === 'columns-skipped';
-
 export const createLogEditorState = (question: LogQuestion): LogEditorState => ({
   question,
   drafts: [],

@@ -7,9 +7,10 @@ import {
   possibilityPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
-import type {
-  LogInputProblem,
-  LogParseNote,
+import {
+  isShownWithVerdict,
+  type LogInputProblem,
+  type LogParseNote,
 } from '../../../../teaching/log-questions/log-question.js';
 import { userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
 import {
@@ -26,7 +27,7 @@ import { markOf } from './cell-marks.js';
 import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { LogEditor } from './log-editor.js';
-import { findInputProblem, isShownWithVerdict } from './log-input.js';
+import { findInputProblem } from './log-input.js';
 import { LogSlide } from './log-slide.js';
 import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
