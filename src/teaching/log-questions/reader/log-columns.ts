@@ -37,14 +37,11 @@ const ROLE = `(?<role>${LEADER_KEYWORD_PATTERN}|${FOLLOWER_KEYWORD_PATTERN}|${CR
 const ROLE_BESIDE_NAME = [
   String.raw`^(?<name>.+?)(?: ?[,:] ?|(?<=\d) )${ROLE}$`,
   String.raw`^${ROLE}:? (?<name>\p{L}{2,})$`,
-];
+].map((form) => new RegExp(form, 'iu'));
 
 /** Returns a cell as a label, such as `S1 (leader)`. */
 const labelIn = (cell: string): string =>
-  ROLE_BESIDE_NAME.reduce(
-    (text, form) => text.replace(new RegExp(form, 'iu'), '$<name> ($<role>)'),
-    cell,
-  )
+  ROLE_BESIDE_NAME.reduce((text, form) => text.replace(form, '$<name> ($<role>)'), cell)
     .replace(/:(?= |$)/, '')
     .replace(/(?<=^[a-z]) (?=\d)/i, '')
     .replace(/^#?(\d+)(?:\.0+)?(?= ?\(|$)/, 'S$1');
