@@ -1,5 +1,5 @@
 import type { CopyObstacle } from '../../teaching/model-check/commit-obstacles.js';
-import type { LogEnd, VoteObstacle } from '../../teaching/model-check/election-obstacles.js';
+import type { SharedLogEnd, VoteObstacle } from '../../teaching/model-check/election-obstacles.js';
 import type { StallReason, StepDownCause } from '../../teaching/model-check/stall-reason.js';
 import { formatList } from './grammar.js';
 
@@ -29,7 +29,7 @@ function voteObstacle({ cause, isPreVote, voters, candidates }: VoteObstacle): s
   return `${isPreVote ? 'In pre-votes, ' : ''}${formatList(voters)} ${voters.length === 1 ? 'keeps' : 'keep'} ${verb} for ${askers}, ${rest}.`;
 }
 
-function logEnd({ nodes, index, term }: LogEnd): string {
+function logEnd({ nodes, index, term }: SharedLogEnd): string {
   const [logs, are, end] =
     nodes.length === 1
       ? [`${nodes[0]}’s log`, 'is', 'ends']

@@ -1,5 +1,5 @@
 import type { CopyObstacle } from '../../teaching/model-check/commit-obstacles.js';
-import type { LogEnd, VoteObstacle } from '../../teaching/model-check/election-obstacles.js';
+import type { SharedLogEnd, VoteObstacle } from '../../teaching/model-check/election-obstacles.js';
 import type { StallReason, StepDownCause } from '../../teaching/model-check/stall-reason.js';
 
 const VOTE_CAUSES: Readonly<
@@ -24,7 +24,7 @@ function voteObstacle({ cause, isPreVote, voters, candidates }: VoteObstacle): s
   return `${voters.join('、')} 一再${verb}${askers}的${isPreVote ? '预投票' : '投票'}请求，${rest}。`;
 }
 
-const logEnd = ({ nodes, index, term }: LogEnd): string =>
+const logEnd = ({ nodes, index, term }: SharedLogEnd): string =>
   `${nodes.join('、')} 的日志${index === 0 ? '是空的' : `以来自任期 ${term} 的条目 ${index} 结尾`}。`;
 
 function copyObstacle({ cause, followers }: CopyObstacle, leader: string): string {

@@ -23,7 +23,7 @@ export interface VoteObstacle {
 }
 
 /** The last entry in the logs of some servers. The index is 0 if the logs are empty. */
-export interface LogEnd {
+export interface SharedLogEnd {
   readonly nodes: readonly NodeId[];
   readonly index: number;
   readonly term: number;
@@ -49,7 +49,7 @@ export type ElectionBlockage =
       readonly kind: 'no-winner';
       readonly obstacles: readonly VoteObstacle[];
       /** The logs that the voters compare, if that makes them refuse. */
-      readonly logs: readonly LogEnd[];
+      readonly logs: readonly SharedLogEnd[];
       /** One of those comparisons that correct Raft decides in favour of the candidate. */
       readonly misjudged: VotePair | null;
       /** True if no election raises the candidate's term. */
@@ -170,7 +170,7 @@ function toObstacle(answers: readonly VoteAnswer[]): readonly VoteObstacle[] {
   return [{ cause, isPreVote, voters, candidates: isForAll ? candidates : null }];
 }
 
-function logEndsOf({ servers }: World, pairs: readonly VotePair[]): readonly LogEnd[] {
+function logEndsOf({ servers }: World, pairs: readonly VotePair[]): readonly SharedLogEnd[] {
   const ends = servers
     .filter(({ id }) => pairs.some(({ voter, candidate }) => id === voter || id === candidate))
     .map(({ id, node: { log } }) => ({ id, index: log.length, term: lastLogTerm(log) }));

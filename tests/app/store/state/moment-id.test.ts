@@ -16,7 +16,7 @@ import { returningVisitorPreferences } from '../../../support/preferences.js';
 
 const openPage = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
 
-/** Returns the page's state with a moment that has been simulated anew, as after the run has forgotten it. */
+/** Returns the page's state with a moment that has been simulated again, as after the run has forgotten it. */
 function afterReplay(page: Raftarium): AppState {
   const state = page.store.getState();
   const moment = page.run().copy().at(state.branch.id, state.moment.world.events);

@@ -212,7 +212,7 @@ describe('Pairs of keys and values', () => {
     expect(summarizeReading(text)).toBe(WITH_TERMS);
   });
 
-  it('are not taken for commands if a log has one entry', () => {
+  it('are not read as commands if a log has one entry', () => {
     expect(summarizeReading('S1 term=3 log=2\nS2 term=3 log=1\nS3 term=2 log=1')).toBe(
       '2 | 1 | 1 | currentTerm: 3 3 2',
     );

@@ -123,9 +123,9 @@ function editedLessonName(
   const ownName = name === null || isBuiltInLesson(name) ? null : name;
   if (title === null) return ownName ?? `untitled-${resultChecksum(JSON.stringify(parts))}`;
   if (ownName !== null && !ownName.startsWith('untitled-')) return ownName;
-  // Without a name, a lesson that has the title of a built-in one would be taken for it.
-  const isTakenForBuiltIn = isBuiltInLesson(lessonIdOf({ ...EMPTY_DESCRIPTION, title }));
-  return isTakenForBuiltIn ? `${textInFirstLanguage(title)} (custom)` : null;
+  // Without a name, a lesson that has the title of a built-in one would be treated as that lesson.
+  const hasBuiltInTitle = isBuiltInLesson(lessonIdOf({ ...EMPTY_DESCRIPTION, title }));
+  return hasBuiltInTitle ? `${textInFirstLanguage(title)} (custom)` : null;
 }
 
 /** Changes the steps of all runs of the lesson. `first` is the index among them of the editor's first step. */
