@@ -20,7 +20,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: 'c7e6b734' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: '352f42d0' } },
   allowPositionals: true,
 });
 
