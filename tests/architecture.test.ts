@@ -86,8 +86,8 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'capabilities',
     'setup',
     'faults',
-    'actions',
     'predict',
+    'actions',
   ],
   'app/features/panels': [
     'server-knowledge',

@@ -253,11 +253,15 @@ for (const [locale, { modes, top }, aloud] of [
       page,
     }) => {
       await app.open();
-      await app.advance(652);
+      await app.addMembershipChanges();
       const liveRegion = page.getByRole('status').first();
       for (const [name, selector, key] of [
         [modes.partition, '.acts > .partition', 'Enter'],
-        [modes.members, '.more-actions button.add-server', 'Enter'],
+        [
+          modes.members,
+          `.more-actions button:has-text("${words.page.actions.names.changeMembers}")`,
+          'Enter',
+        ],
         [modes['by-hand'], '.transport .play', 'h'],
         [modes.predict, '.transport .play', 'g'],
         [top.present, '.to-present', 'Enter'],

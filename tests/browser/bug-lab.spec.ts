@@ -34,24 +34,38 @@ test('Break it describes the known bugs', async ({ app, page }) => {
 
   await test.step('It opens with M or from the top bar, lists and finds the bugs, and closes with Escape', async () => {
     await page.keyboard.press('m');
-    const list = lab(page).getByRole('navigation', { name: words.bugLab.list });
-    await expect(list.locator('details button')).toHaveCount(Object.keys(BUG_EDITS).length);
-    const first = list.getByRole('group').filter({ hasText: words.bugLab.groups.first });
-    await expect(first.getByRole('button')).toHaveText([
+    await expect(lab(page).locator('.bug-details')).toHaveCount(Object.keys(BUG_EDITS).length);
+    await expect(lab(page).locator('textarea')).toHaveCount(0);
+    const first = lab(page).getByRole('region', { name: words.bugLab.sections.first });
+    await expect(first.locator('.card b')).toHaveText([
       bugTitle('one-timer'),
       bugTitle('log-from-zero'),
       bugTitle('reply-term-ignored'),
       bugTitle('reply-success-ignored'),
       bugTitle('no-bounds-check'),
     ]);
+    await expect(first.locator('.card').last()).toContainText(words.bugLab.harms.panic);
     await page.keyboard.press('Escape');
     await expect(lab(page)).toHaveCount(0);
     await app.openDoor('break-it');
     await lab(page).getByRole('searchbox').fill('half majority');
-    await expect(list.locator('details button')).toHaveText([bugTitle('half-is-majority')]);
-    await lab(page).getByRole('button', { name: words.page.sheets.challenges }).click();
-    await expect(app.modeName).toContainText(words.page.sheets.challenges);
+    await expect(lab(page).locator('.card b').first()).toHaveText(bugTitle('half-is-majority'));
+    await lab(page).getByRole('searchbox').fill('');
     while (await app.exitButton.isVisible()) await app.exitButton.click();
+  });
+
+  await test.step('A bug’s card plays it, Exit shows its rule, and the next visit starts on the cards', async () => {
+    await app.openDoor('break-it');
+    await lab(page)
+      .locator('.card', { hasText: bugTitle('no-bounds-check') })
+      .click();
+    await expect(bugBadge(page)).toHaveText(bugTitle('no-bounds-check'));
+    await app.exitButton.click();
+    await expect(lab(page).locator('.rule.edited')).toBeInViewport();
+    await app.exitButton.click();
+    await app.openDoor('break-it');
+    await expect(lab(page).locator('.card').first()).toBeInViewport();
+    await app.exitButton.click();
   });
 
   await test.step('The verdict on a liveness bug shows measurements with and without the bug', async () => {
@@ -311,7 +325,7 @@ for (const { viewport, locale } of firstUnlessSoak(VARIANTS)) {
       await page.keyboard.press('m');
       const name = (locale === 'en' ? languages.en : languages.zh).bugNames['vote-forgotten'];
       await lab(page).getByRole('searchbox').fill(name);
-      await lab(page).getByRole('button', { name }).first().click();
+      await lab(page).locator('.bug-details').first().click();
       await expectNoAxeViolations(page, 'Break it', '.sheet');
       await lab(page).locator('.primary').click();
       await app.advance(200);

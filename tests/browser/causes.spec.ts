@@ -31,7 +31,7 @@ async function closeCauses(app: RaftariumPage): Promise<void> {
   ).toHaveCount(0);
 }
 
-/** The steps of an explanation, newest first. */
+/** The steps of an explanation, oldest first. */
 function causeSteps(app: RaftariumPage): Locator {
   return app.panel.getByRole('list', { name: words.causes.list }).getByRole('listitem');
 }
@@ -100,19 +100,20 @@ async function expectCausesCoverNoLabel(app: RaftariumPage): Promise<void> {
     await causeSteps(app).last().waitFor();
     const count = await causeSteps(app).count();
     for (let i = count; i > 0; i--) {
-      await expect(app.panel).toContainText(words.causes.place(i, count));
+      await expect(
+        causeSteps(app)
+          .nth(i - 1)
+          .getByRole('button'),
+      ).toHaveAttribute('aria-current', 'step');
       await app.waitForFrame();
       expect.soft(await labelsUnderCauses(app), `cause ${i}, ${size.width} wide`).toEqual([]);
       await page.keyboard.press('w');
     }
-    await causeSteps(app).first().getByRole('button').click();
+    await causeSteps(app).last().getByRole('button').click();
     await closeCauses(app);
   }
   await page.setViewportSize(originalSize);
 }
-
-const backButton = (app: RaftariumPage) =>
-  app.panel.getByRole('button', { name: words.causes.previous });
 
 /** The button that shows the cluster as one node knows it. */
 const nodeViewButton = (app: RaftariumPage, id: string) =>
@@ -123,33 +124,29 @@ test.describe('Causes', () => {
     const { leader, followers } = await openAtCommit(app);
     const commitTime = await app.time();
 
-    await test.step('They are the stored copies and the client’s request, and Back visits each', async () => {
+    await test.step('They are the stored copies and the client’s request, and W visits each', async () => {
       await showCauses(page);
       await expect(causeSteps(app)).toHaveText([
-        factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
-        factPattern('stores'),
         factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
+        factPattern('stores'),
+        factPattern('commits', { node: leader, to: 1, copies: 2, clusterSize: 3 }),
       ]);
-      await expect(causeSteps(app).first()).toContainText(factPattern('majority-of-own-term'));
-      await expect(causeSteps(app).first()).toContainText(
+      await expect(causeSteps(app).last()).toContainText(factPattern('majority-of-own-term'));
+      await expect(causeSteps(app).last()).toContainText(
         factPattern('answers-value', { index: 1 }),
       );
-      await expect(
-        app.panel.getByText(textPattern(words.causes.summary(2, ANY_VALUE))),
-      ).toBeVisible();
-      await expect(causeSteps(app).first().getByRole('button')).toHaveAttribute(
+      await expect(causeSteps(app).last().getByRole('button')).toHaveAttribute(
         'aria-current',
         'step',
       );
 
-      await backButton(app).click();
+      await page.keyboard.press('w');
       await expect(app.headline).toHaveText(factPattern('stores'));
-      await backButton(app).click();
+      await page.keyboard.press('w');
       await expect(app.headline).toHaveText(
         factPattern('stores-command', { node: leader, command: 'x = 5', index: 1 }),
       );
-      await expect(backButton(app)).toBeDisabled();
-      await causeSteps(app).first().getByRole('button').click();
+      await causeSteps(app).last().getByRole('button').click();
       await expect(app.headline).toContainText(factPattern('commits-entry', { to: 1 }));
       expect(await app.time()).toBe(commitTime);
       await expectNoAxeViolations(page, 'panel', '.panel');
@@ -198,8 +195,8 @@ test.describe('Causes', () => {
     await showCauses(page);
     const reason = app.panel.getByText(words.causes.win.timedOutFirst(leader, followers));
     await expect(reason).toBeInViewport({ ratio: 1 });
-    await expect(app.panel).toContainText(words.causes.place(4, 4));
-    await expect(causeSteps(app).last()).toContainText(words.causes.start);
+    await expect(causeSteps(app)).toHaveCount(4);
+    await expect(causeSteps(app).first()).toContainText(words.causes.start);
     await causeSteps(app).last().getByRole('button').click();
     await expect(reason).not.toBeInViewport({ ratio: 1 });
     await expect(app.panel.getByRole('button', { name: words.causes.close })).toBeInViewport({
@@ -226,7 +223,7 @@ test.describe('Causes', () => {
       await app.advanceUntilQuiet();
       await app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed')).click();
       await app.headlineRegion.getByRole('button', { name: words.causes.stored }).click();
-      await expect(causeSteps(app).first()).toContainText(
+      await expect(causeSteps(app).last()).toContainText(
         factPattern('commits', { node: leader, to: 1 }),
       );
 
@@ -271,7 +268,7 @@ test.describe('Causes', () => {
     expect(await app.time()).toBe(before);
     await page.keyboard.press('Enter');
     await app.headlineRegion.getByRole('button', { name: words.causes.stored }).press('Enter');
-    await expect(causeSteps(app).first()).toContainText(factPattern('commits', { to: 1 }));
+    await expect(causeSteps(app).last()).toContainText(factPattern('commits', { to: 1 }));
   });
 
   for (const { locale, viewport } of firstUnlessSoak([
@@ -396,7 +393,7 @@ test.describe('On a phone', () => {
     await app.advance(900);
     await app.entries('S1').first().tap();
     await app.headlineRegion.getByRole('button', { name: words.causes.stored }).tap();
-    await expect(causeSteps(app).first()).toBeInViewport();
+    await expect(causeSteps(app).last()).toBeInViewport();
     await expect(app.log).toBeVisible();
     await app.panel.getByRole('button', { name: words.causes.close }).tap();
     await expect(app.panel).toBeHidden();

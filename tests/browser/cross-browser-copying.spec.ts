@@ -128,6 +128,7 @@ test('The panel and the sheets copy during the click', async ({ visit }) => {
 
   await test.step('The link to a question in Break it', async () => {
     await visitor.clickControl('', '.to-break-it');
+    await visitor.clickControl('', '[data-section="own"] .card');
     await visitor.clickControl('', '.rule textarea');
     for (const key of ['Control+a', 't', 'r', 'u', 'e']) await visitor.press(key);
     await visitor.clickControl(enCounterexampleSearch.ask);

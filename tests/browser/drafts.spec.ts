@@ -28,6 +28,14 @@ const openLessonEditor: Opener = async (app) => {
   return app.page.locator('.lesson-fields');
 };
 
+const openRules: Opener = async (app) => {
+  await app.openDoor('break-it');
+  const card = app.sheet().getByRole('button', { name: words.bugLab.editFreely });
+  await app.sheet().locator('.break-it').waitFor();
+  if (await card.isVisible()) await card.click();
+  return app.sheet();
+};
+
 const address =
   (hash: string): Opener =>
   async (app) => {
@@ -41,7 +49,7 @@ type Form = readonly [name: string, open: Opener, ...fields: Field[]];
 const FORMS_BY_GROUP: Readonly<Record<string, readonly Form[]>> = {
   'the sheets of the top bar': [
     ['Setup', sheet('setup'), ['[type=number]', 0, '170'], ['[type=number]', 1, '420']],
-    ['Break it', sheet('break-it'), ['textarea', 0, 'half typed ('], ['[type=search]', 0, 'zzz']],
+    ['Break it', openRules, ['textarea', 0, 'half typed (']],
     ['Connect', sheet('scenarios', sheets.connect), ['input', 0, '127.0.']],
     // After Connect, because a search can hide the button that opens it.
     ['Scenarios', sheet('scenarios'), ['[type=search]', 0, 'split']],

@@ -6,7 +6,7 @@ test('Editing a line of Figure 2 finds a run that breaks Raft, and the edit can 
   page,
 }) => {
   await app.open();
-  await app.openDoor('break-it');
+  await app.openRuleEditor();
   const line = page.getByRole('textbox', { name: 'grant the vote if' });
   await line.fill('votedfor = null');
   await expect(page.getByText('Did you mean “votedFor”?')).toBeVisible();
@@ -49,7 +49,7 @@ test('A slow click on "Find out" starts the search, and "Show it" plays a run th
   page,
 }) => {
   await app.open();
-  await app.openDoor('break-it');
+  await app.openRuleEditor();
   const line = page.getByRole('textbox', { name: 'votes or copies needed' });
   const findOut = page.getByRole('button', { name: 'Find out' });
   const costs = page.getByRole('rowheader', { name: 'Entries committed' });
@@ -89,7 +89,7 @@ test('Exit keeps a typed rule, and only "Add it to my run" changes the run', asy
   const line = page.getByRole('textbox', { name: 'votes or copies needed' });
   const edits = () => page.evaluate('raftarium.world().edits');
   await app.open();
-  await app.openDoor('break-it');
+  await app.openRuleEditor();
   await line.fill('n');
   await app.exitButton.click();
   expect(await edits()).toEqual({});

@@ -47,17 +47,32 @@ test('A dead server is replaced by two single-server changes, and can then be sh
   );
 });
 
-test('Add server offers the capability that it needs, and Exit cancels without changes', async ({
+test('More leads to Setup for the number of servers, and offers no change that the cluster cannot make', async ({
+  app,
+}) => {
+  await app.openEmptyRun();
+  const { clusterSize, changeMembers } = words.page.actions.names;
+  const menu = await app.openMore();
+  await expect(menu.getByRole('button', { name: clusterSize })).toBeVisible();
+  await expect(menu.getByRole('button', { name: changeMembers })).toHaveCount(0);
+  await menu.getByRole('button', { name: clusterSize }).click();
+  await expect(app.sheet()).toHaveAccessibleName(words.page.sheets.setup);
+});
+
+test('Change the members adds a server to the running cluster, and Exit cancels without changes', async ({
   app,
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 625 });
   await app.openEmptyRun();
-  await app.advance(400);
+  await app.addMembershipChanges();
   const before = await page.evaluate('JSON.stringify(raftarium.world())');
-  await app.openMore();
-  await (await app.openMore()).locator('.add-server').click();
-  await expect(app.headlineRegion).toContainText(draft.needs(['joint-consensus']));
+  async function draftNewServer(): Promise<void> {
+    const name = words.page.actions.names.changeMembers;
+    await (await app.openMore()).getByRole('button', { name }).click();
+    await press(app, draft.addAnother);
+  }
+  await draftNewServer();
   await expect(app.nodes()).toHaveCount(4);
   const asVoter = app.panel.getByRole('button', { name: 'S4', exact: true });
   const asLearner = app.panel.getByRole('checkbox', { name: draft.asLearner('S4') });
@@ -69,9 +84,8 @@ test('Add server offers the capability that it needs, and Exit cancels without c
   await expect(app.nodes()).toHaveCount(3);
   expect(await page.evaluate('JSON.stringify(raftarium.world())')).toBe(before);
 
-  await app.openMore();
-  await (await app.openMore()).locator('.add-server').click();
-  await press(app, draft.restart);
+  await draftNewServer();
+  await press(app, draft.start);
   await expect(setCounts(app)).toContainText([/S1 S2 S3 · \d of 3/, /S1 S2 S3 S4 · \d of 4/]);
   await app.advance(600);
   await expect(setCounts(app)).toHaveCount(0);

@@ -111,7 +111,7 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   expect(Math.round(await smallestFontSize(page))).toBeGreaterThanOrEqual(19);
   expect(await findMisplacedRegions(page)).toEqual([]);
   await page.keyboard.press('w');
-  await expect(app.panel.getByRole('button', { name: words.causes.previous })).toBeVisible();
+  await expect(app.panel.getByRole('button', { name: words.causes.close })).toBeVisible();
   expect(Math.round(await smallestFontSize(page, '.panel'))).toBeGreaterThanOrEqual(19);
   await page.keyboard.press('Escape');
   await app.actions.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
@@ -122,6 +122,35 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   await app.exitButton.click();
   await expect(page.getByRole('button', { name: words.page.top.presentWord })).toBeVisible();
   expect(await app.time()).toBe(time);
+});
+
+test('An open tool gets at least 320 px of a laptop’s panel, and the logs have one height for all tools', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
+  await app.openPaused();
+  await app.advance(652);
+  const heightOf = async (selector: string) => (await boundingBoxOf(page.locator(selector))).height;
+  const roomyLogs = await heightOf('.log-view');
+  await app.openTab('rules');
+  const compactLogs = await heightOf('.log-view');
+  expect(compactLogs).toBeLessThan(roomyLogs);
+  for (const [name, open, sign] of [
+    ['Rules', () => app.openTab('rules'), '.code'],
+    ['Inspect', () => app.openTab('inspect'), '.inspector'],
+    ['Why?', () => page.keyboard.press('w'), '.causes-panel'],
+    ['By hand', () => page.keyboard.press('h'), '.manual-mode-panel'],
+    ['Predict', () => page.keyboard.press('g'), '.predict-panel'],
+  ] as const) {
+    await open();
+    await page.locator(sign).waitFor();
+    expect.soft(await heightOf('.panel'), name).toBeGreaterThanOrEqual(320);
+    expect.soft(await heightOf('.log-view'), name).toBe(compactLogs);
+    await expect(app.feed).toHaveCount(0);
+  }
+  await app.exitButton.click();
+  await expect.poll(() => heightOf('.log-view')).toBe(roomyLogs);
 });
 
 test.describe('On a touch screen', () => {
@@ -136,7 +165,7 @@ test.describe('On a touch screen', () => {
     // Large controls leave room for a line of text with the terms.
     expect((await boundingBoxOf(page.locator('.timeline'))).height).toBeGreaterThan(18);
     expect.soft(await findShortControls(page), 'the log').toEqual([]);
-    for (const tab of ['inspect', 'votes', 'rules', 'story'] as const) {
+    for (const tab of ['inspect', 'votes', 'roles', 'rules', 'story'] as const) {
       await app.openTab(tab);
       expect.soft(await findShortControls(page), tab).toEqual([]);
     }

@@ -10,7 +10,8 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 
 const panel = (page: Page) => page.getByRole('region', { name: words.predict.title, exact: true });
 
-const predictSwitch = (page: Page) => page.getByRole('switch', { name: words.page.tabs.predict });
+const predictItem = async (app: RaftariumPage): Promise<Locator> =>
+  (await app.openMore()).getByRole('button', { name: words.page.actions.names.predict });
 
 /** Starts predictions with the key in a paused run, and waits for the first question. */
 async function startPredicting(app: RaftariumPage): Promise<Locator> {
@@ -66,7 +67,7 @@ test.describe('Prediction mode', () => {
     page,
   }) => {
     await openFastRun(app);
-    await predictSwitch(page).click();
+    await (await predictItem(app)).click();
 
     const questionPanel = panel(page);
     await expect(app.headline).toContainText(/^S\d .*\?$/);
@@ -98,7 +99,7 @@ test.describe('Prediction mode', () => {
     await expect(questionPanel).toContainText(words.predict.right);
     await expect(questionPanel).toContainText(words.predict.score(1, 2));
 
-    await predictSwitch(page).click();
+    await app.exitButton.click();
     await expect(questionPanel).toHaveCount(0);
   });
 
@@ -144,15 +145,15 @@ test.describe('Prediction mode', () => {
     await expect(goOn).toBeInViewport({ ratio: 0.99 });
   });
 
-  test('hides the coming stops', async ({ app, page }) => {
+  test('hides the coming stops', async ({ app }) => {
     await app.open('/scenario/figure-8/?play=no');
     await app.showControls();
     const stops = app.feed.getByRole('listitem');
     await stops.first().click();
     // The start, seven stops and the end.
     await expect(stops).toHaveCount(9);
-    await predictSwitch(page).click();
-    await expect(stops).toHaveCount(1);
+    await (await predictItem(app)).click();
+    await expect(stops).toHaveCount(0);
   });
 
   test('counts correct Raft’s answer as right when a bug is on', async ({ app, page }) => {
@@ -189,8 +190,7 @@ test.describe('Prediction mode', () => {
     test('shows the answers below the logs, at least 44 px high', async ({ app, page }) => {
       await app.openPaused();
       for (let i = 0; i < 5; i++) await page.keyboard.press('+');
-      await app.openTab('story');
-      await predictSwitch(page).tap();
+      await (await predictItem(app)).tap();
       const questionPanel = panel(page);
       await expect(app.headline).toContainText('?', { timeout: 20_000 });
       await expect(app.node('S2')).toBeInViewport();

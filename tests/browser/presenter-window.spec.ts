@@ -30,12 +30,13 @@ test('The lecturer’s window has the tools that change the cluster', async ({ a
 
   await test.step('The lecturer’s window adds a server', async () => {
     await laptop.keyboard.press('h');
-    await app.advance(400);
+    await app.addMembershipChanges();
     await laptop.locator('.acts > .more').click();
-    await button(laptop, words.page.actions.names.addServer).click();
+    await button(laptop, words.page.actions.names.changeMembers).click();
+    await button(laptop, words.members.draft.addAnother).click();
     await expect(laptop.getByRole('checkbox').first()).toBeVisible();
-    await button(laptop, words.members.draft.restart).click();
-    await expect(button(page, words.members.draft.restart)).toHaveCount(0);
+    await button(laptop, words.members.draft.start).click();
+    await expect(button(page, words.members.draft.start)).toHaveCount(0);
     await expect(app.nodes()).toHaveCount(4);
   });
 });

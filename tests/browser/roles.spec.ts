@@ -22,6 +22,6 @@ test('The search opens the diagram of roles, which follows an election', async (
   await expect(serversOn(words.page.roles.leader)).toContainText([leader]);
   await expect(diagram.locator('mark')).toHaveText([enRoles.causes.majority]);
   await expectNoAxeViolations(page, 'roles', '.details-panel');
-  await page.getByRole('switch', { name: words.log.votes.showRoles }).click();
+  await app.openTab('votes');
   await expect(app.votes).toBeVisible();
 });

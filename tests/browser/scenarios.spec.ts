@@ -158,7 +158,6 @@ test.describe('In a large window', () => {
     await app.openPaused();
     await app.openDoor('break-it');
     const challenges = app.sheet();
-    await challenges.getByRole('button', { name: words.scenarios.challenges.title }).click();
     const { title, hint } = words.scenarios.challengeDescriptions['two-leaders'];
     const { best, done, fewest, known, soFar, steps } = words.scenarios.card;
     const startButton = challenges.getByRole('button', {
@@ -246,8 +245,7 @@ test.describe('In a large window', () => {
       await page.locator('.story-stop').first().waitFor();
       await expectNoAxeViolations(page, 'stops', '.story');
       await app.openDoor('break-it');
-      await app.sheet().getByRole('button', { name: '挑战' }).click();
-      await page.locator('.challenges').waitFor();
+      await page.locator('.break-it').waitFor();
       await expectNoAxeViolations(page, 'challenges', '.sheet');
       await cards.nth(1).click();
       await page.locator('.subject .subject-actions').last().waitFor();

@@ -122,7 +122,7 @@ test('On a phone in landscape, a comparison shows both runs and Play, and Break 
   await expect(page.locator('.comparison .chart').last()).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.comparison .play')).toBeInViewport({ ratio: 1 });
   await app.exitButton.click();
-  await app.openDoor('break-it');
+  await app.openRuleEditor();
   await expect(page.locator('.rules textarea').first()).toBeInViewport({ ratio: 1 });
 });
 

@@ -11,6 +11,7 @@ const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
   ['state', 'inspect'],
   ['causes', 'inspect'],
   ['votes', 'votes'],
+  ['roles', 'roles'],
   ['rules', 'rules'],
   ['code', 'rules'],
 ]);

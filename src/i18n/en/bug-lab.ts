@@ -18,18 +18,23 @@ type Situation =
 
 export interface BugLabWords {
   readonly title: string;
-  readonly intro: string;
   readonly search: string;
   readonly editFreely: string;
+  readonly editFreelyNote: string;
+  readonly editRule: string;
+  readonly questions: string;
+  readonly questionsNote: string;
+  readonly details: string;
   readonly list: string;
-  readonly count: (bugs: number) => string;
+  readonly count: (results: number) => string;
   readonly topicList: string;
   readonly topics: Readonly<
     Record<'elections' | 'log' | 'commitment' | 'disk' | 'capabilities', string>
   >;
   /** Headings for the rules of Figure 2. */
   readonly situations: Readonly<Record<Situation, string>>;
-  readonly groups: Readonly<Record<BugGroupName, string>>;
+  readonly sections: Readonly<Record<BugGroupName | 'easy' | 'harder' | 'withBug' | 'own', string>>;
+  readonly notes: Readonly<Record<'easy' | 'first' | 'harder' | 'withBug', string>>;
   /** A two-sentence description of each bug. */
   readonly descriptions: Readonly<Record<BugName, string>>;
   readonly needs: string;
@@ -37,8 +42,8 @@ export interface BugLabWords {
   readonly restarts: string;
   readonly startWithIt: string;
   readonly breaks: (property: string) => string;
-  /** The symptoms of bugs that break no safety property of Figure 3. */
-  readonly symptoms: Readonly<Record<Extract<BugSymptom, 'panic' | keyof RunMetrics>, string>>;
+  /** The harm that a bug does. */
+  readonly harms: Readonly<Record<BugSymptom, string>>;
   /** Synonyms that implementers use for a symptom or a bug. They are searched, but not displayed. */
   readonly symptomKeywords: Readonly<Record<BugSymptom, string>>;
   readonly bugKeywords: Readonly<Partial<Record<BugName, string>>>;
@@ -66,11 +71,15 @@ export interface BugLabWords {
 
 export const enBugLab: BugLabWords = {
   title: 'Change a rule. Does Raft survive?',
-  intro: 'Pick a known bug, or type in any box.',
-  search: 'Search bugs and rules',
+  search: 'Search challenges, bugs and rules',
   editFreely: 'Edit a rule yourself',
-  list: 'Known bugs',
-  count: (bugs) => (bugs === 1 ? '1 known bug' : `${bugs || 'No'} known bugs`),
+  editFreelyNote: 'Change any rule of Raft, and the page looks for a run that breaks.',
+  editRule: 'Edit this rule',
+  questions: 'Does Raft survive?',
+  questionsNote: 'Six questions, each about one changed rule.',
+  details: 'Details',
+  list: 'Challenges and bugs',
+  count: (results) => (results === 1 ? '1 result' : `${results || 'No'} results`),
   topicList: 'Rules by topic',
   topics: {
     elections: 'Elections',
@@ -92,15 +101,25 @@ export const enBugLab: BugLabWords = {
     following: 'A follower learns what is committed',
     restarting: 'A server restarts',
   },
-  groups: {
-    first: 'Common first bugs',
-    elections: 'Elections',
-    log: 'The log',
-    commitment: 'Commitment',
-    leaders: 'Leaders, beyond Figure 2',
-    reads: 'Reads and leases',
-    state: 'Snapshots and sessions',
-    members: 'Membership changes',
+  sections: {
+    easy: 'Easy challenges',
+    first: 'Common bugs',
+    own: 'Change the rules',
+    harder: 'Harder challenges',
+    withBug: 'Challenges with a bug',
+    elections: 'Election bugs',
+    log: 'Log bugs',
+    commitment: 'Commit bugs',
+    leaders: 'Leadership bugs',
+    reads: 'Read and lease bugs',
+    state: 'Snapshot and session bugs',
+    members: 'Membership bugs',
+  },
+  notes: {
+    easy: 'Reach the goal with writes, crashes and cut links. Each action counts as one step.',
+    first: 'Many first implementations of Raft have these bugs.',
+    harder: 'The servers follow Raft correctly. Changing their rules does not count.',
+    withBug: 'The servers have a bug. Find the actions that expose it.',
   },
   descriptions: {
     'one-timer':
@@ -234,16 +253,22 @@ export const enBugLab: BugLabWords = {
   restarts:
     'It needs capabilities that your cluster does not have. The new cluster replaces your logs with empty ones.',
   startWithIt: 'Start a new cluster with it',
-  breaks: (property) => `No. It breaks ${property}.`,
-  symptoms: {
-    panic: 'No. A server crashes because of its own bug.',
-    elections: 'No. One election follows another.',
-    leaderless: 'No. The cluster is left without a leader.',
-    stale: 'No. A stale leader keeps leading.',
-    committed: 'No. Entries are not marked as committed.',
-    successors: 'No. A healthy leader is deposed.',
-    repeated: 'Yes, but entries are sent twice.',
-    votes: 'No. A server votes twice in one term.',
+  breaks: (property) => `This breaks ${property}.`,
+  harms: {
+    'election-safety': 'One term gets two leaders.',
+    'log-matching': 'Logs that should match differ.',
+    'leader-completeness': 'A new leader lacks a committed entry.',
+    'state-machine-safety': 'The servers disagree about their data.',
+    'fresh-reads': 'A read returns old data.',
+    'exactly-once': 'A request is executed twice.',
+    panic: 'A server crashes by itself.',
+    elections: 'One election follows another.',
+    leaderless: 'The cluster is left without a leader.',
+    stale: 'A replaced leader keeps leading.',
+    committed: 'Entries are not marked as committed.',
+    successors: 'A healthy leader is deposed.',
+    repeated: 'Entries are sent twice.',
+    votes: 'A server votes twice in one term.',
   },
   symptomKeywords: {
     'election-safety': 'split brain',

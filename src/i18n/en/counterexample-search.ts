@@ -130,7 +130,6 @@ export const enCounterexampleSearch = {
   wins: (node: string, term: number) => `${node} wins term ${term}.`,
   commits: (node: string, index: number) => `${node} commits entry ${index}.`,
   decides: 'Your edit changes the outcome here.',
-  questions: 'Six questions like this',
   ask: 'Ask your class',
   askNote:
     'This link shows your change, but not the answer. Ask your students to find a run that breaks Raft, or to explain why none exists.',

@@ -4,8 +4,6 @@ import { formatMs } from '../format-ms.js';
 export const enFaultControls = {
   gone: 'Select a server or a message.',
   more: {
-    /** The label of a shortcut to the Values tab, where snapshots are switched on. */
-    snapshots: 'Snapshots',
     leaderSnapshot: 'Take a snapshot on the leader',
     startOver: 'Start over',
     stream: 'Automatic requests',
@@ -93,6 +91,7 @@ export const enFaultControls = {
       heartbeat: 'heartbeat timer',
       retry: 'next request for votes',
     },
+    shortKinds: { heartbeat: 'heartbeat', retry: 'retry' },
     runOutThis: (node: string, kind: string) => `Time out: ${node}, ${kind}`,
     left: (ms: number) => `${formatMs(ms)} ms left`,
   },

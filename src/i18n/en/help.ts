@@ -8,6 +8,8 @@ export const enHelp = {
       'By default, the servers follow Figure 2 of the Raft paper: elections, log replication and safety (§5). In Setup, you can add fast log repair (§5.3), membership changes (§6) and snapshots (§7). You can also add no-op entries, client sessions and reads that skip the log (all §8). Pre-vote, CheckQuorum, leadership transfer and learners come from Ongaro’s thesis.',
     realSystems:
       'Real systems differ in places. Here, a server uses a configuration as soon as it stores the entry, and can vote for a candidate outside its configuration. etcd waits until the entry is applied, and hashicorp/raft denies its vote to non-members.',
+    sources: 'The paper and its extensions',
+    colours: 'Colours and shapes',
     principles: [
       ['Colour', 'shows the term. Only red and yellow mean something else.'],
       ['Shape', 'shows a server’s role or a message’s type.'],

@@ -57,7 +57,7 @@ export const enMembershipChange = {
         .join('; ')}.`,
     hint: 'Click a server to add or remove it. Nothing happens until you start the change.',
     needs: (names: readonly CapabilityName[]) =>
-      `This cluster runs without ${namesOf(names)}, so the change starts in a new one.`,
+      `The change needs a new cluster, with ${namesOf(names)} switched on.`,
     getsData: 'It gets the committed writes, but no other entries, terms or faults.',
     startsEmpty: 'Its logs are empty, because there is too much data to repeat.',
     liveLacks: (names: readonly CapabilityName[]) =>
@@ -70,7 +70,7 @@ export const enMembershipChange = {
     vital: (ids: Ids) =>
       `The change can be made, but only if ${withVerb(ids, 'keeps', 'keep')} replying.`,
     start: 'Start the change',
-    restart: 'Start over in a new cluster',
+    restart: 'Start the change in a new cluster',
     anyway: 'Try it anyway',
     /** The label beside a server, keyed by the role that the change would give it. */
     effects: {
@@ -84,13 +84,7 @@ export const enMembershipChange = {
     voters: 'Voters',
     learners: 'Learners',
     asLearner: (id: string) => `${id} as a learner (not counted)`,
-    addAnother: 'Add one more',
-    method: 'How to change',
-    methods: {
-      joint: 'Joint consensus',
-      direct: 'Directly (unsafe)',
-      single: 'Single-server changes',
-    },
+    addAnother: 'Add a server',
     catchUp: 'Catch up as a learner first',
     phases: {
       copy: (ids: Ids) => [

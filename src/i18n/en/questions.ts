@@ -337,6 +337,7 @@ export const enQuestions = {
     comparison: 'With and without',
     lesson: 'Lesson',
     bug: 'Known bug',
+    challenge: 'Challenge',
     diagram: 'Diagram',
     definition: 'Definition',
   },

@@ -508,15 +508,6 @@ export const enScenarios = {
     none: 'Right now, no server is waiting for the old or the new majority. Use the timeline to find a moment when one is.',
     back: 'Show the direct switch',
   },
-
-  challenges: {
-    title: 'Challenges',
-    intro:
-      'Reach the goal with requests, crashes, cut links and timers. Do not change the bug or the rules, or replace the cluster. Only actions count as steps; watching and moving through time are free.',
-    withBug: 'with a bug in the code',
-    best: (steps: string, known: string) => `Your best: ${steps}. It can be done in ${known}.`,
-    open: (known: string) => `It can be done in ${known}.`,
-  },
 };
 
 export type ScenarioWords = typeof enScenarios;

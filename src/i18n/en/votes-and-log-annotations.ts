@@ -10,7 +10,6 @@ export const enVotesAndLogAnnotations = {
   sets: { old: 'old', new: 'new' },
   parts: { learner: 'learner', outsider: 'outside' },
   votes: {
-    showRoles: 'Roles',
     title: 'Votes by term',
     outcome: 'Outcome',
     none: 'No election yet.',

@@ -434,8 +434,8 @@ export const en = {
     title: 'Details',
     show: 'Show details',
     hide: 'Hide',
-    predict: 'Predict',
     votes: 'Votes',
+    roles: 'Roles',
   },
 
   invalidMs: (min: number, max: number) =>
@@ -450,7 +450,9 @@ export const en = {
       restart: 'Restart',
       partition: 'Partition',
       heal: 'Heal',
-      addServer: 'Add server',
+      clusterSize: 'Set the number of servers',
+      changeMembers: 'Change the members',
+      predict: 'Predict each decision',
       meet: 'Time out all at once',
       spread: 'Time out one at a time',
       byHand: 'Choose each event by hand',
@@ -477,7 +479,6 @@ export const en = {
       nobodyDown: 'No server is down.',
       noCuts: 'No link is cut.',
       noLinks: 'A single server has no links.',
-      full: 'The page cannot show any more servers.',
       noTimers: 'No election timer is running.',
       notRunning: 'This server is not running.',
       nothingApplied: 'This server has no applied entries in its log. Send a request first.',
@@ -504,7 +505,6 @@ export const en = {
   },
   sheets: {
     'break-it': 'Break it',
-    challenges: 'Challenges',
     connect: 'Connect to running servers',
     logs: 'Ask about any logs',
     setup: 'Setup',

@@ -105,7 +105,6 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   wins: (node, term) => `${node} 在任期 ${term} 当选。`,
   commits: (node, index) => `${node} 提交条目 ${index}。`,
   decides: '在这一步，你的改动导致了不同的结果。',
-  questions: '六道同类题',
   ask: '考考你的学生',
   askNote:
     '这个链接只含你的改动，不含答案。请学生找出一个违反安全性质的运行过程，或说明这样改为什么安全。',

@@ -4,7 +4,6 @@ import { formatMs } from '../format-ms.js';
 export const zhFaultControls: FaultWords = {
   gone: '选择一台服务器或一条消息。',
   more: {
-    snapshots: '快照',
     leaderSnapshot: '让领导者生成快照',
     startOver: '重新开始',
     stream: '自动发送请求',
@@ -83,6 +82,7 @@ export const zhFaultControls: FaultWords = {
     noTimers: '没有正在运行的计时器，请重启或解冻一台服务器。',
     runOut: '超时',
     kinds: { election: '选举计时器', heartbeat: '心跳计时器', retry: '再次请求投票' },
+    shortKinds: { heartbeat: '心跳', retry: '重试' },
     runOutThis: (node, kind) => `超时：${node}，${kind}`,
     left: (ms) => `还剩 ${formatMs(ms)} 毫秒`,
   },

@@ -43,7 +43,7 @@ export const zhMembershipChange: MembershipChangeWords = {
         .filter(Boolean)
         .join('，'),
     hint: '点击服务器即可添加或移除。开始变更之前，集群不会改变。',
-    needs: (names) => `当前集群没有开启${namesOf(names)}，因此变更会在一个新集群中进行。`,
+    needs: (names) => `这次变更需要一个开启了${namesOf(names)}的新集群。`,
     getsData: '新集群会得到已提交的写入，其他条目、任期和故障都不保留。',
     startsEmpty: '数据太多，无法重新写入，所以新集群的日志是空的。',
     liveLacks: (names) => `这些服务器启动时没有开启${namesOf(names)}。`,
@@ -53,7 +53,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     stuck: (leader, ids) => `变更会卡住，因为 ${leader} 收不到 ${and(ids)} 的应答。`,
     vital: (ids) => `变更可以完成，但 ${and(ids)} 必须始终能应答。`,
     start: '开始变更',
-    restart: '在新集群中重新开始',
+    restart: '在新集群中开始变更',
     anyway: '仍然试一试',
     effects: {
       voter: '将加入',
@@ -66,9 +66,7 @@ export const zhMembershipChange: MembershipChangeWords = {
     voters: '投票成员',
     learners: '学习者',
     asLearner: (id) => `${id} 作为学习者（不计入多数派）`,
-    addAnother: '再加一台',
-    method: '变更方式',
-    methods: { joint: '联合共识', direct: '直接切换（不安全）', single: '单服务器变更' },
+    addAnother: '添加服务器',
     catchUp: '先以学习者身份追赶日志',
     phases: {
       copy: (ids) => [`${and(ids)} 接收日志`, '学习者不计入多数派'],

@@ -289,6 +289,7 @@ export const zhQuestions: QuestionWords = {
     comparison: '开关对比',
     lesson: '课程',
     bug: '已知的 bug',
+    challenge: '挑战',
     diagram: '图示',
     definition: '定义',
   },

@@ -454,13 +454,4 @@ export const zhScenarios: ScenarioWords = {
     none: '此刻没有服务器在等待新配置或旧配置的多数派。可以沿时间线查看其他时刻。',
     back: '查看直接切换',
   },
-
-  challenges: {
-    title: '挑战',
-    intro:
-      '可以用这些操作达成目标：发送请求、让服务器宕机、断开链路、让计时器到期。不能更改错误或规则，也不能更换集群。每个操作算一步；观看、单步前进和后退都不算。',
-    withBug: '代码里有一个错误',
-    best: (steps, known) => `你的最好成绩：${steps}。${known}即可完成。`,
-    open: (known) => `${known}即可完成。`,
-  },
 };

@@ -9,7 +9,6 @@ export const zhVotesAndLogAnnotations: VotesAndLogAnnotationsWords = {
   sets: { old: '旧', new: '新' },
   parts: { learner: '学习者', outsider: '非成员' },
   votes: {
-    showRoles: '角色',
     title: '各任期投票',
     outcome: '结果',
     none: '还没有选举。',

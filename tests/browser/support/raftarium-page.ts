@@ -337,7 +337,7 @@ export class RaftariumPage {
   }
 
   /** Opens a tab of the panel. On a narrow page, the panel is expanded first. */
-  async openTab(name: 'story' | 'inspect' | 'votes' | 'rules'): Promise<void> {
+  async openTab(name: 'story' | 'inspect' | 'votes' | 'roles' | 'rules'): Promise<void> {
     await this.showControls();
     const tab = this.page.getByRole('tab', { name: words.page.tabs[name], exact: true });
     if (!(await tab.isVisible())) await this.page.locator('.panel-button').click();
@@ -475,9 +475,28 @@ export class RaftariumPage {
   async pickBug(bug: keyof typeof words.page.bugNames): Promise<Locator> {
     if (!(await this.page.locator('.break-it').isVisible())) await this.openDoor('break-it');
     const name = words.page.bugNames[bug];
-    await this.sheet().getByRole('searchbox').fill(name);
-    await this.sheet().getByRole('navigation').getByRole('button', { name }).first().click();
+    await this.sheet().locator('.break-it').waitFor();
+    const back = this.sheet().getByRole('button', { name: words.bugLab.list });
+    if (await back.isVisible()) await back.click();
+    await this.sheet()
+      .getByRole('button', { name: `${words.bugLab.details}: ${name}` })
+      .first()
+      .click();
     return this.sheet().locator('.rule-verdict');
+  }
+
+  /** Starts a cluster of three servers with joint consensus and learners, and runs it until it has a leader. */
+  async addMembershipChanges(): Promise<void> {
+    await this.page.evaluate(
+      `raftarium.dispatch({ do: 'cluster', nodes: 3, preset: 'figure-2', capabilities: ['joint-consensus', 'learners'] })`,
+    );
+    await this.advance(600);
+  }
+
+  /** Opens the editable rules in Break it. */
+  async openRuleEditor(): Promise<void> {
+    await this.openDoor('break-it');
+    await this.sheet().locator('[data-section="own"] .card').first().click();
   }
 
   async showInspectDetails(): Promise<void> {

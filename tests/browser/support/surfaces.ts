@@ -32,8 +32,12 @@ async function expandPanel({ page }: RaftariumPage): Promise<void> {
 async function pickKnownBug(app: RaftariumPage): Promise<void> {
   const name = (await wordsOf(app)).bugNames['vote-forgotten'];
   await app.openDoor('break-it');
-  await app.sheet().getByRole('searchbox').fill(name);
-  await app.sheet().getByRole('button', { name }).first().click();
+  await app
+    .sheet()
+    .locator('.bug-details')
+    .and(app.sheet().getByRole('button', { name }))
+    .first()
+    .click();
 }
 
 const tourTabs: Tour = async (app, check) => {
@@ -49,7 +53,7 @@ const tourTabs: Tour = async (app, check) => {
   await page.keyboard.press('k');
   await page.locator('.node.down').waitFor();
   await expandPanel(app);
-  for (const name of ['inspect', 'votes', 'rules', 'story'] as const) {
+  for (const name of ['inspect', 'votes', 'roles', 'rules', 'story'] as const) {
     await page.getByRole('tab', { name: tabs[name], exact: true }).click();
     await page.locator('.panel > *').first().waitFor();
     await check(`the tab ${name}`, '.details-panel');
@@ -138,7 +142,6 @@ const tourSheets: Tour = async (app, check) => {
     ['scenarios', 'connect'],
     ['help'],
     ['break-it'],
-    ['break-it', 'challenges'],
     ['lessons'],
     ['lessons', 'class'],
     ['lessons', 'make'],
@@ -153,12 +156,13 @@ const tourSheets: Tour = async (app, check) => {
     await expect(sheet).toHaveAccessibleName(sheets[name]);
     await sheet.locator('button, input, textarea').first().waitFor({ state: 'attached' });
     if (name === 'setup') await sheet.locator('.trial-plot').waitFor();
-    // A known bug fills the verdict.
-    if (name === 'break-it') await sheet.locator('details[open] .index-item').first().click();
     await sheet.locator('details').evaluateAll((all) => {
       for (const details of all) details.setAttribute('open', '');
     });
     await check(`the sheet ${name}`, '.sheet');
+    if (name !== 'break-it') continue;
+    await sheet.locator('.bug-details').first().click();
+    await check('a bug in Break it', '.sheet');
   }
   for (const [name, hash, ready] of [
     ['with answers', '1,2,4/1,2/1,2/1/1,3&terms=4&leader=1&crashed=4', '.log-safety'],
@@ -191,6 +195,12 @@ const tourModes: Tour = async (app, check) => {
     // The run has played on for an unknown time.
     await app.seek(REPLICATED_MS);
   }
+  async function changeMembers(): Promise<void> {
+    const { actions } = await wordsOf(app);
+    await app.addMembershipChanges();
+    await page.locator('.acts > .more').click();
+    await page.getByRole('button', { name: actions.names.changeMembers }).click();
+  }
   const goTo = (hash: string) => page.evaluate(`location.hash = '${hash}'`);
   async function compare(): Promise<void> {
     await app.openDoor('scenarios');
@@ -205,7 +215,7 @@ const tourModes: Tour = async (app, check) => {
   const openers: readonly (readonly [name: string, open: () => Promise<unknown>, sign: string])[] =
     [
       ['Partition', () => pressAction('.partition'), '.headline-actions'],
-      ['Add server', () => pressAction('.add-server'), '.headline-actions'],
+      ['Change the members', changeMembers, '.members-panel'],
       ['What S1 knows', showKnowledge, '.exit'],
       ['By hand', () => page.keyboard.press('h'), '.exit'],
       ['Predict', predict, '.predict-panel'],

@@ -6,8 +6,6 @@ import { activePanelToolName, type AppState } from '../../store/state/app-state.
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
-import { SHOWS_ROLES_DRAFT_KEY } from '../../features/panels/roles/shows-roles.js';
-import { usePersistedDraft } from '../../ui/use-draft.js';
 import { mainViewOf, showsTextAlone } from '../../store/modes/authored-picture.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
@@ -23,15 +21,8 @@ export function PageRegionGrid({ isCovered, children }: Props) {
   const isRecorded = useIsRecorded();
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const attributes = useAppState((state) => layoutAttributes(state, isRecorded), shallow);
-  const [showsRoles = false] = usePersistedDraft(SHOWS_ROLES_DRAFT_KEY);
   return (
-    <main
-      data-shows-roles={flag(showsRoles && attributes['data-tab'] === 'votes')}
-      className="regions"
-      style={{ '--nodes': nodes }}
-      inert={isCovered}
-      {...attributes}
-    >
+    <main className="regions" style={{ '--nodes': nodes }} inert={isCovered} {...attributes}>
       {children}
     </main>
   );
@@ -64,7 +55,7 @@ export function layoutAttributes(
     'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
     'data-text-alone': flag(layout === 'story' && showsTextAlone(state)),
     'data-tab': tab,
-    'data-base-tab': state.baseTab,
+    'data-tool-open': flag(tab !== 'story' || activePanelToolName(state) !== null),
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(panelVisibilityOf(state, isRecorded) === 'shown'),

@@ -1,24 +1,30 @@
 import { X } from 'lucide-react';
 import { Suspense, useId } from 'react';
-import { RolesSwitch } from '../../features/panels/roles/roles-switch.js';
+import { RoleDiagram } from '../../features/panels/roles/lazy.js';
 import { StoryFilterMenu } from '../../features/panels/story/story-filter-menu.js';
-import { PredictionModeSwitch } from '../../features/controls/predict/prediction-mode-switch.js';
 import { PseudocodePanel } from '../../features/panels/rules/lazy.js';
-import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { useActivePanelToolName, useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { lazyComponent } from '../../ui/lazy-component.js';
 import { TabList } from '../../ui/tab-list.js';
 import { InspectTab } from './inspect-tab.js';
 import { PanelButton } from './panel-button.js';
 import { StoryTab } from './story-tab.js';
 import { useStoryFilter } from './use-story-filter.js';
-import { VotesTab } from './votes-tab.js';
+import { useTabNames } from './use-tab-names.js';
 
-const TABS = ['story', 'inspect', 'votes', 'rules'] as const;
+const VoteTable = lazyComponent(
+  async () => (await import('../../diagrams/log/vote-table.js')).VoteTable,
+);
+
+const TABS = ['story', 'inspect', 'votes', 'roles', 'rules'] as const;
 
 /** The tabbed panel below the logs. */
 export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
   const { raftarium } = useApp();
   const id = useId();
   const words = useWords().tabs;
+  const names = useTabNames();
+  const tool = useActivePanelToolName();
   const tab = useAppState((state) => state.tab);
   const { filter, isPicked, pick } = useStoryFilter();
   return (
@@ -30,27 +36,21 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
             label={words.title}
             id={id}
             controls={`${id}-panel`}
-            tabs={TABS.map((name) => [name, words[name]])}
+            tabs={TABS.map((name) => [name, names[name]])}
             selected={tab}
             onSelect={(name) => raftarium.selectTab(name)}
           />
-          {tab === 'story' && (
+          {tab === 'story' && tool === null && (
             <div className="story-controls">
               <Suspense>
                 <StoryFilterMenu filter={filter} onChange={pick} />
               </Suspense>
-              <PredictionModeSwitch />
-            </div>
-          )}
-          {tab === 'votes' && (
-            <div className="story-controls">
-              <RolesSwitch />
             </div>
           )}
         </div>
         <section
-          // The key resets the scroll position when the tab changes.
-          key={tab}
+          // The key resets the scroll position when the tab or the tool changes.
+          key={tab === 'story' ? tool : tab}
           className="panel"
           role="tabpanel"
           id={`${id}-panel`}
@@ -60,7 +60,8 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
           <Suspense>
             {tab === 'story' && <StoryTab filter={filter} isFilterPicked={isPicked} />}
             {tab === 'inspect' && <InspectTab />}
-            {tab === 'votes' && <VotesTab />}
+            {tab === 'votes' && <VoteTable />}
+            {tab === 'roles' && <RoleDiagram />}
             {tab === 'rules' && <PseudocodePanel />}
           </Suspense>
         </section>

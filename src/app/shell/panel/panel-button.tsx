@@ -1,10 +1,11 @@
 import { ChevronUp } from 'lucide-react';
-import { useApp, useAppState, useWords } from '../../ui/app-context.js';
+import { useApp, useAppState } from '../../ui/app-context.js';
+import { useTabNames } from './use-tab-names.js';
 
 /** The button that expands and collapses the panel on screens that have no room for it. */
 export function PanelButton({ controls }: { readonly controls: string }) {
   const { raftarium } = useApp();
-  const name = useWords().tabs[useAppState((state) => state.tab)];
+  const name = useTabNames()[useAppState((state) => state.tab)];
   const isExpanded = useAppState((state) => state.isPanelExpanded);
   return (
     <button

@@ -23,35 +23,28 @@ interface Props {
   readonly isFilterPicked: boolean;
 }
 
-/** Shows the card of the current tool or run description, above the run's stops or events. By hand needs the whole tab. */
+/** Shows the active tool, or else the run's description above its stops or events. */
 export function StoryTab({ filter, isFilterPicked }: Props) {
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
   const tool = useActivePanelToolName();
-  const keepsCardInView = hasChoices || showsVerdict;
+  if (tool === 'members') return <MembershipPanel />;
+  if (tool === 'predict') return <PredictionPanel />;
+  if (tool === 'by-hand') return <ManualModePanel />;
   return (
     <>
       <StoryCard />
       <Suspense>
-        {(tool !== 'by-hand' || isFilterPicked) && (
-          <StoryList
-            filter={filter}
-            follows={tool === null && (isFilterPicked || !keepsCardInView)}
-          />
-        )}
+        <StoryList filter={filter} follows={isFilterPicked || !(hasChoices || showsVerdict)} />
       </Suspense>
     </>
   );
 }
 
 function StoryCard() {
-  const tool = useActivePanelToolName();
   const runDescription = useAppState((state) => state.runDescription);
   const isRecorded = useIsRecorded();
-  if (tool === 'members') return <MembershipPanel />;
-  if (tool === 'predict') return <PredictionPanel />;
-  if (tool === 'by-hand') return <ManualModePanel />;
   if (runDescription === null) return null;
   if (isRecorded) return <TraceReportPanel />;
   return runDescription.lesson === undefined && <RunDescriptionCard />;

@@ -13,7 +13,6 @@ import {
   LogQuestionSheet,
 } from '../../features/explore/log-questions/lazy.js';
 import { ClassEditorSheet } from '../../features/teacher-tools/class-editor/lazy.js';
-import { ChallengeList } from '../../features/course/scenarios/lazy.js';
 import { ScenarioGallery } from '../../features/explore/gallery/lazy.js';
 import { lessonProgressOf, type SheetName } from '../../store/state/app-state.js';
 import type { Raftarium } from '../../store/store.js';
@@ -29,7 +28,6 @@ const CONTENT_BY_SHEET: Readonly<Record<SheetName, () => Markup>> = {
   results: StudentResultsChecker,
   scenarios: ScenarioGallery,
   'break-it': BreakItSheet,
-  challenges: ChallengeList,
   connect: ConnectSheet,
   logs: LogQuestionSheet,
   assign: AssignmentSheet,

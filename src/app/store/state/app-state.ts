@@ -207,7 +207,7 @@ export interface NodeViewpoint {
   readonly computeView: NodePerspectiveGetter;
 }
 
-export type PanelTab = 'story' | 'inspect' | 'votes' | 'rules';
+export type PanelTab = 'story' | 'inspect' | 'votes' | 'roles' | 'rules';
 
 /** A sheet fills the page below the top bar, and pauses the run. */
 export type SheetName =
@@ -217,7 +217,6 @@ export type SheetName =
   | 'results'
   | 'scenarios'
   | 'break-it'
-  | 'challenges'
   | 'connect'
   | 'logs'
   | 'assign'

@@ -5,7 +5,7 @@ import { ClientRequestForm } from './client-request-form.js';
 import { useClientRequestDraft } from '../send/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
 import { isSameAction } from './action.js';
-import { PartitionButton } from './partition-and-add-buttons.js';
+import { PartitionButton } from './partition-button.js';
 import {
   crashLeaderAction,
   healAction,

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
 import { findLeader, rulesOf } from '../../../../core/simulation/world.js';
 import {
+  useActivePanelToolName,
   useApp,
   useAppState,
   useIsLive,
@@ -12,8 +13,10 @@ import { ClientRequestForm } from './client-request-form.js';
 import type { ClientRequestDraft } from '../send/use-client-request-draft.js';
 import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
+import { loadMembers } from '../members/lazy.js';
+import { loadPredict } from '../predict/lazy.js';
 import { ActionButton, CommandButton } from './action-button.js';
-import { AddServerButton, PartitionButton } from './partition-and-add-buttons.js';
+import { PartitionButton } from './partition-button.js';
 import { takeSnapshotAction } from './selection-actions.js';
 import {
   commandsToTimeOutAll,
@@ -31,13 +34,35 @@ interface Props {
 /** The content of the "More" menu. It starts with the actions that do not fit in the action bar. */
 export function MoreActions({ draft, close, children }: Props) {
   const isLive = useIsLive();
+  const { names } = useWords().actions;
+  const { raftarium } = useApp();
+  const rules = rulesOf(useWorldIgnoringTimers());
+  const tool = useActivePanelToolName();
+  const item = (label: string, press: () => unknown, shortcut?: string) => (
+    <ActionButton
+      className="menu-item"
+      shortcut={shortcut}
+      onPress={() => {
+        close();
+        press();
+      }}
+    >
+      {label}
+    </ActionButton>
+  );
+  const changeMembers = async () => (await loadMembers()).openMembershipDraft(raftarium);
+  const predict = async () => (await loadPredict()).togglePredictionMode(raftarium);
+  const isFreePlay = useAppState(({ runDescription }) => runDescription === null);
+  const { startOver } = useFaultWords().more;
   return (
     <div className={isLive ? 'more-actions' : 'more-actions with-groups'}>
       <div>
         {children}
         <ClientRequestForm draft={draft} onSent={close} />
         <PartitionButton className="menu-item" onDone={close} />
-        <AddServerButton className="menu-item" onDone={close} />
+        {!isLive && item(names.clusterSize, () => raftarium.toggleSheet('setup'))}
+        {(rules.changesVoters() !== null || rules.hasLearners()) &&
+          item(names.changeMembers, changeMembers)}
       </div>
       {!isLive && (
         <>
@@ -53,8 +78,10 @@ export function MoreActions({ draft, close, children }: Props) {
           <hr />
           <div>
             <SnapshotsButton close={close} />
-            <ManualModeButton close={close} />
-            <StartOverButton close={close} />
+            {item(names.byHand, () => startManualMode(raftarium), 'H')}
+            {/* Predict would discard the choices that the user has made in another tool. */}
+            {tool === null && item(names.predict, predict, 'G')}
+            {isFreePlay && item(startOver, () => raftarium.startOver())}
           </div>
         </>
       )}
@@ -144,63 +171,16 @@ function TimerButtons({ close }: Pick<Props, 'close'>) {
   );
 }
 
-function StartOverButton({ close }: Pick<Props, 'close'>) {
-  const { startOver } = useFaultWords().more;
-  const { raftarium } = useApp();
-  const isFreePlay = useAppState(({ runDescription }) => runDescription === null);
-  function start(): void {
-    close();
-    raftarium.startOver();
-  }
-  return (
-    isFreePlay && (
-      <button type="button" className="menu-item" onClick={start}>
-        {startOver}
-      </button>
-    )
-  );
-}
-
-/** Takes a snapshot on the leader, without changing the view. If snapshots are off or nobody leads, it opens Values. */
+/** Takes a snapshot on the leader. It is offered only if snapshots are on. */
 function SnapshotsButton({ close }: Pick<Props, 'close'>) {
   const words = useFaultWords().more;
-  const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
   const leader = findLeader(world);
-  if (leader !== null && rulesOf(world).compacts())
-    return (
-      <CommandButton className="menu-item" action={takeSnapshotAction(leader)} onDone={close}>
-        {words.leaderSnapshot}
-      </CommandButton>
-    );
+  if (leader === null || !rulesOf(world).compacts()) return null;
   return (
-    <button
-      type="button"
-      className="menu-item"
-      onClick={() => {
-        raftarium.showLogView('values');
-        close();
-      }}
-    >
-      {words.snapshots}
-    </button>
-  );
-}
-
-function ManualModeButton({ close }: Pick<Props, 'close'>) {
-  const { names } = useWords().actions;
-  const { raftarium } = useApp();
-  return (
-    <ActionButton
-      className="menu-item"
-      shortcut="H"
-      onPress={() => {
-        startManualMode(raftarium);
-        close();
-      }}
-    >
-      {names.byHand}
-    </ActionButton>
+    <CommandButton className="menu-item" action={takeSnapshotAction(leader)} onDone={close}>
+      {words.leaderSnapshot}
+    </CommandButton>
   );
 }
 

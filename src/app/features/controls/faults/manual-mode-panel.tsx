@@ -1,4 +1,3 @@
-import { Heart, Repeat } from 'lucide-react';
 import { useMemo } from 'react';
 import type { ExpirableTimer } from '../../../../core/simulation/next-event-choices.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
@@ -30,7 +29,7 @@ export function ManualModePanel() {
   const showsHints = useAppState(() => raftarium.playhead().moment.deliveries.length === 0);
   const { messages, timers } = useMemo(() => listOrderedChoices(world), [world]);
   return (
-    <section className="manual-mode-panel" aria-label={words.title} ref={scrollPanelToTop}>
+    <section className="manual-mode-panel" aria-label={words.title}>
       <header className="row">
         <div className="timer-buttons line" role="group" aria-label={words.timers}>
           <span className="note">{words.runOut}</span>
@@ -70,11 +69,6 @@ export function ManualModePanel() {
       {showsHints && <p className="note">{words.note}</p>}
     </section>
   );
-}
-
-/** Scrolls the panel to the top, because the Story list that was there before leaves it scrolled to the bottom. */
-function scrollPanelToTop(list: Element | null): void {
-  list?.closest('.panel')?.scrollTo(0, 0);
 }
 
 /**
@@ -146,8 +140,7 @@ function TimerButton({ choice }: { readonly choice: ExpirableTimer }) {
       onClick={() => raftarium.dispatch(command)}
     >
       <span translate="no">{node}</span>
-      {kind === 'heartbeat' && <Heart size="0.9em" aria-hidden="true" />}
-      {kind === 'retry' && <Repeat size="0.9em" aria-hidden="true" />}
+      {kind !== 'election' && ` ${words.shortKinds[kind]}`}
     </button>
   );
 }

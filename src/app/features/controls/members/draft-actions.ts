@@ -36,7 +36,7 @@ import {
 const worldOf = (raftarium: Raftarium) => raftarium.playhead().moment.world;
 
 /** Returns the membership draft that the user is editing, and starts a new draft if there is none. */
-function openDraft(raftarium: Raftarium): MembershipDraft {
+export function openMembershipDraft(raftarium: Raftarium): MembershipDraft {
   const selection = memberSelectionOf(raftarium);
   if (selection?.kind === 'draft' && !selection.isRunning) return selection;
   const draft = createMembershipDraft(worldOf(raftarium));
@@ -65,7 +65,7 @@ export function nextServerToAdd(
 
 /** Begins a draft in which a server joins, or adds one more to the open draft. */
 export function startAddServerDraft(raftarium: Raftarium): void {
-  const draft = openDraft(raftarium);
+  const draft = openMembershipDraft(raftarium);
   const isLive = raftarium.store.getState().liveSource !== null;
   const id = nextServerToAdd(worldOf(raftarium), draft, isLive);
   if (id === null) return;
@@ -76,7 +76,7 @@ export function startAddServerDraft(raftarium: Raftarium): void {
 
 /** Begins a draft in which a voter or a learner leaves. */
 export function startRemoveServerDraft(raftarium: Raftarium, id: string): void {
-  const { voters, learners } = openDraft(raftarium).wanted;
+  const { voters, learners } = openMembershipDraft(raftarium).wanted;
   if (voters.includes(id) || learners.includes(id))
     toggleSelectedMember(raftarium, id, learners.includes(id));
 }

@@ -6,6 +6,7 @@ import { useApp, useWorldIgnoringTimers, useIsLive } from '../../../ui/app-conte
 import { nextServerToAdd, startAddServerDraft } from './draft-actions.js';
 import {
   canCatchUp,
+  needsNewCluster,
   placeholderServersForDraft,
   planMembershipDraft,
   type MembershipDraft,
@@ -15,22 +16,19 @@ import { useMembershipChangeWords } from './hooks.js';
 import { ServerPicker } from './panel-elements.js';
 import '../../../ui/check.css';
 
-const METHODS = ['joint', 'single'] as const;
-
 /** The choices of a draft, and the steps that the change would take. */
 export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraft }) {
   const words = useMembershipChangeWords().draft;
   const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
   const isLive = useIsLive();
-  const { wanted, method, catchUp, size } = draft;
+  const { wanted, catchUp, size } = draft;
   const ids = [...world.servers, ...placeholderServersForDraft(world.servers.length, size)].map(
     ({ id }) => id,
   );
   const members = displayedConfiguration(world);
   const nonVoters = withoutNodes(ids, newestVoterSet(members));
-  const rules = rulesOf(world, world.servers[0]?.id);
-  const skipsJointStep = rules.changesVoters() === 'joint' && !rules.needsJoint(size);
+  const offersLearners = rulesOf(world).hasLearners() || needsNewCluster(world, draft);
   const update = (changes: Partial<MembershipDraft>) =>
     setMemberSelection(raftarium, { ...draft, ...changes });
   return (
@@ -44,31 +42,24 @@ export function MembershipDraftPanel({ draft }: { readonly draft: MembershipDraf
         )}
       </div>
       <div className="member-rows row">
-        <div className="switch" role="group" aria-label={words.method}>
-          {METHODS.map((option) => (
-            <button
-              key={option}
-              type="button"
-              aria-pressed={option === method}
-              onClick={() => update({ method: option })}
-            >
-              {words.methods[option === 'joint' && skipsJointStep ? 'direct' : option]}
-            </button>
+        {offersLearners &&
+          nonVoters.map((id) => (
+            <label key={id} className="check">
+              <input
+                type="checkbox"
+                checked={wanted.learners.includes(id)}
+                // Unchecking makes a new server a voter again, and removes an existing learner.
+                onChange={({ target }) =>
+                  toggleSelectedMember(
+                    raftarium,
+                    id,
+                    target.checked || members.learners.includes(id),
+                  )
+                }
+              />
+              {words.asLearner(id)}
+            </label>
           ))}
-        </div>
-        {nonVoters.map((id) => (
-          <label key={id} className="check">
-            <input
-              type="checkbox"
-              checked={wanted.learners.includes(id)}
-              // Unchecking makes a new server a voter again, and removes an existing learner.
-              onChange={({ target }) =>
-                toggleSelectedMember(raftarium, id, target.checked || members.learners.includes(id))
-              }
-            />
-            {words.asLearner(id)}
-          </label>
-        ))}
         {canCatchUp(world, draft) && (
           <label className="check">
             <input

@@ -2,7 +2,6 @@ import { parseKvCommand } from '../../../../core/kv/command.js';
 import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
 import {
   planMembershipChange,
-  type MembershipChangeMethod,
   type MembershipPlan,
 } from '../../../../teaching/explain/members/membership-plan.js';
 import {
@@ -29,7 +28,6 @@ export interface MembershipDraft {
   readonly wanted: TargetMembers;
   /** The number of servers to draw, including new servers that so far exist only in the draft. */
   readonly size: number;
-  readonly method: MembershipChangeMethod;
   /** True if new voters first join as learners, provided that the cluster supports learners. */
   readonly catchUp: boolean;
   /** True once it has turned out that one more server would change this run's past. */
@@ -45,7 +43,6 @@ export function createMembershipDraft(world: World): MembershipDraft {
     kind: 'draft',
     wanted: { voters: newestVoterSet(members), learners: members.learners },
     size: world.servers.length,
-    method: rulesOf(world).changesVoters() ?? 'joint',
     catchUp: true,
     changesHistory: false,
     isRunning: false,
@@ -67,36 +64,27 @@ export function requiredServerCount({ servers }: World, { wanted }: MembershipDr
   return Math.max(servers.length, ...numbers);
 }
 
-const CAPABILITY_BY_METHOD = { joint: 'joint-consensus', single: 'single-server' } as const;
-
 /** The capabilities that a draft needs and the cluster lacks. */
 export function missingCapabilities(
   world: World,
-  { wanted, method }: MembershipDraft,
+  { wanted }: MembershipDraft,
 ): readonly CapabilityName[] {
   const rules = rulesOf(world);
   const keepsVoters = isSameNodeSet(newestVoterSet(displayedConfiguration(world)), wanted.voters);
   return [
-    ...(keepsVoters || rules.changesVoters() === method ? [] : [CAPABILITY_BY_METHOD[method]]),
+    ...(keepsVoters || rules.changesVoters() !== null ? [] : (['joint-consensus'] as const)),
     ...(wanted.learners.length === 0 || rules.hasLearners() ? [] : (['learners'] as const)),
   ];
 }
 
-/**
- * Returns the capabilities that the cluster needs for the drafted change. Joint consensus and single-server changes
- * exclude each other, so adding either removes the other.
- */
+/** Returns the capabilities that the cluster needs for the drafted change. */
 export function capabilitiesForDraft(
   world: World,
   draft: MembershipDraft,
 ): readonly CapabilityName[] {
-  const missing = missingCapabilities(world, draft);
-  const replaced = missing.includes(CAPABILITY_BY_METHOD[draft.method])
-    ? CAPABILITY_BY_METHOD[draft.method === 'joint' ? 'single' : 'joint']
-    : null;
   return withRequiredCapabilities([
-    ...world.capabilities.filter((name) => name !== replaced),
-    ...missing,
+    ...world.capabilities,
+    ...missingCapabilities(world, draft),
     ...(draft.catchUp && canCatchUp(world, draft) ? (['learners'] as const) : []),
   ]);
 }
@@ -158,7 +146,6 @@ export function planMembershipDraft(world: World, draft: MembershipDraft): Membe
     ...placeholderServersForDraft(world.servers.length, draft.size),
   ];
   const prepared = { ...world, servers, capabilities: capabilitiesForDraft(world, draft) };
-  return (
-    leader && planMembershipChange(prepared, leader, draft.wanted, draft.method, draft.catchUp)
-  );
+  const method = rulesOf(world).changesVoters() ?? 'joint';
+  return leader && planMembershipChange(prepared, leader, draft.wanted, method, draft.catchUp);
 }

@@ -2,4 +2,4 @@ export { MembershipHeadline, MembershipPanel } from './members-panel.js';
 export { InlineQuorumQuiz } from './quorum-quiz.js';
 export { startQuorumQuiz } from './member-selection.js';
 export { VoterSetTallies } from './voter-set-tallies.js';
-export { startAddServerDraft, startRemoveServerDraft } from './draft-actions.js';
+export { openMembershipDraft, startRemoveServerDraft } from './draft-actions.js';

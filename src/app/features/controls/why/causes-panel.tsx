@@ -1,10 +1,5 @@
-import { ArrowLeft, ArrowRight, X } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
-import type {
-  CausalLink,
-  CausalStep,
-  CausalChain,
-} from '../../../../teaching/explain/causes/causal-chain.js';
+import type { CausalStep, CausalChain } from '../../../../teaching/explain/causes/causal-chain.js';
 import { findTimerResult } from '../../../../teaching/episodes/timer-result.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { causesWords } from '../../../../i18n/catalogs/causes.js';
@@ -13,13 +8,11 @@ import type { CausesWords } from '../../../../i18n/en/causes.js';
 import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { formatWinReasons } from '../../../../i18n/format-win-reasons.js';
 import { formatPhrase, joinSentences } from '../../../../i18n/phrases.js';
-import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { useWordsWithoutBrokenRules } from '../../../ui/use-run-words.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { formatMs } from '../../../ui/formatting.js';
-import { findAdjacentCause, seekAdjacentCause } from './explain-actions.js';
 import { causeNumberOf } from './chain-queries.js';
 import { useCausalChain } from '../../../ui/use-causal-chain.js';
 import './causes.css';
@@ -58,7 +51,6 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   const currentEvent = useAppState((state) => state.moment.world.events);
   const { steps } = chain;
   const text = useAnnouncedRef<HTMLParagraphElement>();
-  const currentIndex = steps.findIndex(({ event }) => event === currentEvent);
   // A race between timers that the user has set is explained as in the headline.
   const race = useMemo(
     () =>
@@ -77,28 +69,15 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
     <div className="causes-panel">
       <header className="row spread">
         <p className="why panel-title">{formatFactHeadline(facts, fact).title}</p>
-        <div className="cause-buttons line" role="group" aria-label={words.previous}>
-          <AdjacentCauseButton {...{ chain, words, currentEvent }} direction={-1} />
-          <span className="place">
-            {currentIndex >= 0 && words.place(currentIndex + 1, steps.length)}
-          </span>
-          <AdjacentCauseButton {...{ chain, words, currentEvent }} direction={1} />
-          <button
-            type="button"
-            className="icon"
-            aria-label={words.close}
-            title={words.close}
-            onClick={() => raftarium.highlightCauses(null)}
-          >
-            <X size={17} />
-          </button>
-        </div>
+        <button type="button" className="compact" onClick={() => raftarium.highlightCauses(null)}>
+          {words.close}
+        </button>
       </header>
       <p className="cause-summary" ref={text}>
         {withNonBreakingPhrases(joinSentences(facts, summary))}
       </p>
       <ol aria-label={words.list}>
-        {steps.toReversed().map((step) => (
+        {steps.map((step) => (
           <li key={step.event}>
             <CauseItem
               step={step}
@@ -113,42 +92,17 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   );
 }
 
-/** Says why a server won its election. For any other event, says how far back its causes go. */
+/** Says why a server won its election, or else whether the causes are incomplete. */
 function summarizeCauses(
   { fact, steps, winReasons = [] }: CausalChain,
   words: CausesWords,
 ): readonly string[] {
   if (fact?.kind === 'became-leader' && winReasons.length > 0)
     return formatWinReasons(winReasons, fact.node, words);
-  const [first, last] = [steps[0] as CausalStep, steps.at(-1) as CausalStep];
-  return steps.length === 1 && first.ends === 'far'
-    ? [words.ends.far]
-    : [words.summary(steps.length - 1, formatMs(last.at - first.at))];
+  return steps.some(({ ends }) => ends === 'far') ? [words.incomplete] : [];
 }
 
-function AdjacentCauseButton({
-  chain,
-  direction,
-  words,
-  currentEvent,
-}: Props & { readonly direction: 1 | -1; readonly currentEvent: number }) {
-  const { raftarium } = useApp();
-  const isBack = direction === -1;
-  return (
-    <button
-      type="button"
-      className="icon"
-      aria-label={isBack ? words.previous : words.next}
-      title={isBack ? words.previous : words.next}
-      disabled={findAdjacentCause(chain, currentEvent, direction) === null}
-      onClick={() => seekAdjacentCause(raftarium, chain, direction)}
-    >
-      {isBack ? <ArrowLeft size={17} /> : <ArrowRight size={17} />}
-    </button>
-  );
-}
-
-/** A step: its number, event and time, and how it led to the next one. */
+/** A step: its number in the diagrams, its headline with the reason, and its time. */
 function CauseItem({
   step,
   chain,
@@ -156,7 +110,7 @@ function CauseItem({
   isCurrent,
 }: Props & { readonly step: CausalStep; readonly isCurrent: boolean }) {
   const { raftarium } = useApp();
-  const { event, at, leads, ends } = step;
+  const { event, at } = step;
   const button = useRef<HTMLButtonElement>(null);
   const wasCurrent = useRef(isCurrent);
   // Don't scroll when the panel opens, because a violation above the list must be seen first.
@@ -175,46 +129,27 @@ function CauseItem({
     >
       <b className="counter">{causeNumberOf(chain, event)}</b>
       <span className="what">
-        <CauseSentence step={step} words={words} />
-        {event === chain.effect && <FullReason chain={chain} words={words} />}
-        {leads.map((lead) => (
-          <small className="detail" key={`${lead.to} ${lead.way.by}`}>
-            {describeLink(lead, causeNumberOf(chain, lead.to), words)}
-          </small>
-        ))}
-        {ends !== null && <small className="ends faint detail">{words.ends[ends]}</small>}
+        <CauseText {...{ step, chain, words }} />
       </span>
       <time className="caption faint">{formatMs(at)}</time>
     </button>
   );
 }
 
-/** The details that the headline leaves out: the compared values, and each reply to a client. */
-function FullReason({ chain: { fact, replies }, words }: Props) {
+/** The headlines of a step and the reason for the last one. The explained event adds its replies to clients. */
+function CauseText({ step, chain, words }: Props & { readonly step: CausalStep }) {
   const { facts } = useWordsWithoutBrokenRules();
-  const reason = fact && formatFactHeadline(facts, fact).why;
-  const titles = replies.map((reply) => formatFactHeadline(facts, reply).title);
+  const isEffect = step.event === chain.effect;
+  const main = isEffect ? chain.fact : step.facts.at(-1);
+  if (main == null) return <>{words.start}</>;
+  const titlesOf = (some: readonly Fact[]) =>
+    some.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);
+  const { why } = formatFactHeadline(facts, main);
   return (
     <>
-      {reason && <small className="detail">{reason}</small>}
-      {titles.length > 0 && <small className="detail">{titles.join(words.between)}</small>}
+      {titlesOf(step.facts)}
+      {why && <small className="detail">{withNonBreakingPhrases(why)}</small>}
+      {isEffect && <small className="detail">{titlesOf(chain.replies)}</small>}
     </>
   );
-}
-
-function CauseSentence({ step, words }: Pick<Props, 'words'> & { readonly step: CausalStep }) {
-  const { facts } = useWords();
-  if (step.facts.length === 0) return <>{words.start}</>;
-  return <>{step.facts.map((fact) => formatFactHeadline(facts, fact).title).join(words.between)}</>;
-}
-
-/** Says how a step led to the step with the number `to`. */
-function describeLink({ way, after }: CausalLink, to: number, words: CausesWords): string {
-  if (way.by === 'state') return words.causeKinds[way.stateKind](to);
-  const ms = Math.round(after);
-  if (way.by === 'timer') return words.timer(to, ms);
-  const { exchange } = way.flight;
-  const { path, phase } = exchange;
-  if (phase === 'reply') return words.reply(to, ms);
-  return path === '/request' ? words.forwarded(to, ms) : words.rpc(RPC_NAMES[path], to, ms);
 }

@@ -1,7 +1,6 @@
 import {
   buildEventCausalChain,
   buildEntryCausalChain,
-  type CausalChain,
 } from '../../../../teaching/explain/causes/causal-chain.js';
 import {
   explainClickedEntry,
@@ -80,24 +79,10 @@ function explainFirstWrongStep(raftarium: Raftarium, violation: SafetyViolation)
 export function explainOrStepThroughCauses(raftarium: Raftarium, direction: 1 | -1): void {
   const chain = visibleCausalChain(raftarium.store.getState());
   if (chain === null) explainCurrentEvent(raftarium);
-  else seekAdjacentCause(raftarium, chain, direction);
-}
-
-export function seekAdjacentCause(
-  raftarium: Raftarium,
-  chain: CausalChain,
-  direction: 1 | -1,
-): void {
-  const target = findAdjacentCause(chain, raftarium.playhead().moment.world.events, direction);
-  if (target !== null) raftarium.seekKeepingCauses(target);
-}
-
-/** The event number of the previous or next cause, or null if there is none. */
-export function findAdjacentCause(
-  { steps }: CausalChain,
-  events: number,
-  direction: 1 | -1,
-): number | null {
-  const candidates = steps.filter(({ event }) => (event - events) * direction > 0);
-  return candidates.at(direction === 1 ? 0 : -1)?.event ?? null;
+  else {
+    const { events } = raftarium.playhead().moment.world;
+    const ahead = chain.steps.filter(({ event }) => (event - events) * direction > 0);
+    const target = ahead.at(direction === 1 ? 0 : -1);
+    if (target !== undefined) raftarium.seekKeepingCauses(target.event);
+  }
 }

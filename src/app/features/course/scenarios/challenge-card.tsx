@@ -153,7 +153,7 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
         <button type="button" onClick={begin}>
           {card.again}
         </button>
-        <button type="button" onClick={() => raftarium.toggleSheet('challenges')}>
+        <button type="button" onClick={() => raftarium.toggleSheet('break-it')}>
           {card.others}
         </button>
       </div>

@@ -13,7 +13,6 @@ export const CatalogRunTitle = scenarios.component((module) => module.CatalogRun
 export const RunDescriptionCard = scenarios.component((module) => module.RunDescriptionCard);
 export const ScenarioButtons = scenarios.component((module) => module.ScenarioButtons, null);
 export const ScenarioHeadline = scenarios.component((module) => module.ScenarioHeadline);
-export const ChallengeList = scenarios.component((module) => module.ChallengeList);
 export const ChallengeGoalButton = scenarios.component((module) => module.ChallengeGoalButton);
 export const ChallengeSolvedButton = scenarios.component(
   (module) => module.ChallengeSolvedButton,

@@ -5,7 +5,8 @@ import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import type { Language } from '../../../../i18n/languages.js';
 import { searchableTextsOf, type SearchItemTexts } from '../../../../i18n/search/entry-texts.js';
 import { createTextSearch } from '../../../../i18n/search/text-search.js';
-import { bugSearchTexts } from '../gallery/bug-search-texts.js';
+import { LISTED_CHALLENGES } from '../../course/scenarios/challenge-groups.js';
+import { bugSearchTexts, challengeSearchTexts } from '../gallery/break-it-search-texts.js';
 import { RULE_GROUPS } from './rule-topics.js';
 
 /** Returns a function that lists the good matches for a query, best first. The first query builds the index. */
@@ -38,6 +39,8 @@ function ruleSearchTexts(line: EditableLineName, language: Language): SearchItem
 }
 
 export const findBugs = createFinder(Object.keys(BUG_EDITS) as BugName[], bugSearchTexts);
+
+export const findChallenges = createFinder(LISTED_CHALLENGES, challengeSearchTexts);
 
 export const findRules = createFinder(
   Object.keys(EDITABLE_LINES) as EditableLineName[],

@@ -21,15 +21,13 @@ export function KnownBugSummary({ bug }: Props) {
   const { breaks } = BUG_REPROS[bug];
   return (
     <>
-      <h2 className="section-title error-text">
-        {breaks in safety.properties
-          ? words.breaks(safety.properties[breaks as keyof typeof safety.properties])
-          : words.symptoms[breaks as keyof typeof words.symptoms]}
-      </h2>
-      <p>
-        <b>{capitalizeName(bugNames[bug])}</b>
-      </p>
+      <h2 className="section-title">{capitalizeName(bugNames[bug])}</h2>
       <p>{words.descriptions[bug]}</p>
+      <p className="bug-harm error-text">
+        {words.harms[breaks]}{' '}
+        {breaks in safety.properties &&
+          words.breaks(safety.properties[breaks as keyof typeof safety.properties])}
+      </p>
     </>
   );
 }

@@ -11,6 +11,9 @@ import type { Moment } from '../../../../core/history/moment.js';
 /** The text of the rule fields that the user has changed, as typed. It is not part of the run. */
 export type RuleDraft = LineEdits;
 
+export const isSameRuleDraft = (one: RuleDraft | undefined, other: RuleDraft): boolean =>
+  JSON.stringify(one) === JSON.stringify(other);
+
 /** Returns the editor's initial draft: the run's edited lines, or else the edits of its active bug. */
 export function ruleDraftOf(moment: Moment): RuleDraft {
   const [active] = activeBugsAt(moment);

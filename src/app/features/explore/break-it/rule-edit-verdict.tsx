@@ -10,7 +10,6 @@ import { listIdleEditNotes } from '../../../../teaching/model-check/idle-edits.j
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { openBugRepro, playFromStart } from '../../panels/violations/open-bug-repro.js';
 import { useBugLabWords } from '../../panels/violations/words.js';
-import { loadLesson } from '../../course/lesson/lazy.js';
 import { StudentQuestionLinkButton } from './student-question-link-button.js';
 import { RuleEditPerformanceBars } from './edit-performance-bars.js';
 import { KnownBugDetails, KnownBugSummary } from './known-bug-details.js';
@@ -52,9 +51,6 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
     } else if (bug !== null) openBugRepro(raftarium, bug);
   }
 
-  const openQuestions = async () =>
-    (await loadLesson()).openLessonByName(raftarium, 'edit-figure-2');
-
   return (
     <section className="rule-verdict column scrolling" aria-label={words.title}>
       <div role="status">
@@ -91,12 +87,11 @@ export function RuleEditVerdict({ question, bug, search }: Props) {
           <p className="note">{words.step}</p>
         </details>
       )}
-      <footer className="row">
-        {question !== null && <StudentQuestionLinkButton question={question} />}
-        <button type="button" onClick={() => void openQuestions()}>
-          {words.questions}
-        </button>
-      </footer>
+      {question !== null && (
+        <footer>
+          <StudentQuestionLinkButton question={question} />
+        </footer>
+      )}
     </section>
   );
 }

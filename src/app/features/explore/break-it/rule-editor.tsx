@@ -5,7 +5,6 @@ import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { TabList } from '../../../ui/tab-list.js';
 import { useBugLabWords } from '../../panels/violations/words.js';
-import { findRules } from './find-bugs-and-rules.js';
 import { RuleExpressionField } from './rule-expression-field.js';
 import type { RuleDraft } from './rule-draft.js';
 import {
@@ -19,7 +18,6 @@ import {
 interface Props {
   readonly draft: RuleDraft;
   readonly topic: RuleTopic;
-  readonly query: string;
   /** True if the verdict on the draft is already shown. */
   readonly isAnswered: boolean;
   readonly onChange: (draft: RuleDraft) => void;
@@ -29,16 +27,8 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Shows the rules of one topic as editable fields. A search shows the matching rules of all topics instead. */
-export function RuleEditor({
-  draft,
-  topic,
-  query,
-  onChange,
-  onTopic,
-  children,
-  ...boxProps
-}: Props) {
+/** Shows the rules of one topic as editable fields. */
+export function RuleEditor({ draft, topic, onChange, onTopic, children, ...boxProps }: Props) {
   const words = useBugLabWords();
   const capabilityNames = useLocalizedCatalog(capabilityWords).names;
   const id = useId();
@@ -46,9 +36,6 @@ export function RuleEditor({
     'situation' in group
       ? words.situations[group.situation]
       : capitalizeName(capabilityNames[group.capability]);
-  const found = findRules(query);
-  const isShown = (group: RuleGroup, line: EditableLineName) =>
-    found.length > 0 ? line in draft || found.includes(line) : group.topic === topic;
   const editedTopics = new Set(Object.keys(draft).map((line) => ruleTopicOfLines([line])));
 
   function setLine(line: EditableLineName, text: string): void {
@@ -64,7 +51,6 @@ export function RuleEditor({
         </h2>
         {children}
       </header>
-      <p className="muted">{words.intro}</p>
       <TabList
         label={words.topicList}
         id={id}
@@ -82,26 +68,21 @@ export function RuleEditor({
         role="tabpanel"
         aria-labelledby={`${id}-${topic}`}
       >
-        {RULE_GROUPS.map((group) => {
-          const lines = group.lines.filter((line) => isShown(group, line));
-          return (
-            lines.length > 0 && (
-              <div key={titleOf(group)} role="group" aria-label={titleOf(group)}>
-                <h3 className="subheading">{titleOf(group)}</h3>
-                {lines.map((line) => (
-                  <RuleExpressionField
-                    key={line}
-                    name={line}
-                    text={draft[line] ?? EDITABLE_LINES[line].text}
-                    isLastEdit={line === Object.keys(draft).at(-1)}
-                    onChange={(text) => setLine(line, text)}
-                    {...boxProps}
-                  />
-                ))}
-              </div>
-            )
-          );
-        })}
+        {RULE_GROUPS.filter((group) => group.topic === topic).map((group) => (
+          <div key={titleOf(group)} role="group" aria-label={titleOf(group)}>
+            <h3 className="subheading">{titleOf(group)}</h3>
+            {group.lines.map((line) => (
+              <RuleExpressionField
+                key={line}
+                name={line}
+                text={draft[line] ?? EDITABLE_LINES[line].text}
+                isLastEdit={line === Object.keys(draft).at(-1)}
+                onChange={(text) => setLine(line, text)}
+                {...boxProps}
+              />
+            ))}
+          </div>
+        ))}
       </div>
     </section>
   );

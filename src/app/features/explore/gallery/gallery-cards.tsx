@@ -6,6 +6,7 @@ import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-contex
 import { capitalizeName, termColorClass } from '../../../ui/formatting.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
+import { Card } from './card.js';
 import { ImplementerGuideDownloads, TraceRecorderDownloads } from './trace-recorder-downloads.js';
 import { REAL_SYSTEMS, type RealSystem } from './gallery-sections.js';
 import {
@@ -16,30 +17,6 @@ import { openBundledRecording } from '../../course/scenarios/open-recording.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
 import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
-
-interface CardProps {
-  readonly title: string;
-  readonly onClick: () => void;
-  readonly isCurrent?: boolean;
-  readonly isExpanded?: boolean | undefined;
-  readonly children?: ReactNode;
-}
-
-function Card({ title, onClick, isCurrent, isExpanded, children }: CardProps) {
-  return (
-    <li>
-      <button
-        type="button"
-        className="card"
-        aria-current={isCurrent}
-        aria-expanded={isExpanded}
-        onClick={onClick}
-      >
-        <b>{title}</b> {children}
-      </button>
-    </li>
-  );
-}
 
 function ThumbnailStrip({ parts }: { readonly parts: Thumbnail }) {
   const { snapshot } = useScenarioWords().gallery;

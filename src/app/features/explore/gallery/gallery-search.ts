@@ -6,7 +6,7 @@ import { searchEntriesOf, type SearchEntry } from './search-entries.js';
 
 /**
  * The ranking weight of each kind of search result. A learner's question ranks highest, because it comes with a direct
- * answer. A scenario stop or a bug ranks lowest, because it may merely contain the query's words.
+ * answer. A stop, a bug or a challenge ranks lowest, because it may merely contain the query's words.
  */
 const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
   question: 2,
@@ -17,6 +17,7 @@ const WEIGHT_BY_KIND: Readonly<Record<SearchEntry['kind'], number>> = {
   definition: 0.8,
   stop: 0.5,
   bug: 0.5,
+  challenge: 0.5,
 };
 
 const MAX_RESULTS = 12;

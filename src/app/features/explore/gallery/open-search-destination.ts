@@ -12,7 +12,6 @@ import { activeStops } from '../../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../store/store.js';
 import { loadViolations } from '../../panels/violations/lazy.js';
 import { loadLesson } from '../../course/lesson/lazy.js';
-import { SHOWS_ROLES_DRAFT_KEY } from '../../panels/roles/shows-roles.js';
 import { openBundledRecording } from '../../course/scenarios/open-recording.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
 
@@ -57,8 +56,7 @@ export async function openSearchDestination(
   } else if ('comparison' in place) {
     raftarium.setComparison(place.comparison);
   } else if ('diagram' in place) {
-    raftarium.drafts.write(SHOWS_ROLES_DRAFT_KEY, true);
-    raftarium.selectTab('votes');
+    raftarium.selectTab(place.diagram);
     raftarium.setPanelExpanded(true);
   } else {
     raftarium.toggleSheet(null);

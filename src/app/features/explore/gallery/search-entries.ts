@@ -24,7 +24,8 @@ import {
 } from '../../../../teaching/scenarios/run-description.js';
 import { SCENARIOS_BY_TOPIC } from '../../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../../ui/formatting.js';
-import { bugSearchTexts } from './bug-search-texts.js';
+import { bugSearchTexts, challengeSearchTexts } from './break-it-search-texts.js';
+import { LISTED_CHALLENGES } from '../../course/scenarios/challenge-groups.js';
 import type { NonChallengeScenarioName } from '../../course/scenarios/scenario-order.js';
 import type { SearchDestination } from './open-search-destination.js';
 
@@ -37,6 +38,7 @@ export interface SearchEntry {
     | 'comparison'
     | 'lesson'
     | 'bug'
+    | 'challenge'
     | 'diagram'
     | 'definition';
   /**
@@ -60,6 +62,7 @@ export const searchEntriesOf = (lessons: readonly RunDescription[]): readonly Se
   ...comparisonEntries(),
   ...lessonEntries(lessons),
   ...bugEntries(),
+  ...challengeEntries(),
   roleDiagramEntry(),
   ...definitionEntries(),
 ];
@@ -192,6 +195,15 @@ function bugEntries(): readonly SearchEntry[] {
     runDescription: `bug/${bug}`,
     place: { bug },
     textsIn: (language) => bugSearchTexts(bug, language),
+  }));
+}
+
+function challengeEntries(): readonly SearchEntry[] {
+  return LISTED_CHALLENGES.map((scenario) => ({
+    kind: 'challenge',
+    runDescription: `scenario/${scenario}`,
+    place: { scenario, stop: 0 },
+    textsIn: (language) => challengeSearchTexts(scenario, language),
   }));
 }
 

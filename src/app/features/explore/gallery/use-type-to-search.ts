@@ -38,7 +38,7 @@ function redirectTyping(event: KeyboardEvent, field: HTMLInputElement): void {
   if (event.defaultPrevented || shortcutKeyOf(event) === null || !TEXT_KEY.test(event.key)) return;
   const isForAnotherPart =
     field.ownerDocument.querySelector('dialog[open], :popover-open') !== null;
-  if (isForAnotherPart) return;
+  if (isForAnotherPart || field.offsetParent === null) return;
   event.stopPropagation();
   field.focus();
 }

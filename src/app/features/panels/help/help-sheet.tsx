@@ -11,36 +11,36 @@ export function HelpSheet() {
   return (
     <div className="help reading-column">
       <h2 className="section-title">{words.help.title}</h2>
-      <p>{words.help.intro}</p>
-      <p>{words.help.covers}</p>
-      <div className="principles row">
-        <dl>
-          {words.help.principles.map(([term, definition]) => (
-            <div key={term}>
-              <dt>{term}</dt>
-              <dd className="muted">{definition}</dd>
-            </div>
-          ))}
-        </dl>
-      </div>
-
-      {window.matchMedia('(pointer: coarse)').matches && <TouchGestures words={words.help} />}
+      <p className="help-intro muted">{words.help.intro}</p>
       <SymbolLegend words={words.legend} />
+      <DefinitionSection title={words.help.colours} items={words.help.principles} />
+      {window.matchMedia('(pointer: coarse)').matches && (
+        <DefinitionSection title={words.help.touch} items={words.help.touchList} />
+      )}
       <KeyboardShortcuts words={words.help} />
-      <p className="note">{words.help.paper}</p>
-      <p className="note">{words.help.realSystems}</p>
+      <section className="help-section help-sources stack muted">
+        <h3>{words.help.sources}</h3>
+        <p>{words.help.covers}</p>
+        <p>{words.help.realSystems}</p>
+        <p>{words.help.paper}</p>
+      </section>
     </div>
   );
 }
 
-function TouchGestures({ words }: { readonly words: (typeof helpWords)['en']['help'] }) {
+interface DefinitionSectionProps {
+  readonly title: string;
+  readonly items: readonly (readonly [term: string, meaning: string])[];
+}
+
+function DefinitionSection({ title, items }: DefinitionSectionProps) {
   return (
-    <section className="keyboard">
-      <h3>{words.touch}</h3>
-      <dl className="stack">
-        {words.touchList.map(([touch, meaning]) => (
-          <div key={touch}>
-            <dt>{touch}</dt>
+    <section className="help-section">
+      <h3>{title}</h3>
+      <dl className="tiles">
+        {items.map(([term, meaning]) => (
+          <div key={term}>
+            <dt>{term}</dt>
             <dd className="muted">{meaning}</dd>
           </div>
         ))}
@@ -53,7 +53,7 @@ function KeyboardShortcuts({ words }: { readonly words: (typeof helpWords)['en']
   const { raftarium } = useApp();
   const letterKeys = useAppState((state) => state.preferences.letterKeys);
   return (
-    <section className="keyboard">
+    <section className="help-section">
       <h3>{words.keys}</h3>
       <dl className="keys">
         {words.keyList.map(([keys, meaning]) => (

@@ -48,17 +48,17 @@ export function SymbolLegend({ words }: Props) {
   const shapes = capabilitySymbolsIn(useWorldIgnoringTimers());
   return (
     <div className="legend">
-      <Suspense>{shapes.length > 0 && <CapabilityLegend shapes={shapes} />}</Suspense>
-      <AnnotationsLegend words={words.annotations} />
       <RolesSection words={words} />
       <TimersSection words={words} />
       <MessagesSection words={words} />
-      <BallotsSection words={words} />
-      <ClientsSection words={words} />
       <LogSection words={words} />
       <TermsSection words={words} />
+      <BallotsSection words={words} />
+      <ClientsSection words={words} />
+      <AnnotationsLegend words={words.annotations} />
       <TimelineSection words={words} />
       <LaneEventsSection words={words} />
+      <Suspense>{shapes.length > 0 && <CapabilityLegend shapes={shapes} />}</Suspense>
     </div>
   );
 }

@@ -13,6 +13,7 @@ import {
   useIsLive,
   useWords,
 } from '../../../ui/app-context.js';
+import { RULE_EDITOR_OPEN_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
 import { ProcedureListing, type ProcedureWithLineMarkers } from './procedure-listing.js';
 import './pseudocode-panel.css';
 
@@ -67,7 +68,10 @@ export function PseudocodePanel() {
           <button
             className="compact"
             type="button"
-            onClick={() => raftarium.toggleSheet('break-it')}
+            onClick={() => {
+              raftarium.drafts.write(RULE_EDITOR_OPEN_DRAFT_KEY, true);
+              raftarium.toggleSheet('break-it');
+            }}
           >
             {words.edit}
           </button>

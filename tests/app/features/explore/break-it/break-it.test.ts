@@ -8,6 +8,12 @@ import {
   findKnownBug,
 } from '../../../../../src/app/features/explore/break-it/rule-draft.js';
 import { RULE_GROUPS } from '../../../../../src/app/features/explore/break-it/rule-topics.js';
+import {
+  CHALLENGE_GROUPS,
+  listedChallenges,
+} from '../../../../../src/app/features/course/scenarios/challenge-groups.js';
+import { FEWEST_STEPS_BY_CHALLENGE } from '../../../../../src/teaching/scenarios/scenario-names.js';
+import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
 import { BUG_EDITS } from '../../../../../src/core/edits/bugs.js';
 import { EDITABLE_LINES } from '../../../../../src/core/edits/editable-lines.js';
 import { LANGUAGES, loadAllLanguages, loadedWords } from '../../../../../src/i18n/languages.js';
@@ -32,6 +38,28 @@ describe('Break it', () => {
   it('has no verdict for a line with an error, and no name for an unknown change', () => {
     expect(lineEditsOfDraft({ vote: 'votedfor = null' })).toBeNull();
     expect(findKnownBug({ vote: 'true', stale: 'false' })).toBeNull();
+  });
+});
+
+describe('The challenges in Break it', () => {
+  it('are each in exactly one group', () => {
+    const names = Object.values(CHALLENGE_GROUPS).flat(2);
+    expect(names.toSorted()).toEqual(Object.keys(FEWEST_STEPS_BY_CHALLENGE).toSorted());
+  });
+
+  it('are listed with a bug exactly if their run has one', () => {
+    for (const [group, twins] of Object.entries(CHALLENGE_GROUPS)) {
+      for (const name of twins.flat()) {
+        const { agenda = [] } = loadScenario(name).run.origin;
+        const hasBug = agenda.some(({ command }) => command.do === 'mistake');
+        expect([name, hasBug]).toEqual([name, group === 'withBug']);
+      }
+    }
+  });
+
+  it('include a near twin only after it was solved', () => {
+    expect(listedChallenges('withBug')).not.toContain('forgotten-vote');
+    expect(listedChallenges('withBug', { 'forgotten-vote': 4 })).toContain('forgotten-vote');
   });
 });
 

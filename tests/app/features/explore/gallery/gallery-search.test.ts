@@ -178,3 +178,8 @@ it.each([
     expect(runDescriptions(traditional)).toEqual(runDescriptions(simplified));
   },
 );
+
+it('finds a challenge by its title, and lists challenges for the word itself', () => {
+  expect(runDescriptions('Your own Figure 8')).toContain('scenario/make-figure-8');
+  expect(search('challenges').entries[0]?.kind).toBe('challenge');
+});

@@ -1,9 +1,12 @@
 import type { BugName } from '../../../../core/edits/bugs.js';
 import { bugLabWords } from '../../../../i18n/catalogs/bug-lab.js';
+import { questionWords } from '../../../../i18n/catalogs/questions.js';
+import { scenarioWords } from '../../../../i18n/catalogs/scenarios.js';
 import { loadedWords, type Language } from '../../../../i18n/languages.js';
 import type { SearchItemTexts } from '../../../../i18n/search/entry-texts.js';
 import type { BugSymptom } from '../../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../../teaching/bug-lab/repros.js';
+import type { ChallengeName } from '../../../../teaching/scenarios/scenario-names.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 
 /**
@@ -20,4 +23,9 @@ export function bugSearchTexts(bug: BugName, language: Language): SearchItemText
     text: descriptions[bug],
     keywords: [properties[breaks], symptomKeywords[breaks], bugKeywords[bug]].join(', '),
   };
+}
+
+export function challengeSearchTexts(name: ChallengeName, language: Language): SearchItemTexts {
+  const { title, goal } = scenarioWords[language].challengeDescriptions[name];
+  return { title, text: goal, keywords: questionWords[language].kinds.challenge };
 }
