@@ -60,13 +60,7 @@ const FORMS_BY_GROUP: Readonly<Record<string, readonly Form[]>> = {
       sheet('lessons', sheets.class, words.presenter.editor.addOther),
       ['select', 0, 3],
     ],
-    [
-      'The assignment',
-      sheet('lessons', sheets.assign),
-      ['[type=checkbox]', 0, false],
-      ['select', 0, 0],
-      ['select', 1, 0],
-    ],
+    ['The assignment', sheet('lessons', sheets.assign), ['[type=checkbox]', 0, false]],
     ['The exercise', address('#exercise=occur.elect.safe-5-1-k3f9-v2'), ['input', 0, 'Ann']],
     ['The results', sheet('lessons', sheets.results), ['textarea', 0, 'From Ann']],
     [

@@ -17,7 +17,7 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
   await app.open();
   await app.openDoor('lessons');
   await button(words.page.sheets.assign).click();
-  await page.getByLabel(exercise.assign.tasksPerKind).selectOption('1');
+  await page.getByRole('group', { name: exercise.assign.tasksPerKind }).getByText('1').click();
   const link = await page.getByLabel(exercise.assign.link).inputValue();
 
   await page.goto(link);

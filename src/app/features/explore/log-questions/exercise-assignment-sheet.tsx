@@ -9,7 +9,9 @@ import {
   TASK_KINDS,
   type TaskKind,
 } from '../../../../teaching/log-questions/exercises/exercise-task.js';
-import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import { FormPage } from '../../../ui/form-page.js';
+import { ToggleSwitch } from '../../../ui/toggle-switch.js';
 import { CopyableTextField } from '../../../ui/copy-field.js';
 import { LocalLinkNote } from '../../../ui/local-link-note.js';
 import { EXERCISE_HASH_PREFIX, pageBaseUrl } from '../../../urls/page-urls.js';
@@ -22,8 +24,6 @@ import {
 } from '../../../../core/history/json-validators.js';
 import { newAssignment } from './exercise-attempts.js';
 import { withOptionToggled } from './toggle-option.js';
-import '../../../ui/check.css';
-import './exercise.css';
 
 const ASSIGNMENT_DRAFT: DraftKey<
   Partial<{ kinds: readonly TaskKind[]; servers: number; tasksPerKind: number }>
@@ -39,6 +39,7 @@ const ASSIGNMENT_DRAFT: DraftKey<
 /** Lets a teacher choose an exercise's kinds of question and its size, and get a link for the class. */
 export function AssignmentSheet() {
   const exerciseWords = useLocalizedCatalog(logExerciseWords);
+  const { sheets } = useWords();
   const { assign: words, questions } = exerciseWords;
   // The draft keeps the teacher's choices but not the assignment's id, so the next exercise gets new tasks and a new
   // link.
@@ -52,56 +53,58 @@ export function AssignmentSheet() {
   const toggle = (toggled: TaskKind) =>
     setChoices({ ...choices, kinds: withOptionToggled(TASK_KINDS, kinds, toggled) });
   const countPicker = (field: 'servers' | 'tasksPerKind', counts: readonly number[]) => (
-    <label>
-      {words[field]}{' '}
-      <select
-        value={assignment[field]}
-        onChange={({ target }) => setChoices({ ...choices, [field]: Number(target.value) })}
-      >
+    <div className="row spread">
+      <span className="field-label">{words[field]}</span>
+      <div className="switch" role="group" aria-label={words[field]}>
         {counts.map((count) => (
-          <option key={count} value={count}>
+          <button
+            key={count}
+            type="button"
+            aria-pressed={count === assignment[field]}
+            onClick={() => setChoices({ ...choices, [field]: count })}
+          >
             {count}
-          </option>
+          </button>
         ))}
-      </select>
-    </label>
+      </div>
+    </div>
   );
   return (
-    <div className="exercise stack reading-column">
-      <p>{words.intro}</p>
-      <fieldset className="stack">
-        <legend>{words.kinds}</legend>
+    <FormPage title={sheets.assign} intro={words.intro}>
+      <section className="form-card stack">
+        <h2 className="panel-title">{words.kinds}</h2>
         {TASK_KINDS.map((kind) => (
-          <label key={kind} className="check">
-            <input type="checkbox" checked={kinds.includes(kind)} onChange={() => toggle(kind)} />
+          <ToggleSwitch key={kind} checked={kinds.includes(kind)} onChange={() => toggle(kind)}>
             {questions[kind]}
-          </label>
+          </ToggleSwitch>
         ))}
-      </fieldset>
-      <div className="row">
         {countPicker('servers', SERVER_COUNTS)}
         {countPicker('tasksPerKind', TASKS_PER_KIND_OPTIONS)}
-      </div>
-      {kinds.length > 0 && <b>{formatExerciseTitle(exerciseWords, assignment)}</b>}
-      {kinds.length > 0 && (
-        <CopyableTextField
-          label={words.link}
-          value={link}
-          getLatest={() => Promise.resolve(link)}
-          onCopied={setCopied}
-        >
-          {words.copy}
-        </CopyableTextField>
-      )}
-      {kinds.length > 0 && <LocalLinkNote link={link} />}
-      <p className="note" role="status">
-        {kinds.length === 0 ? words.noKind : copyNote}
-      </p>
-      {kinds.length > 0 && (
-        <a href={link} target="_blank" rel="noreferrer">
-          {words.tryIt}
-        </a>
-      )}
-    </div>
+      </section>
+      <section className="form-card stack">
+        {kinds.length > 0 && (
+          <>
+            <header className="row spread">
+              <h2 className="panel-title">{formatExerciseTitle(exerciseWords, assignment)}</h2>
+              <a className="file-button" href={link} target="_blank" rel="noreferrer">
+                {words.tryIt}
+              </a>
+            </header>
+            <CopyableTextField
+              label={words.link}
+              value={link}
+              getLatest={() => Promise.resolve(link)}
+              onCopied={setCopied}
+            >
+              {words.copy}
+            </CopyableTextField>
+            <LocalLinkNote link={link} />
+          </>
+        )}
+        <p className="note" role="status">
+          {kinds.length === 0 ? words.noKind : copyNote}
+        </p>
+      </section>
+    </FormPage>
   );
 }

@@ -9,6 +9,7 @@ import {
 } from '../../../../teaching/log-questions/exercises/exercise-assignment.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { Form } from '../../../ui/form.js';
+import { FormPage } from '../../../ui/form-page.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -103,18 +104,16 @@ function NameForm({
       </p>
     );
   return (
-    <Form
-      className="exercise stack reading-column"
-      onSubmit={() => {
-        onStart(startOrResumeAttempt(assignment, name));
-        setName(undefined);
-      }}
-    >
-      <h2 className="section-title">{formatExerciseTitle(words, assignment)}</h2>
-      <p>{words.nameIntro}</p>
-      <div className="row">
-        <label>
-          {words.name}{' '}
+    <FormPage title={formatExerciseTitle(words, assignment)} intro={words.nameIntro}>
+      <Form
+        className="form-card stack"
+        onSubmit={() => {
+          onStart(startOrResumeAttempt(assignment, name));
+          setName(undefined);
+        }}
+      >
+        <label className="stack">
+          <span className="field-label">{words.name}</span>
           <input
             ref={takeFocus}
             autoComplete="name"
@@ -126,8 +125,8 @@ function NameForm({
         <button type="submit" className="primary" disabled={normalizeName(name) === ''}>
           {words.start}
         </button>
-      </div>
-    </Form>
+      </Form>
+    </FormPage>
   );
 }
 

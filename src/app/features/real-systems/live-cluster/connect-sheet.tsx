@@ -7,6 +7,7 @@ import {
 import { attachToCluster } from '../../../store/live-cluster/attach-to-cluster.js';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import { Form } from '../../../ui/form.js';
+import { FormPage } from '../../../ui/form-page.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { useLiveClusterWords } from './words.js';
@@ -65,11 +66,11 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
   }
 
   return (
-    <div className="connect stack reading-column">
-      <h1 className="section-title">{sheets.connect}</h1>
-      <p>{words.sheet.intro}</p>
-      <Form className="row" onSubmit={submit}>
-        <label htmlFor="attach-to">{words.sheet.label}</label>
+    <FormPage className="connect" title={sheets.connect} intro={words.sheet.intro}>
+      <Form className="form-card row" onSubmit={submit}>
+        <label className="field-label" htmlFor="attach-to">
+          {words.sheet.label}
+        </label>
         <input
           className="code-field"
           id="attach-to"
@@ -88,11 +89,11 @@ function ConnectForm({ initialAddresses }: { readonly initialAddresses: string }
         <button type="submit" className="primary" disabled={busy !== null}>
           {words.sheet.attach}
         </button>
+        <p id="attach-note" className={problem === null ? 'note' : 'warning'} role="status">
+          {describeStatus()}
+        </p>
       </Form>
-      <p id="attach-note" className={problem === null ? 'note' : 'warning'} role="status">
-        {describeStatus()}
-      </p>
-    </div>
+    </FormPage>
   );
 }
 

@@ -57,8 +57,8 @@ export function StepFields({
   }
   return (
     <div role="presentation" onPointerUp={showStart} onFocus={showStart} onChange={showStart}>
-      <fieldset className="stack">
-        <legend>{useStepLegend(placed, index)}</legend>
+      <fieldset className="form-card stack">
+        <legend className="panel-title">{useStepLegend(placed, index)}</legend>
         <LocalizedTextField
           label={words.ask}
           value={step.ask}
@@ -66,21 +66,22 @@ export function StepFields({
         />
         {[...answers, EMPTY_ANSWER].slice(0, LESSON_LIMITS.answers).map((answer, i) => (
           <div className="answer" key={i}>
-            <input
-              type="radio"
-              aria-label={words.right}
-              title={words.right}
-              disabled={answer === EMPTY_ANSWER}
-              checked={answer.right}
-              onChange={() =>
-                update({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
-              }
-            />
             <LocalizedTextField
               label={words.answer(i + 1)}
               value={answer.say}
               onChange={(say = '') => updateAnswer(i, { say })}
             />
+            <label className="check detail">
+              <input
+                type="radio"
+                disabled={answer === EMPTY_ANSWER}
+                checked={answer.right}
+                onChange={() =>
+                  update({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
+                }
+              />
+              {words.right}
+            </label>
           </div>
         ))}
         {placed !== undefined && (

@@ -129,7 +129,7 @@ function LessonFields() {
   const draft = editableRunDescription(runDescription);
   const steps = lessonPartsInEditor(draft.lesson).flatMap(stepsWithStartMoments);
   const isReady = steps.length > 0 && findCustomLessonProblems(draft).length === 0;
-  const { commandLabels } = useWords();
+  const { commandLabels, sheets } = useWords();
   const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
@@ -153,6 +153,7 @@ function LessonFields() {
   }
   return (
     <>
+      <h2 className="section-title">{sheets.make}</h2>
       <LocalizedTextField
         label={words.title}
         maxLength={SCENARIO_LIMITS.title}

@@ -18,7 +18,7 @@ export function LocalizedTextField({
   const language = useAppState((state) => state.preferences.language);
   return (
     <label className="stack">
-      <span className="detail">{label}</span>
+      <span className="field-label">{label}</span>
       <input
         value={value == null ? '' : localizeText(value, language)}
         maxLength={maxLength}

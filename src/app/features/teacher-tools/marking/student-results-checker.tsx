@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
-import { useApp, useAppState } from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
+import { FormPage } from '../../../ui/form-page.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -15,6 +16,7 @@ import './student-results-checker.css';
 export function StudentResultsChecker() {
   const words = useLessonWords().check;
   const { raftarium } = useApp();
+  const { sheets } = useWords();
   const [text = '', setText] = usePersistedDraft(textDraftKey('results'));
   const [parsed, setParsed] = useState<ParsedResults>({
     text: '',
@@ -36,15 +38,11 @@ export function StudentResultsChecker() {
   }, [text, raftarium]);
 
   return (
-    <div className="check-results stack reading-column">
-      <p>{words.intro}</p>
-      <textarea
-        rows={4}
-        value={text}
-        aria-label={words.lines}
-        placeholder={words.lines}
-        onChange={(event) => setText(event.target.value)}
-      />
+    <FormPage className="check-results" title={sheets.results} intro={words.intro}>
+      <label className="form-card stack">
+        <span className="field-label">{words.lines}</span>
+        <textarea rows={5} value={text} onChange={(event) => setText(event.target.value)} />
+      </label>
       <div role="status">
         {parsed.text !== text && <p>{words.scoring}</p>}
         {damaged.map((one) => {
@@ -62,7 +60,7 @@ export function StudentResultsChecker() {
         <p>{words.none}</p>
       )}
       {submissions.length > 0 && <ClassResults parsed={parsed} />}
-    </div>
+    </FormPage>
   );
 }
 
