@@ -59,7 +59,7 @@ test('Without snapshots, the values are shown, and the page warns before it swit
   const view = page.getByRole('region', { name: values.name, exact: true });
   await expect(view.getByText('x=1', { exact: true })).toHaveCount(3);
 
-  await view.getByRole('button', { name: values.take }).click();
+  await view.getByRole('button', { name: values.tryThem }).click();
   await expect(view).toContainText(values.startsNewCluster);
   expect(await page.evaluate('raftarium.world().capabilities')).toEqual([]);
   await view.getByRole('button', { name: values.switchOn }).click();

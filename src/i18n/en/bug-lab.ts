@@ -18,6 +18,7 @@ type Situation =
 
 export interface BugLabWords {
   readonly title: string;
+  readonly ruleOfBug: string;
   readonly search: string;
   readonly editFreely: string;
   readonly editFreelyNote: string;
@@ -70,7 +71,8 @@ export interface BugLabWords {
 }
 
 export const enBugLab: BugLabWords = {
-  title: 'Change a rule. Does Raft survive?',
+  title: 'Change a rule',
+  ruleOfBug: 'The rules with this bug',
   search: 'Search challenges, bugs and rules',
   editFreely: 'Edit a rule yourself',
   editFreelyNote: 'Change any rule of Raft, and the page looks for a run that breaks.',

@@ -88,7 +88,7 @@ export const enCounterexampleSearch = {
   find: 'Find out',
   survived: 'Probably. We found no run that breaks it.',
   stop: 'Stop',
-  what: 'Change a rule and click “Find out”. The page then looks for a run that breaks one of Raft’s safety properties, or in which the cluster gets stuck.',
+  what: 'Type in any box, and click the “Find out” button that appears beside it. The page then looks for a run that breaks one of Raft’s safety properties, or in which the cluster gets stuck.',
   searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
   progress: (count: number, nodes: number, runs: string) =>

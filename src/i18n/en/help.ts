@@ -119,9 +119,8 @@ export const enHelp = {
     timers: {
       title: 'Two timers',
       election:
-        'Election timer: an arc that shrinks towards the top, and turns bold near its end. A full circle is the longest timeout. When the arc is gone, the server starts an election. Raft paper §5.2',
-      heartbeat:
-        'Heartbeat timer: ten beads count down to the leader’s next heartbeat. Raft paper §5.2',
+        'Election timer: an arc that shrinks towards the top, and turns bold near its end. A full circle is the longest timeout. When the arc is gone, the server starts an election.',
+      heartbeat: 'Heartbeat timer: ten beads count down to the leader’s next heartbeat.',
     },
     messages: {
       title: 'Messages',
@@ -162,7 +161,7 @@ export const enHelp = {
     },
     terms: {
       title: 'Terms',
-      note: 'The terms cycle through six colours. From term 7 on, entries also have a band at the top or the bottom, which changes with each cycle.',
+      note: 'The terms cycle through eight colours. From term 9 on, entries also have a band at the top or the bottom, which changes with each cycle.',
     },
     log: {
       title: 'Log',

@@ -22,6 +22,7 @@ export const enStateMachine = {
   switchOn: 'Switch on snapshots',
   idea: 'A snapshot keeps the values and drops the entries that led to them.',
   take: 'Take a snapshot',
+  tryThem: 'Try snapshots',
   server: 'Server',
   lastEntry: 'Last entry',
   wouldDrop: (node: string, from: number, to: number) =>

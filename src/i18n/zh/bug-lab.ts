@@ -1,7 +1,8 @@
 import type { BugLabWords } from '../en/bug-lab.js';
 
 export const zhBugLab: BugLabWords = {
-  title: '改一条规则，Raft 还行吗？',
+  title: '改一条规则',
+  ruleOfBug: '带有这个 bug 的规则',
   search: '搜索挑战、bug 和规则',
   editFreely: '自己改一条规则',
   editFreelyNote: '修改 Raft 的任意一条规则，页面会寻找出错的运行过程。',

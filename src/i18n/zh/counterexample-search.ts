@@ -66,7 +66,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   find: '查一查',
   survived: '很可能安全。没有找到反例。',
   stop: '停止',
-  what: '改一条规则，再点击“查一查”，页面就会尝试找出一个违反安全性质或使集群停滞的运行过程。',
+  what: '在任意方框里修改规则，再点击旁边出现的“查一查”，页面就会尝试找出一个违反安全性质或使集群停滞的运行过程。',
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   progress: (count, nodes, runs) =>

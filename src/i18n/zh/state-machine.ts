@@ -20,6 +20,7 @@ export const zhStateMachine: StateMachineWords = {
   switchOn: '开启快照',
   idea: '快照保留这些值，丢弃产生它们的条目。',
   take: '生成快照',
+  tryThem: '试用快照',
   server: '服务器',
   lastEntry: '截止条目',
   wouldDrop: (node, from, to) =>

@@ -16,6 +16,7 @@ import {
 } from './rule-topics.js';
 
 interface Props {
+  readonly title: string;
   readonly draft: RuleDraft;
   readonly topic: RuleTopic;
   /** True if the verdict on the draft is already shown. */
@@ -28,7 +29,15 @@ interface Props {
 }
 
 /** Shows the rules of one topic as editable fields. */
-export function RuleEditor({ draft, topic, onChange, onTopic, children, ...boxProps }: Props) {
+export function RuleEditor({
+  title,
+  draft,
+  topic,
+  onChange,
+  onTopic,
+  children,
+  ...boxProps
+}: Props) {
   const words = useBugLabWords();
   const capabilityNames = useLocalizedCatalog(capabilityWords).names;
   const id = useId();
@@ -47,7 +56,7 @@ export function RuleEditor({ draft, topic, onChange, onTopic, children, ...boxPr
     <section className="rule-editor column" aria-labelledby={`${id}-title`}>
       <header className="row spread">
         <h2 className="section-title" id={`${id}-title`}>
-          {words.title}
+          {title}
         </h2>
         {children}
       </header>

@@ -61,6 +61,7 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
     last && question && canReuseSearchFor(last, question) ? last : null,
   );
   useEffect(() => () => controller.stop(), [controller]);
+  useEffect(() => revealEditedRule(sheet.current), []);
 
   const find = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector);
 
@@ -97,6 +98,7 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
       {isVerdictFirst && verdict}
       <RuleEditor
         {...{ draft, topic }}
+        title={bug === null ? words.title : words.ruleOfBug}
         isAnswered={search !== null || bug !== null}
         onChange={(changed) => {
           change(changed);
@@ -105,18 +107,30 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
         onTopic={setTopic}
         onFindOut={findOut}
       >
-        <DiscardDraftButton
-          draft={draft === rulesOfRun ? undefined : draft}
-          kept={
-            Object.keys(typed).length === 0 || isSameRuleDraft(typed, draft) ? undefined : typed
-          }
-          onChange={(rules) => {
-            show(rules);
-            if (isSameRuleDraft(typed, draft) || Object.keys(typed).length === 0) setTyped(rules);
-          }}
-        />
+        {(bug === null || !isVerdictFirst) && (
+          <DiscardDraftButton
+            draft={draft === rulesOfRun ? undefined : draft}
+            kept={
+              Object.keys(typed).length === 0 || isSameRuleDraft(typed, draft) ? undefined : typed
+            }
+            onChange={(rules) => {
+              show(rules);
+              if (isSameRuleDraft(typed, draft) || Object.keys(typed).length === 0) setTyped(rules);
+            }}
+          />
+        )}
       </RuleEditor>
       {!isVerdictFirst && verdict}
     </div>
   );
+}
+
+/** Scrolls the list of rules to the edited one. The sheet itself stays, so that a phone shows the verdict first. */
+function revealEditedRule(workbench: HTMLElement | null): void {
+  const [list, rule] = ['.rules', '.rule.edited'].map((name) => workbench?.querySelector(name));
+  if (list && rule)
+    list.scrollBy(
+      0,
+      rule.getBoundingClientRect().top - list.getBoundingClientRect().top - list.clientHeight / 3,
+    );
 }

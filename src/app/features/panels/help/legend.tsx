@@ -120,9 +120,7 @@ function MessagesSection({ words }: Props) {
   ])[];
   return (
     <section className="wide">
-      <h3>
-        {words.messages.title} <span className="note">{words.messages.note}</span>
-      </h3>
+      <h3>{words.messages.title}</h3>
       <ul className="legend-messages tiles muted">
         {shown.map(([kind, exchange]) => (
           <li key={kind}>
@@ -152,6 +150,7 @@ function MessagesSection({ words }: Props) {
           {words.messages.sides}
         </li>
       </ul>
+      <p className="note">{words.messages.note}</p>
     </section>
   );
 }
@@ -204,7 +203,7 @@ function TermsSection({ words }: Props) {
     <section>
       <h3>{words.terms.title}</h3>
       <ul className="legend-row muted">
-        {[...range(1, 8), 13].map((n) => (
+        {[...range(1, 10), 17].map((n) => (
           <li key={n} className={`legend-term log-entry committed ${termColorClass(n)}`}>
             {term(n)}
           </li>

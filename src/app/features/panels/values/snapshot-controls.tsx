@@ -33,10 +33,11 @@ export function SnapshotControls({ world, initialId }: Props) {
       (isOn && liveSource.supportsCommand?.({ do: 'compact', node: initialId }) === true),
   );
   if (useIsRecorded() || !isAllowed) return null;
+  const label = isOn ? words.take : words.tryThem;
   return (
     <footer className="spread note">
-      <p>{isOn ? words.idea : words.off}</p>
-      <MenuButton label={words.take} button={words.take}>
+      <p>{words.idea}</p>
+      <MenuButton label={label} button={label}>
         {(close) =>
           isOn ? (
             <SnapshotForm world={world} initialId={initialId} onDone={close} />
