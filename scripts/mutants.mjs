@@ -67,8 +67,11 @@ const AREAS = {
     testFiles: ['tests/teaching/replication/*.test.ts', 'tests/app/diagrams/replication/*.test.ts'],
   },
   draft: {
-    mutate: ['src/teaching/story/{decision-kinds,faults,opening,repeated-stops,stop-draft}.ts'],
-    testFiles: ['tests/teaching/story/{opening,stop-draft}.test.ts'],
+    mutate: ['src/teaching/story/{choose-steps,faults,opening,subject-kinds}.ts'],
+    testFiles: [
+      'tests/teaching/story/opening.test.ts',
+      'tests/app/features/presenting/class/drafted-stops.test.ts',
+    ],
   },
   classes: {
     mutate: ['src/app/features/presenting/my-classes/*.ts'],

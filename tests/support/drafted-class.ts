@@ -1,4 +1,8 @@
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
+import {
+  documentWithStops,
+  momentAtPoint,
+} from '../../src/app/features/course/scenarios/document-with-stops.js';
 import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
@@ -8,6 +12,7 @@ import { decodeClassLink } from '../../src/formats/class-link.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import { loadedWords, loadLanguage } from '../../src/i18n/languages.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
+import type { StoryStop } from '../../src/teaching/scenarios/story-items.js';
 import { returningVisitorPreferences } from './preferences.js';
 import { crash, restart, setTimer, timeOut } from './short-runs.js';
 import { byHand, playStagedMoves, type StagedMove } from './staged-run.js';
@@ -49,6 +54,18 @@ export function openMovesAsItem(
   fields: Partial<ScenarioDocument> = {},
 ): Promise<Raftarium> {
   return openAsItem({ ...playStagedMoves(moves, origin).document, ...fields });
+}
+
+/** Opens a copy of an item as earlier releases saved it: actions, wins and commits are results, and the rest events. */
+export function openAsSavedEarlier(page: Raftarium): Promise<Raftarium> {
+  const stops = activeStops(page.store.getState()).map((stop): StoryStop => {
+    const { event } = momentAtPoint(page.run(), page.branch().id, stop).world;
+    const isResult =
+      event.kind === 'command' ||
+      event.facts.some(({ kind }) => kind === 'became-leader' || kind === 'committed');
+    return stop.place === 'start' ? stop : { ...stop, explains: isResult ? 'result' : 'event' };
+  });
+  return openAsItem(documentWithStops(page, 'Mine', stops));
 }
 
 /** Visits each stop after the start, and returns the page's state there. */

@@ -16,6 +16,7 @@ import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
 import {
   openAsItem,
+  openAsSavedEarlier,
   openItemNamed,
   openMovesAsItem,
   statesAtStops,
@@ -117,12 +118,15 @@ function checkStops(page: Raftarium): number {
 }
 
 it('names the voters and the copies, and says that a stored entry is not committed', async () => {
-  expect(checkStops(await openMovesAsItem([crash('S2'), timeOut('S1'), 50, write(1)]))).toBe(3);
+  const page = await openMovesAsItem([crash('S2'), timeOut('S1'), 50, write(1)]);
+  expect(checkStops(page)).toBe(2);
+  expect(checkStops(await openAsSavedEarlier(page))).toBe(3);
 });
 
 it('counts the timeouts of a server that was cut off', async () => {
   const page = await openMovesAsItem([timeOut('S1'), 50, isolate('S3'), write(1), 800, heal, 900]);
-  expect(checkStops(page)).toBeGreaterThan(3);
+  expect(checkStops(page)).toBeGreaterThan(2);
+  expect(checkStops(await openAsSavedEarlier(page))).toBeGreaterThan(3);
 });
 
 it(
@@ -155,15 +159,16 @@ it.each(range(1, 1 + sampleSize(6, 30)))(
 );
 
 it('lists the requests that share a stop in the order of the leader’s log', async () => {
-  const page = await openMovesAsItem([timeOut('S1'), 50, write(7), write(3), write(5), 100]);
+  const moves = [timeOut('S1'), 50, write(7), write(3), write(5), 100];
+  const page = await openAsSavedEarlier(await openMovesAsItem(moves));
   const lists = [...statesAtStops(page)].flatMap((state) => {
     const listed = /The requests are ([^.]+)/.exec(textAtStop(state).why)?.[1];
     const { log } = findServer(state.moment.world, 'S1')!.node;
     const stored = range(1, log.length + 1).map((index) => log.at(index).command.at(-1));
     return listed === undefined ? [] : { listed: listed.match(/\d/g), stored };
   });
-  expect(lists).toHaveLength(1);
-  expect(lists[0]!.listed).toEqual(lists[0]!.stored);
+  expect(lists).toHaveLength(2);
+  for (const { listed, stored } of lists) expect(listed).toEqual(stored);
 });
 
 const STAGED: readonly [string, readonly StagedMove[], Partial<Origin>, RegExp][] = [
@@ -174,12 +179,12 @@ const STAGED: readonly [string, readonly StagedMove[], Partial<Origin>, RegExp][
     { preset: 'memory-only' },
     /comes back in term 0/,
   ],
-  ['a race', TIMER_RACE, { nodes: 5, settings: {} }, /52 ms for S3.*S4 voted for S2/],
+  ['a race', TIMER_RACE, { nodes: 5, settings: {} }, /52 ms for S3.*S4 votes for S2.*Split vote/],
   [
     'typed logs',
     [crash('S2'), restart('S2'), timeOut('S1'), 150, write(1)],
     originOfLogs('1,1,3,3/1,1,3,3/1,2,2'),
-    /is in term 3.*rejects.*nextIndex.*All older/,
+    /is in term 3.*rejects.*nextIndex.*Earlier entries/,
   ],
 ];
 

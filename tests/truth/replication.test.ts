@@ -184,7 +184,7 @@ function checkConclusion(
   if (reason.includes('now counts'))
     expect(now.leadership?.matchIndex).toEqual(leadership?.matchIndex);
   const votes = /has (\d+) of the (\d+) votes/.exec(text);
-  if (text === words.becomesLeader)
+  if (text.startsWith('wins'))
     expect([nodeIn(worlds[at - 1]!, from).leadership, leadership !== null]).toEqual([null, true]);
   if (votes && !hasBugs(worlds[at]!) && worlds[at]!.capabilities.length === 0)
     expect(votes.slice(1).map(Number)).toEqual([

@@ -127,12 +127,20 @@ function stores(scene: Scene, from: number, to: number): boolean {
 
 const learnsCommit = ({ was, is, actor }: Scene, first: number, last: number) =>
   was(actor).commitIndex === first - 1 && is(actor).commitIndex === last;
+const winsTerm = ({ is, was }: Scene, { node, term }: { node: NodeId; term: number }) =>
+  is(node).leadership !== null &&
+  is(node).currentTerm === term &&
+  (was(node).leadership === null || was(node).currentTerm < term);
+
 const raisesMatch = (
   { was, is }: Scene,
-  { node, follower, index }: { node: NodeId; follower: NodeId; index: number },
+  { node, followers, index }: { node: NodeId; followers: readonly NodeId[]; index: number },
 ) =>
-  (was(node).leadership?.matchIndex[follower] ?? 0) < index &&
-  is(node).leadership?.matchIndex[follower] === index;
+  followers.every(
+    (id) =>
+      (was(node).leadership?.matchIndex[id] ?? 0) < index &&
+      is(node).leadership?.matchIndex[id] === index,
+  );
 const rejectsAt = (scene: Scene, index: number) =>
   replies(scene, 'success', false) && appendRequest(scene)?.prevLogIndex === index;
 
@@ -318,6 +326,14 @@ const electionClaims = [
     'reply-too-late',
     (scene, { node }) => scene.input?.leg === 'reply' && scene.isUnchanged(node),
   ),
+  claim('wins', winsTerm),
+  claim(
+    'wins-with',
+    (scene, { node, term, votes, clusterSize }) =>
+      winsTerm(scene, { node, term }) &&
+      clusterSize === scene.voterCount(node) &&
+      votes <= (scene.was(node).candidacy?.granted.length ?? 0) + 1,
+  ),
   claim('hands-over', ({ is }, { node, to }) => is(node).leadership?.beyond?.transfer?.to === to),
 ];
 
@@ -382,8 +398,8 @@ const logClaims = [
   ),
   claim(
     'to-follower',
-    (scene, { follower }) =>
-      scene.input?.to === follower &&
+    (scene, { followers }) =>
+      scene.input?.to === followers.join() &&
       scene.received('/append_entries', 'reply')?.reply.success === false,
   ),
   claim('deleted', (scene) => deletedIndexes(scene).length > 0 && !overwrites(scene)),

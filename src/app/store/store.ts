@@ -53,7 +53,7 @@ export function createRaftarium(
     ...viewActions,
     ...branchActions,
     ...playbackActions,
-    ...createSeekActions(controller),
+    ...createSeekActions(controller, stepActions.seekStep),
     ...createCauseActions(controller),
     ...stepActions,
     ...createCommandActions(controller, recorder, playbackActions.play, stepActions.tryAnimateFrom),

@@ -60,10 +60,10 @@ function visibleStops(state: AppState): readonly StoryStop[] {
 }
 
 /**
- * Pauses playback at an event or scenario stop of the Story tab. If the simulation has not reached the stop yet, it
+ * Pauses playback at the step or scenario stop for a row of the Story tab. If the simulation has not reached the stop yet, it
  * first advances that far.
  */
 export function goToStoryItem(raftarium: Raftarium, item: StoryItem): void {
   if (item.kind === 'stop') raftarium.goToStop(item);
-  else raftarium.seekEvent(item.event);
+  else raftarium.seekStep(item.event);
 }

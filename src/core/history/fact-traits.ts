@@ -19,7 +19,7 @@ interface FactTraits {
    */
   readonly episode: FactRoleInEpisode | null;
   /** True if the fact ends a round of stepping, and is then its subject. */
-  readonly isOutcome: boolean;
+  readonly endsRound: boolean;
   /** The log entries that the fact is about. For a rejection, the range is the missing or conflicting entry. */
   readonly entries: NodeEntryRange | null;
   /** The roles that the fact can play in an explanation. */
@@ -135,7 +135,7 @@ type Row<F extends Fact> = Pick<FactTraits, 'does'> & {
 };
 
 /**
- * The default traits. `priority`, `story`, `episode` and `isOutcome` have no default, so that they must be chosen for
+ * The default traits. `priority`, `story`, `episode` and `endsRound` have no default, so that they must be chosen for
  * each new kind of fact.
  */
 const defaults = { entries: null, does: [] } as const;
@@ -144,11 +144,11 @@ const log = { ...defaults, topic: 'log' } as const;
 const client = { ...defaults, topic: 'clients' } as const;
 const fault = { ...defaults, topic: 'faults' } as const;
 /** A change of the network or of a setting. */
-const minorFault = { ...fault, isOutcome: false, priority: 2 } as const;
+const minorFault = { ...fault, endsRound: false, priority: 2 } as const;
 /** A change that affects a whole process or the cluster. */
-const majorFault = { ...fault, isOutcome: false, priority: 11 } as const;
+const majorFault = { ...fault, endsRound: false, priority: 11 } as const;
 /** A delivery by hand or a forced timer. */
-const trigger = { story: null, isOutcome: false, does: ['triggers'] } as const;
+const trigger = { story: null, endsRound: false, does: ['triggers'] } as const;
 
 const STORY_BY_LIVE_FAULT = {
   pause: 'freeze',
@@ -167,7 +167,7 @@ const TRAITS = {
     ...election,
     story: 'election',
     episode: null,
-    isOutcome: true,
+    endsRound: true,
     priority: 8,
     does: [
       'sends /request_vote',
@@ -182,7 +182,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 4,
     does: ['sends /request_vote', 'sends /pre_vote', 'recurs', 'follows up'],
   },
@@ -190,7 +190,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 6,
     does: ['decides', 'sets votedFor', 'sets electionTimer'],
   },
@@ -198,7 +198,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     entries: comparedLastEntry,
     does: ['decides', 'recurs'],
@@ -207,7 +207,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: voteCountPriority,
     does: ['reacts', 'uses reply', 'sets granted'],
   },
@@ -215,7 +215,7 @@ const TRAITS = {
     ...election,
     story: 'elected',
     episode: 'result',
-    isOutcome: true,
+    endsRound: true,
     priority: 11,
     does: [
       'reacts',
@@ -230,7 +230,7 @@ const TRAITS = {
     ...election,
     story: ({ role }) => (role === 'leader' ? 'step-down' : null),
     episode: null,
-    isOutcome: ({ role }) => role === 'leader',
+    endsRound: ({ role }) => role === 'leader',
     // A leader that steps down matters more than its next step as a follower.
     priority: ({ role }) => ({ follower: 0, candidate: 3, leader: 11 })[role],
     does: ['reacts', 'sets currentTerm', 'sets electionTimer'],
@@ -239,7 +239,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 3,
     does: ['sets leaderId', 'sets electionTimer', 'sets leaderHeardAt'],
   },
@@ -247,7 +247,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: ({ reason }) => (reason === 'older-term' ? 3 : 1),
     does: ['reacts', 'passes', 'recurs'],
   },
@@ -256,7 +256,7 @@ const TRAITS = {
     ...election,
     story: 'other',
     episode: 'action',
-    isOutcome: false,
+    endsRound: false,
     priority: 2,
     does: ['sets electionTimer', 'prepares race', 'moves timers'],
   },
@@ -265,14 +265,14 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: ({ isHeartbeat }) => (isHeartbeat ? 7 : 5),
   },
   'timers-met': {
     ...election,
     story: null,
     episode: 'action',
-    isOutcome: false,
+    endsRound: false,
     priority: 2,
     does: ['moves timers'],
   },
@@ -280,7 +280,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: 'action',
-    isOutcome: false,
+    endsRound: false,
     priority: 2,
     does: ['moves timers'],
   },
@@ -290,7 +290,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: true,
+    endsRound: true,
     priority: 7,
     does: ['sends /pre_vote', 'sets candidacy', 'sets electionTimer', 'presents requests'],
   },
@@ -298,7 +298,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 5,
     does: ['decides'],
   },
@@ -306,7 +306,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 6,
     entries: comparedLastEntry,
     does: ['decides'],
@@ -315,7 +315,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: voteCountPriority,
     does: ['reacts', 'uses reply', 'sets granted'],
   },
@@ -323,7 +323,7 @@ const TRAITS = {
     ...election,
     story: 'step-down',
     episode: 'progress',
-    isOutcome: true,
+    endsRound: true,
     priority: 11,
     does: ['answers', 'sets leaderId', 'sets electionTimer'],
   },
@@ -331,14 +331,14 @@ const TRAITS = {
     ...election,
     story: null,
     episode: 'action',
-    isOutcome: false,
+    endsRound: false,
     priority: 1,
   },
   'transfer-started': {
     ...election,
     story: 'other',
     episode: 'progress',
-    isOutcome: false,
+    endsRound: false,
     priority: 9,
     does: ['sends /append_entries'],
   },
@@ -346,7 +346,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     does: ['reacts', 'sends /timeout_now', 'presents requests'],
   },
@@ -354,7 +354,7 @@ const TRAITS = {
     ...election,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 4,
     does: ['decides'],
   },
@@ -362,7 +362,7 @@ const TRAITS = {
     ...election,
     story: 'other',
     episode: 'refusal',
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
   },
 
@@ -370,7 +370,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     entries: (fact) => ('prevLogIndex' in fact ? singleEntry(fact.node, fact.prevLogIndex) : null),
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'recurs', 'attempts'],
@@ -379,7 +379,7 @@ const TRAITS = {
     ...log,
     story: 'other',
     episode: null,
-    isOutcome: true,
+    endsRound: true,
     priority: 7,
     entries: ({ node, from, to }) => ({ node, from, to }),
     does: ['sets log'],
@@ -388,7 +388,7 @@ const TRAITS = {
     ...log,
     story: ({ stored }) => (stored > 0 ? 'store' : null),
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     // Storing entries has the same priority as learning of a commit, which comes later in the same event.
     priority: ({ stored, despite }) => {
       if (stored > 0) return 6;
@@ -402,7 +402,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: null,
     does: ['sends /append_entries'],
   },
@@ -410,7 +410,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: 'progress',
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     entries: entryAtIndex,
     does: ['decides', 'sends /append_entries', 'sets log', 'serves clients', 'presents requests'],
@@ -419,7 +419,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: null,
     entries: ({ follower, before, matchIndex }) =>
       matchIndex === before ? null : { node: follower, from: before + 1, to: matchIndex },
@@ -429,7 +429,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 4,
     does: [
       'reacts',
@@ -445,7 +445,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 3,
     does: ['reacts', 'passes', 'recurs', 'attempts'],
   },
@@ -453,7 +453,7 @@ const TRAITS = {
     ...log,
     story: 'commit',
     episode: 'result',
-    isOutcome: true,
+    endsRound: true,
     priority: 9,
     entries: entriesAfter,
     does: ['reacts', 'answers', 'sets commitIndex', 'serves clients'],
@@ -462,7 +462,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 9,
     entries: entryAtIndex,
     does: ['attempts'],
@@ -471,7 +471,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 6,
     entries: entriesAfter,
     does: ['answers', 'sets commitIndex', 'serves clients', 'follows up'],
@@ -480,7 +480,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: null,
     entries: entriesAfter,
   },
@@ -489,7 +489,7 @@ const TRAITS = {
     ...client,
     story: 'request',
     episode: 'action',
-    isOutcome: false,
+    endsRound: false,
     priority: 1,
     does: ['serves clients'],
   },
@@ -497,7 +497,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 6,
     does: ['sends /request', 'serves clients'],
   },
@@ -505,7 +505,7 @@ const TRAITS = {
     ...client,
     story: (fact) => (readResultOf(fact) === null ? null : 'read'),
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: ({ answer, command }) => {
       // Give a successful write no priority, because its commit already covers it. Only the reply has a read's result.
       if ('index' in answer) return keyReadBy(command) === null ? 0 : 1;
@@ -518,7 +518,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'progress',
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     does: ['decides', 'sends /append_entries'],
   },
@@ -526,7 +526,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'progress',
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     does: ['decides', 'sends /append_entries'],
   },
@@ -534,7 +534,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     does: ['reacts', 'answers'],
   },
@@ -542,7 +542,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     does: ['decides', 'answers'],
   },
@@ -550,7 +550,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: 'result',
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     does: ['decides', 'answers'],
   },
@@ -558,19 +558,19 @@ const TRAITS = {
     ...client,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 0,
     does: ['decides'],
   },
-  'stream-set': { ...client, story: 'other', episode: 'action', isOutcome: false, priority: 2 },
+  'stream-set': { ...client, story: 'other', episode: 'action', endsRound: false, priority: 2 },
 
   // Snapshots and sessions
-  'compact-by-hand': { ...log, story: null, episode: 'action', isOutcome: false, priority: 1 },
+  'compact-by-hand': { ...log, story: null, episode: 'action', endsRound: false, priority: 1 },
   'snapshot-taken': {
     ...log,
     story: 'snapshot',
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     entries: lastSnapshotEntry,
     does: ['sets snapshot'],
@@ -579,7 +579,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 8,
     entries: lastSnapshotEntry,
     does: ['reacts', 'sends /install_snapshot', 'attempts', 'presents requests'],
@@ -588,7 +588,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     does: ['decides', 'attempts'],
   },
@@ -596,7 +596,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 7,
     does: ['decides', 'sets electionTimer', 'sets leaderHeardAt', 'attempts'],
   },
@@ -604,7 +604,7 @@ const TRAITS = {
     ...log,
     story: 'other',
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 9,
     entries: lastSnapshotEntry,
     does: [
@@ -621,7 +621,7 @@ const TRAITS = {
     ...log,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 3,
     does: ['reacts', 'sends /append_entries', 'sets matchIndex', 'sets nextIndex', 'follows up'],
   },
@@ -629,7 +629,7 @@ const TRAITS = {
     ...client,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 3,
     entries: entryAtIndex,
   },
@@ -637,18 +637,18 @@ const TRAITS = {
     ...client,
     story: 'other',
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 10,
     entries: entryAtIndex,
   },
 
   // Members
-  'reconfigure-by-hand': { ...log, story: null, episode: 'action', isOutcome: false, priority: 1 },
+  'reconfigure-by-hand': { ...log, story: null, episode: 'action', endsRound: false, priority: 1 },
   configured: {
     ...log,
     story: ({ how }) => (how === 'received' ? null : 'other'),
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: ({ how }) => (how === 'received' ? 7 : 10),
     entries: ({ node, index }) => (index > 0 ? singleEntry(node, index) : null),
     does: ['sets configuration'],
@@ -657,19 +657,19 @@ const TRAITS = {
     ...log,
     story: 'other',
     episode: 'refusal',
-    isOutcome: false,
+    endsRound: false,
     priority: 11,
   },
-  'catch-up-started': { ...log, story: 'other', episode: null, isOutcome: false, priority: 10 },
-  'caught-up': { ...log, story: 'other', episode: null, isOutcome: false, priority: 11 },
-  'catch-up-failed': { ...log, story: 'other', episode: 'refusal', isOutcome: false, priority: 10 },
+  'catch-up-started': { ...log, story: 'other', episode: null, endsRound: false, priority: 10 },
+  'caught-up': { ...log, story: 'other', episode: null, endsRound: false, priority: 11 },
+  'catch-up-failed': { ...log, story: 'other', episode: 'refusal', endsRound: false, priority: 10 },
 
   // Processes
   panicked: {
     ...fault,
     story: 'crash',
     episode: 'action',
-    isOutcome: true,
+    endsRound: true,
     priority: 12,
     does: ['decides', 'answers', 'sets status'],
   },
@@ -733,7 +733,7 @@ const TRAITS = {
     ...fault,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     // The cut link was already reported. Reporting each message that it drops would hide all other facts.
     priority: ({ loss }) => (loss === 'cut' ? 0 : 4),
     does: ['decides', 'reacts', 'passes', 'recurs', 'fails delivery'],
@@ -742,7 +742,7 @@ const TRAITS = {
     ...fault,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 4,
     does: ['decides', 'passes', 'recurs', 'fails delivery'],
   },
@@ -750,7 +750,7 @@ const TRAITS = {
     ...fault,
     story: null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
     priority: 0,
     does: ['reacts', 'recurs', 'fails delivery'],
   },
@@ -761,7 +761,7 @@ const TRAITS = {
     priority: 7,
     story: ({ act }) => STORY_BY_LOGGED_ACT[act] ?? null,
     episode: null,
-    isOutcome: false,
+    endsRound: false,
   },
   'node-seen': {
     ...majorFault,
@@ -822,7 +822,7 @@ export function factTrait<T extends Exclude<keyof FactTraits, 'does'>>(
   return (typeof value === 'function' ? value(fact) : value) as FactTraits[T];
 }
 
-export const isOutcomeFact = (fact: Fact): boolean => factTrait(fact, 'isOutcome');
+export const endsRound = (fact: Fact): boolean => factTrait(fact, 'endsRound');
 
 type Table = typeof TRAITS;
 

@@ -22,7 +22,7 @@ import type { SavedPlaybackPosition } from './saved-playback-position.js';
 
 /** A run that uses no newer feature is saved with the first version, so that the first release can open it. */
 export const FIRST_RUN_FILE_VERSION = 1;
-export const RUN_FILE_VERSION = 15;
+export const RUN_FILE_VERSION = 16;
 
 interface RunVersion {
   readonly version: number;

@@ -116,7 +116,8 @@ export function briefPhrases(fact: Fact, phrases: readonly Phrase[]): readonly P
   return [...brief.filter((item) => !isGeneralRule(item)), ...brief.filter(isGeneralRule)];
 }
 
-const isGeneralRule = hasKeyIn([
+/** The keys of the sentences that state a rule of Raft, and say nothing about the case at hand. */
+export const GENERAL_RULE_KEYS = [
   'vote-rule',
   'count-rule',
   'support-rule',
@@ -146,7 +147,13 @@ const isGeneralRule = hasKeyIn([
   'session-rule',
   'leader-rule',
   'handover-rule',
-]);
+  'voters-rule',
+  'followers-store-rule',
+  'followers-learn-rule',
+  'follow-rule',
+] as const;
+
+const isGeneralRule = hasKeyIn(GENERAL_RULE_KEYS);
 
 /** Describes an event's replies to clients. Several successful replies are combined into one sentence. */
 export function clientReplyPhrases(facts: readonly Fact[]): readonly Phrase[] {

@@ -1,7 +1,11 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import type { VoteDecision } from '../../teaching/annotations/election-annotations.js';
-import type { LogEnd, AnnotatedEvent } from '../../teaching/annotations/annotation-types.js';
+import type {
+  LogEnd,
+  AnnotatedEvent,
+  TallyAnnotation,
+} from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
 
 const VOTE_KEYS = {
@@ -73,6 +77,20 @@ function voteVerdict(fact: VoteDecision, event: AnnotatedEvent) {
   }
 }
 
+/** Gives a candidate's count at a split vote. In joint consensus, one count would not describe both sets of voters. */
+export function splitVerdict({ node, term, voters, granted }: TallyAnnotation) {
+  const [set = [], ...others] = voters;
+  const count = granted.filter((id) => set.includes(id)).length;
+  return others.length > 0
+    ? phrase('no-winner', { node, term })
+    : phrase('split-count', { node, term, count, size: set.length });
+}
+
+/** The count is left out if it is unknown, or is one of two in joint consensus. */
+const winVerdict = (fact: FactOfKind<'became-leader'>) => [
+  fact.votes > 0 && fact.old === undefined ? phrase('wins-with', fact) : phrase('wins', fact),
+];
+
 /**
  * Maps each kind of election fact to its phrases: the server's decision, then the compared values. Timeouts and vote
  * counts are omitted, because the cluster diagram shows them.
@@ -82,6 +100,7 @@ export const electionVerdicts = {
   'vote-refused': voteVerdict,
   'pre-vote-granted': voteVerdict,
   'pre-vote-refused': voteVerdict,
+  'became-leader': winVerdict,
   'term-adopted': ({ from, to, role }: FactOfKind<'term-adopted'>) => [
     phrase('sees-higher-term', { to }),
     ...(from > 0 ? [phrase(role === 'leader' ? 'led-term' : 'term-change', { from })] : []),

@@ -45,13 +45,29 @@ function acceptedVerdict(
 const isCountDoubtful = ({ deviations }: AnnotatedEvent): boolean =>
   mayMiscountCopies(deviations?.lines ?? []);
 
-function acknowledgedVerdict(fact: FactOfKind<'append-acknowledged'>, event: AnnotatedEvent) {
-  const { node, follower, matchIndex: index } = fact;
+/** Lists the followers about which a leader has made the same decision in a highlight. */
+function followersIn(
+  own: FactOfKind<'append-acknowledged' | 'next-index-lowered'>,
+  { events }: Highlight,
+) {
+  const ids = events.flatMap(({ fact }) =>
+    fact.kind === own.kind && 'follower' in fact && fact.node === own.node ? fact.follower : [],
+  );
+  const followers = [...new Set([own.follower, ...ids])].toSorted();
+  return { followers, followerCount: followers.length };
+}
+
+function acknowledgedVerdict(
+  fact: FactOfKind<'append-acknowledged'>,
+  event: AnnotatedEvent,
+  highlight: Highlight,
+) {
+  const { node, matchIndex: index } = fact;
   if (index <= fact.before) return [];
   const verdict = phrase(isCountDoubtful(event) ? 'assumes-copy' : 'notes-copy', {
     node,
-    follower,
     index,
+    ...followersIn(fact, highlight),
   });
   const count = event.annotations.find((annotation) => annotation.kind === 'count')?.counted.length;
   return count === undefined
@@ -152,9 +168,13 @@ export const logVerdicts = {
   'append-acknowledged': acknowledgedVerdict,
   'append-refused': refusedVerdict,
   'entries-deleted': overwriteVerdict,
-  'next-index-lowered': (fact: FactOfKind<'next-index-lowered'>) => [
+  'next-index-lowered': (
+    fact: FactOfKind<'next-index-lowered'>,
+    _: AnnotatedEvent,
+    highlight: Highlight,
+  ) => [
     phrase('retries', fact),
-    phrase('to-follower', fact),
+    phrase('to-follower', { ...fact, ...followersIn(fact, highlight) }),
   ],
   committed: committedVerdict,
   'commit-withheld': (fact: FactOfKind<'commit-withheld'>, event: AnnotatedEvent) => [

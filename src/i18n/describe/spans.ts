@@ -195,6 +195,7 @@ type RuleKey = (typeof RULE_BY_KIND)[keyof typeof RULE_BY_KIND];
 /** Gives the rule of Raft that several servers have followed in a change. */
 export function changeRulePhrases({ fact, refusesSecondVotes }: SpanChange) {
   if (refusesSecondVotes) return [phrase('vote-rule')];
+  if (fact.kind === 'append-accepted' && fact.from === 1) return [phrase('first-entry-rule')];
   if (fact.kind === 'next-index-lowered' && fact.snapshot !== undefined)
     return [phrase('send-snapshot-rule')];
   const rules: Partial<Record<Fact['kind'], RuleKey>> = RULE_BY_KIND;

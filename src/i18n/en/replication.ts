@@ -62,7 +62,6 @@ export const enReplication = {
       `${follower} has already confirmed entry ${index}`,
     olderTerm: (index: number) => `no commit: entry ${index} is from an older term`,
   },
-  becomesLeader: 'becomes the leader',
   countsVotes: (votes: number, needed: number) => `has ${votes} of the ${needed} votes it needs`,
   /** What has become of the request, as long as the receiver has not decided. */
   request: {

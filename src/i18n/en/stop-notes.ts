@@ -7,8 +7,6 @@ export const enStopNotes = {
       'For this example, the timer was made to run out now. A candidate votes for itself and asks the others for their votes.',
     'vote-granted':
       'A server has one vote per term, and gives it only to a candidate whose log is at least as up to date as its own.',
-    'append-accepted':
-      'A follower accepts new entries only if its log matches the leader’s before them.',
     'commit-learned': 'The leader’s messages say how much of the log is committed.',
     'pre-vote-started':
       'Before a server starts an election, it asks whether the others would vote for it.',

@@ -42,7 +42,6 @@ export const zhReplication: ReplicationWords = {
     matchKept: (follower, index) => `${follower} 已确认过条目 ${index}`,
     olderTerm: (index) => `条目 ${index} 来自更早的任期，不提交`,
   },
-  becomesLeader: '成为领导者',
   countsVotes: (votes, needed) => `已得 ${votes} 票，当选需要 ${needed} 票`,
   request: {
     sent: (to) => `请求还没有到达 ${to}。`,

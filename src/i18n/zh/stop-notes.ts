@@ -6,7 +6,6 @@ export const zhStopNotes: typeof enStopNotes = {
     'forced-election':
       '在这个示例中，计时器被设为此刻到期。候选人先投票给自己，再请求其他服务器投票。',
     'vote-granted': '每台服务器每个任期只有一票，而且只投给日志至少和自己一样新的候选人。',
-    'append-accepted': '只有新条目之前的日志与领导者一致，跟随者才会接受这些条目。',
     'commit-learned': '领导者的消息会说明日志已提交到哪里。',
     'pre-vote-started': '服务器发起选举之前，先询问其他服务器是否愿意投票。',
     'leader-lost': '跟随者收不到心跳，就会在选举计时器到期时发起选举。',

@@ -221,4 +221,6 @@ export interface Highlight {
   readonly highlightedServers: readonly NodeId[];
   /** The visible struck-out entries, including those from earlier highlights. */
   readonly struckOutEntries: readonly DeletionAnnotation[];
+  /** The candidates of a split vote, if that is the subject. Their tallies are highlighted, and no message is. */
+  readonly splitCandidates?: readonly NodeId[];
 }

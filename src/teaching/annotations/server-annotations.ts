@@ -25,16 +25,11 @@ export function findServerEvent(highlight: Highlight | null, id: NodeId): Server
   return null;
 }
 
-/** A tally does not give a split away while its replies are still arriving, unless the highlight shows that split. */
-function shownResultOf(
-  moment: Moment,
-  candidate: NodeId,
-  highlighted: TallyAnnotation | undefined,
-): TallyAnnotation['result'] {
+/** A tally does not give a split or a defeat away while replies are still arriving, because no step has announced it yet. */
+function shownResultOf(moment: Moment, candidate: NodeId): TallyAnnotation['result'] {
   const failure = findFailureOf(moment, candidate);
-  if (failure === null) return 'open';
-  if (failure.kind === 'lost-election') return 'lost';
-  return highlighted?.result === 'split' || isSettled(failure, moment) ? 'split' : 'open';
+  if (failure === null || !isSettled(failure, moment)) return 'open';
+  return failure.kind === 'lost-election' ? 'lost' : 'split';
 }
 
 /**
@@ -57,10 +52,20 @@ export function visibleTallies(
     );
     if (node.leadership !== null) return annotation?.result === 'elected' ? [annotation] : [];
     if (node.candidacy === null) return [];
-    const result = moment === null ? 'open' : shownResultOf(moment, id, annotation);
+    const result = moment === null ? 'open' : shownResultOf(moment, id);
     // More replies may have arrived since the highlighted event, so use the candidate's current count.
     return tallyOf(node, result);
   });
+}
+
+/** Picks the tallies of the split vote that a highlight is about. An author's text can be about them by naming their candidates. */
+export function highlightedSplitTallies(
+  tallies: readonly TallyAnnotation[],
+  highlight: Highlight | null,
+): readonly TallyAnnotation[] {
+  const named = highlight?.latest.fact.kind === 'servers-named' ? highlight.highlightedServers : [];
+  const candidates = highlight?.splitCandidates ?? named;
+  return tallies.filter(({ node, result }) => result === 'split' && candidates.includes(node));
 }
 
 /**

@@ -6,7 +6,7 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import type { RunOutcome, WonElection } from '../../core/history/outcomes/outcome-types.js';
+import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findCurrentSplit } from '../explain/current-split.js';
@@ -25,7 +25,6 @@ import {
   type SettingCausingElections,
 } from './election-cause.js';
 import {
-  describesOutcome,
   findLateWin,
   findNewestOutcome,
   findNews,
@@ -117,28 +116,6 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     timerResult: findTimerResult(before),
     disagreement: findLatestClientDisagreement(before),
   };
-}
-
-/** The conclusions that state each kind of outcome. */
-const CONCLUSIONS_BY_OUTCOME: Readonly<
-  Record<RunOutcome['kind'], readonly ReturnType<typeof conclusionOf>['kind'][]>
-> = {
-  'won-election': ['took-over', 'steady'],
-  'split-election': ['split-election'],
-  'lost-election': ['lost-election'],
-  'step-down': [],
-  'committed-write': ['committed'],
-  'lost-write': ['committed'],
-  'stuck-write': ['blocked'],
-  'log-repair': ['still-leads'],
-};
-
-/** Returns whether a playing run's title is about an outcome of the moment's event, and not about an earlier topic. */
-export function isOutcomeInTitle(moment: Moment, outcome: RunOutcome): boolean {
-  const { episode, news } = reportEpisode(moment);
-  if (episode.phase === 'open') return false;
-  if (news !== null) return describesOutcome(news, outcome);
-  return CONCLUSIONS_BY_OUTCOME[outcome.kind].includes(conclusionOf(episode).kind);
 }
 
 /** Returns the results of recent reads, except for the result that is the episode's outcome. */

@@ -1,7 +1,7 @@
 /* Follows a failed election from its candidates' side: whether it is still lost, and when its tallies are final. */
 import { canReplyTo, majorityOutlookOf } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { LostElection } from '../../core/history/outcomes/outcome-types.js';
+import type { LostElection, SplitElection } from '../../core/history/outcomes/outcome-types.js';
 import { findSplitOfTerm, outcomesOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import { findTermVotes, type Ballot } from '../../core/history/vote-history.js';
 import { isPreCandidate, type NodeId } from '../../core/raft/node.js';
@@ -13,7 +13,7 @@ import { findLastFact } from './recent-facts.js';
 
 export type FailedElection = CurrentSplit | LostElection;
 
-export const candidatesOf = (failure: FailedElection): readonly NodeId[] =>
+export const candidatesOf = (failure: SplitElection | LostElection): readonly NodeId[] =>
   failure.kind === 'split-election' ? failure.candidates : [failure.candidate];
 
 const ballotsFor = ({ votes }: Moment, id: NodeId, term: number): readonly Ballot[] =>
@@ -61,7 +61,11 @@ function canChangeTally({ from, to, lost, reply }: Exchange, world: World): bool
 }
 
 /** True if a candidate's first requests, or others that can change its tally, are still under way in a world. */
-function awaitsReplies(world: World, failure: FailedElection, moment: Moment): boolean {
+function awaitsReplies(
+  world: World,
+  failure: SplitElection | LostElection,
+  moment: Moment,
+): boolean {
   const { term } = failure;
   return world.exchanges.some(
     (exchange) =>
@@ -76,8 +80,19 @@ function awaitsReplies(world: World, failure: FailedElection, moment: Moment): b
 }
 
 /** True if a failed election's tallies are final. Until then, no step announces the failure. */
-export const isSettled = (failure: FailedElection, moment: Moment): boolean =>
+export const isSettled = (failure: SplitElection | LostElection, moment: Moment): boolean =>
   !awaitsReplies(moment.world, failure, moment);
+
+/** Returns the moment at which the tallies of an election that has failed by a moment are final. It can be that moment. */
+export function findFinalTallies(
+  failure: SplitElection | LostElection,
+  failedAt: Moment,
+  peek: (moment: Moment) => Moment,
+): Moment {
+  let moment = failedAt;
+  while (!isSettled(failure, moment) && peek(moment) !== moment) moment = peek(moment);
+  return moment;
+}
 
 /** Returns the failed election whose last awaited message has arrived, or was lost, between a world and a moment. */
 export function findSettledFailure(before: World, moment: Moment): FailedElection | null {

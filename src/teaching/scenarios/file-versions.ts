@@ -121,6 +121,11 @@ const DESCRIPTION_VERSIONS: readonly {
       lesson !== undefined &&
       hasScoredValue(lesson.parts, hasScoredValue(lesson.parts, true) ? undefined : false),
   },
+  {
+    // A stop that explains a whole step
+    version: 16,
+    isNeededBy: ({ stops = [], end }) => [...stops, end].some((stop) => stop?.explains === 'step'),
+  },
 ];
 
 const picturesOf = ({ lesson, stops = [], end, picture }: Description): readonly PictureNeeds[] =>

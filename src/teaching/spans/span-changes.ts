@@ -1,5 +1,5 @@
 import { factPriority, isTriggerFact } from '../../core/history/fact-priority.js';
-import { hasFactPurpose, isOutcomeFact } from '../../core/history/fact-traits.js';
+import { endsRound, hasFactPurpose } from '../../core/history/fact-traits.js';
 import { isRefusedVote } from '../../core/history/news.js';
 import { lastLogTerm, type NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
@@ -27,8 +27,8 @@ const MAJOR_RANK = 5;
 /** A candidate that gives up matters more than a refusal to vote twice, and less than anything that changes a log. */
 const CONCESSION_RANK = MAJOR_RANK + 0.25;
 
-/** This is added to the rank of an outcome, which matters more than any decision. */
-const OUTCOME_RANK = 20;
+/** This is added to the rank of a fact that ends a round, which matters more than any decision. */
+const ROUND_END_RANK = 20;
 
 /** A fact and its event. If the fact joins the ranges of several events, `since` is the first of them. */
 interface ReportedFact {
@@ -39,11 +39,11 @@ interface ReportedFact {
 
 /**
  * Returns a fact's importance among the facts of other events, or 0 if it is no news. It differs from `factPriority`,
- * which ranks the facts of one event. Outcomes come first, then rejections, and then votes and stored entries. A refusal
+ * which ranks the facts of one event. Facts that end a round come first, then rejections, and then votes and stored entries. A refusal
  * to vote twice or in an old term and a reply to a client come after these, because they only follow from earlier decisions.
  */
 function rankOf(fact: Fact): number {
-  if (isOutcomeFact(fact)) return OUTCOME_RANK + factPriority(fact);
+  if (endsRound(fact)) return ROUND_END_RANK + factPriority(fact);
   switch (fact.kind) {
     case 'vote-granted':
       return fact.votedFor === fact.candidate ? 2 : factPriority(fact);
@@ -71,13 +71,15 @@ function rankOf(fact: Fact): number {
   }
 }
 
+/** True if a fact changes more than a server's bookkeeping. */
+export const isMajorFact = (fact: Fact): boolean => rankOf(fact) >= MAJOR_RANK;
+
 /** True if an event adds anything to the summary of a span. */
 export const hasNews = ({ after }: RunEvent): boolean =>
   after.event.facts.some((fact) => rankOf(fact) > 0);
 
 /** True if an event changes more than a server's bookkeeping. */
-export const hasMajorNews = ({ after }: RunEvent): boolean =>
-  after.event.facts.some((fact) => rankOf(fact) >= MAJOR_RANK);
+export const hasMajorNews = ({ after }: RunEvent): boolean => after.event.facts.some(isMajorFact);
 
 /** Returns the values in which two facts of one kind must agree, so that one sentence can describe both. */
 function sharedValuesOf(fact: Fact): readonly unknown[] {

@@ -1,16 +1,26 @@
 /* Most runs open with an election and a write that only prepare their point. A class shows each of these once. */
+import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import { lastClusterAction } from '../../core/history/last-cluster-action.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Branch } from '../../core/history/run-source.js';
 import type { Run } from '../../core/history/run.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
 import { recentFacts } from '../explain/recent-facts.js';
-import { decisionKindOf, decisionKindsAt } from './decision-kinds.js';
+import { isMajorFact } from '../spans/span-changes.js';
 import { isAtFault } from './faults.js';
+import { kindOfFact } from './subject-kinds.js';
 
 /** Lists the kinds of decision after one moment of a run, up to another. */
 export const listDecisionKinds = (first: Moment, last: Moment): readonly string[] =>
-  [...recentFacts(last, first.world.events)].flatMap(({ fact }) => decisionKindOf(fact) ?? []);
+  [...recentFacts(last, first.world.events)]
+    .map(({ fact }) => fact)
+    .filter(
+      (fact) =>
+        isMajorFact(fact) &&
+        !hasFactPurpose(fact, 'follows up') &&
+        factTrait(fact, 'episode') !== 'action',
+    )
+    .map(kindOfFact);
 
 /** Returns the number of the event that began the cluster of a later event. It is 0 for the run's first cluster. */
 export function startOfClusterAt(branch: Branch, event: number): number {
@@ -43,9 +53,9 @@ export function findEndOfOpening(
   let moment = run.at(branchId, Math.max(from.world.events, startOfClusterAt(branch, Infinity)));
   let end = moment;
   while (moment.world.events < last) {
-    const before = moment.world;
+    const before = moment;
     moment = run.peek(branchId, moment);
-    if (isAtFault(moment) || !decisionKindsAt(before, moment).every((kind) => shown.has(kind)))
+    if (isAtFault(moment) || !listDecisionKinds(before, moment).every((kind) => shown.has(kind)))
       break;
     if (isQuiet(moment.world)) end = moment;
   }

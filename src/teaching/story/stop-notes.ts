@@ -2,6 +2,7 @@
 import type { Moment } from '../../core/history/moment.js';
 import type { RunOutcome, StepDown } from '../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
@@ -10,7 +11,7 @@ import { findLatestAction } from '../episodes/latest-action.js';
 import { findTimeouts, listRepeatedTimeouts, type TimeoutsNote } from './election-notes.js';
 import { restartNoteOf, rivalsNoteOf, trailNoteOf, type ServerNote } from './server-notes.js';
 import { isRefusedVote } from '../../core/history/news.js';
-import { recentFacts } from '../explain/recent-facts.js';
+import { isAction, recentFacts } from '../explain/recent-facts.js';
 import type { StopExplanation } from '../scenarios/scenario-stops.js';
 
 export type StopNote =
@@ -24,21 +25,13 @@ export type StopNote =
   | TimeoutsNote
   | StepDown;
 
-/** How a title describes repeated actions of each kind. For other kinds, it describes only the last action. */
-const REPEATS_IN_TITLE: Readonly<Partial<Record<Fact['kind'], 'named' | 'counted'>>> = {
-  killed: 'named',
-  restarted: 'named',
-  frozen: 'named',
-  thawed: 'named',
-  'timed-out-by-hand': 'named',
-  'client-asked': 'counted',
-  'link-cut': 'counted',
-  'link-healed': 'counted',
-  'message-dropped': 'counted',
-};
-
-/** True if one stop's title and notes can name an action together with its repeats. */
-export const canShareStop = ({ kind }: Fact): boolean => kind in REPEATS_IN_TITLE;
+/** The kinds of action whose quick repeats a title only counts. */
+const COUNTED_IN_TITLE: ReadonlySet<Fact['kind']> = new Set([
+  'client-asked',
+  'link-cut',
+  'link-healed',
+  'message-dropped',
+]);
 
 /** Lists the notes about a moment's event. */
 export function listStopNotes(moment: Moment, explains: StopExplanation): readonly StopNote[] {
@@ -47,7 +40,7 @@ export function listStopNotes(moment: Moment, explains: StopExplanation): readon
   const action = findLatestAction(moment);
   const facts = action?.event === world.events ? action.repeats.map(({ fact }) => fact) : [];
   return [
-    ...(explains === 'result' ? actionNotesOf(moment) : []),
+    ...(explains === 'event' ? [] : actionNotesOf(moment, explains)),
     ...[...outcomesSince(outcomes, world.events - 1)].flatMap((outcome) =>
       outcomeNotesOf(outcome, moment, explains),
     ),
@@ -73,7 +66,7 @@ function outcomeNotesOf(
   if (outcome.kind !== 'won-election' && outcome.kind !== 'lost-election') return [];
   const timeouts = findTimeouts(moment, outcome.candidate, outcome.term);
   const isInTitle =
-    explains === 'event' &&
+    explains !== 'result' &&
     moment.world.event.facts.some(({ kind }) => kind === 'election-started');
   const notes: StopNote[] =
     timeouts === null || isInTitle || hasOwnStop(timeouts, moment) ? [] : [timeouts];
@@ -82,23 +75,26 @@ function outcomeNotesOf(
   return notes;
 }
 
-/** True for a single timeout that a draft shows: one that was forced, had a rival, or began the run's first election. */
+/** True for a single timeout that a draft shows: one that was forced, had a rival, followed a split, or began the first election. */
 function hasOwnStop({ from, to }: TimeoutsNote, moment: Moment): boolean {
   const facts = [...recentFacts(moment)];
   const starts = facts.filter(({ fact }) => fact.kind === 'election-started' && fact.term === to);
   const isForced = facts.some(
     ({ fact, event }) => fact.kind === 'timed-out-by-hand' && event === starts[0]?.event,
   );
-  return to - from === 1 && (isForced || starts.length > 1 || moment.outcomes.list.length === 1);
+  const isContested = starts.length > 1 || findSplitOfTerm(moment, to - 1) !== null;
+  return to - from === 1 && (isForced || isContested || moment.outcomes.list.length === 1);
 }
 
 /** Lists the actions that the title only counts, or else the timeouts that have raised a term before the action. */
-function actionNotesOf(moment: Moment): readonly StopNote[] {
+function actionNotesOf(moment: Moment, explains: StopExplanation): readonly StopNote[] {
   const action = findLatestAction(moment);
   if (action?.event !== moment.world.events) return [];
   const facts = action.repeats.map(({ fact }) => fact);
-  if (facts.length === 1 || REPEATS_IN_TITLE[action.fact.kind] !== 'counted')
-    return action.request === null ? listRepeatedTimeouts(moment) : [];
+  if (explains === 'step' || facts.length === 1 || !COUNTED_IN_TITLE.has(action.fact.kind))
+    return action.request === null && (explains === 'result' || isAction(action))
+      ? listRepeatedTimeouts(moment)
+      : [];
   const commands = facts.flatMap((fact) => (fact.kind === 'client-asked' ? fact.command : []));
   return commands.length > 0
     ? [{ kind: 'requests', commands }]

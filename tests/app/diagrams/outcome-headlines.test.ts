@@ -4,7 +4,12 @@ import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js
 import { en } from '../../../src/i18n/en/words.js';
 import { enStory } from '../../../src/i18n/en/story.js';
 import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
-import { openMovesAsItem, statesAtStops, textAtStop } from '../../support/drafted-class.js';
+import {
+  openAsSavedEarlier,
+  openMovesAsItem,
+  statesAtStops,
+  textAtStop,
+} from '../../support/drafted-class.js';
 import { originOfLogs } from '../../support/staged-run.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import {
@@ -156,7 +161,9 @@ it.each<[string, Move[]]>([
 });
 
 async function slidesOf(...run: Parameters<typeof openMovesAsItem>): Promise<string> {
-  const texts = statesAtStops(await openMovesAsItem(...run)).map(textAtStop);
+  const texts = statesAtStops(await openAsSavedEarlier(await openMovesAsItem(...run))).map(
+    textAtStop,
+  );
   return texts.map(({ title, why }) => `${title} ${why}`).join('\n');
 }
 

@@ -135,7 +135,8 @@ describe('The picture of a round', () => {
     const page = after(ledCluster(), rivals('S2', 'S3', 'S4', 'S5'), 2);
     expect(page.store.getState().span?.subject?.failure?.kind).toBe('split-election');
     expect(strongOn(page)).toEqual([]);
-    expect(paleGlyphsOn(page)).toContain('cross');
+    // The counted replies are gone.
+    expect(paleGlyphsOn(page)).toEqual([]);
   });
 
   it.each([1, 2])('has no label across the arrow of another message (seed %i)', (seed) => {

@@ -72,20 +72,14 @@ describe('A server that refuses a vote', () => {
   });
 });
 
-const whyOf = (delivered: string[], givesLoneRule: boolean) =>
-  spanHeadline(spanOf(RIVALS, delivered), en, { showsCommands: true, givesLoneRule }).why;
+const whyOf = (delivered: string[]) =>
+  spanHeadline(spanOf(RIVALS, delivered), en, { showsCommands: true }).why;
 
-describe('The rule behind a title', () => {
-  it('is left to a caller that explains the title itself', () => {
-    expect(whyOf(['S1 → S3', 'S1 → S4'], true)).toMatch(/^A server votes once/);
-    expect(whyOf(['S1 → S3', 'S1 → S4'], false)).toBe('');
-  });
-
-  it('is always given before other news, which would otherwise seem to be the reason', () => {
-    expect(whyOf(['S1 → S3', 'S1 → S4', 'S2 → S3'], false)).toMatch(
-      /^A server votes once.* S3 refuses to vote for S2/,
-    );
-  });
+it('The rule behind a title comes before other news, which would otherwise seem to be the reason', () => {
+  expect(whyOf(['S1 → S3', 'S1 → S4'])).toMatch(/^A server votes once/);
+  expect(whyOf(['S1 → S3', 'S1 → S4', 'S2 → S3'])).toMatch(
+    /^A server votes once.* S3 refuses to vote for S2/,
+  );
 });
 
 const subjectOf = (...delivered: string[]) =>
@@ -131,7 +125,7 @@ describe('The messages that stand out in a round', () => {
     expect(roundOf(ASKED, ['S2 → S1', 'S3 → S1', 'S4 → S1'], originOfLogs('1/1,1/1/1/1'))).toEqual({
       arrivals: ['S4', 'S3'],
       sent: [],
-      quiet: ['S2'],
+      quiet: [],
     });
   });
 
@@ -139,7 +133,7 @@ describe('The messages that stand out in a round', () => {
     const moves = [...RIVALS, byHand('S2 → S5'), byHand('S1 → S3'), byHand('S1 → S4')];
     expect(roundOf(moves, ['S5 → S2', 'S3 → S1', 'S4 → S1'])).toMatchObject({
       arrivals: ['S4', 'S3'],
-      quiet: ['S5'],
+      quiet: [],
     });
   });
 
@@ -147,7 +141,7 @@ describe('The messages that stand out in a round', () => {
     const replies = ['S2 → S1', 'S3 → S1', 'S4 → S1', 'S5 → S1'];
     expect(roundOf(ASKED, replies, originOfLogs('1/1/1,1/1,1/1,1'))).toMatchObject({
       arrivals: ['S5', 'S4', 'S3'],
-      quiet: ['S2'],
+      quiet: [],
     });
   });
 
@@ -164,7 +158,7 @@ describe('The messages that stand out in a round', () => {
     ];
     expect(roundOf(moves, ['S2 → S1', 'S3 → S1', 'S4 → S1'])).toMatchObject({
       arrivals: ['S4', 'S3'],
-      quiet: ['S2'],
+      quiet: [],
     });
   });
 });

@@ -71,7 +71,7 @@ describe('The subject of a round', () => {
       false,
       true,
     ]);
-    expect(shown[2]).toMatchObject({ marked: ['S2', 'S3'], notes: [] });
+    expect(shown[2]).toMatchObject({ marked: ['S2', 'S3'], notes: ['S2 plain', 'S3 plain'] });
   });
 
   it('marks only the candidates of a split that are still running', () => {
@@ -86,7 +86,7 @@ describe('The subject of a round', () => {
     expect(win).toMatchObject({
       title: 'S3 leads term 1 with 3 of 5 votes.',
       marked: ['S3'],
-      notes: [],
+      notes: ['S3 plain'],
     });
     expect(win?.why).toMatch(/^S2’s vote completes a majority\..* S2 refuses to vote for S1/);
     expect(win?.why).toMatch(/S2’s election timer keeps running\.$/);

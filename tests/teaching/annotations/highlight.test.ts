@@ -66,7 +66,7 @@ describe('An event’s annotations', () => {
     ],
     [
       'a majority that may not commit',
-      'figure-8',
+      'figure-8-saved',
       463,
       { kind: 'count', column: 2, isEnough: false },
     ],
@@ -183,6 +183,7 @@ it('A stop that refers to a time without an event highlights nothing', () => {
 it('The copies of a committed entry are ticked, also when a late copy is confirmed', () => {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   page.seekBy(1000);
+  page.store.setState({ chosenView: 'replication' });
   page.sendClientRequest('SET x = 1');
   const annotations = Array.from({ length: 4 }, () => {
     page.stepOver(1);

@@ -31,13 +31,13 @@ describe('A tally', () => {
     expect(resultsAt(splitAt(20))).toEqual(['split', 'split']);
   });
 
-  it('shows a split earlier if the highlight does', () => {
+  it('does not show a split earlier, even if the highlighted event has decided it', () => {
     const annotations = [{ kind: 'tally', node: 'S1', term: 1, result: 'split' }];
     const highlight = {
       latest: { annotations },
       events: [{ annotations }],
     } as unknown as Highlight;
-    expect(resultsAt(splitAt(19), highlight)).toEqual(['split', 'open']);
+    expect(resultsAt(splitAt(19), highlight)).toEqual(['open', 'open']);
   });
 
   it('shows a loss, but not in one server’s view', () => {

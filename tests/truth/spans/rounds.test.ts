@@ -98,7 +98,17 @@ function findOmissions(text: string, worlds: readonly World[]): readonly string[
   return changesIn(worlds).flatMap((change) => {
     const { event } = change.after;
     const sentIn = event.kind === 'message' ? (event.exchange.sentInEvent ?? 0) : 0;
-    if (sentIn > worlds[0]!.events) return `The step also sent the message to ${change.server}`;
+    // A leader's heartbeats, and its follow-up to a reply, play within the step that shows their effect.
+    const sender = worlds.find(({ events }) => events === sentIn)?.event;
+    const isRoutine =
+      event.kind === 'message' &&
+      event.exchange.path !== '/request_vote' &&
+      (sender?.kind === 'timer' ||
+        (sender?.kind === 'message' && sender.exchange.phase === 'reply')) &&
+      changesIn(worlds.filter(({ events }) => events === sentIn || events === sentIn - 1))
+        .length === 0;
+    if (sentIn > worlds[0]!.events && !isRoutine)
+      return `The step also sent the message to ${change.server}`;
     return names(text, change) ? [] : `Nothing says that ${change.server} ${change.name}`;
   });
 }

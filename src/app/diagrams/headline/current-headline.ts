@@ -76,11 +76,7 @@ function describeEvents(
     case 'fold':
       return skippedHeadline(events.skipped, words);
     case 'span':
-      // A generated stop adds notes and rules of its own.
-      return spanHeadline(events.span, words, {
-        showsCommands: cellsShowCommands,
-        givesLoneRule: !state.isAtStop,
-      });
+      return spanHeadline(events.span, words, { showsCommands: cellsShowCommands });
     case 'between-events':
       return headlineForMoment(moment, words, [], cellsShowCommands);
     case 'episode':

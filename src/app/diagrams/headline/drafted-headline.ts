@@ -43,7 +43,10 @@ export function draftedHeadline(
 ): HeadlineContent {
   const { moment } = state;
   const settings = state.lastStop?.at === moment.world.time ? listFinalSettings(moment) : [];
-  if (settings.length > 1) return settingsHeadline(settings, words);
+  if (settings.length > 1) {
+    const all = settingsHeadline(settings, words);
+    return explains === 'step' ? { ...all, title: chooseHeadline(state, words).title } : all;
+  }
   const notes = listStopNotes(moment, explains);
   const format = (note: StopNote): readonly string[] =>
     formatStopNote(note, moment.deviations.lines.length === 0, words);
@@ -65,7 +68,7 @@ export function draftedHeadline(
   ]);
   return {
     ...headline,
-    title: findFullerTitle(state, words) ?? headline.title,
+    title: explains === 'step' ? headline.title : (findFullerTitle(state, words) ?? headline.title),
     why: joinSentences(words.facts, [...sentences]),
   };
 }

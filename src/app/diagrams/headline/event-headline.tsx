@@ -4,6 +4,7 @@ import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
 import { citationOf } from './headline-content.js';
 import { HeadlineText } from './headline-text.js';
+import { essentialTextOf } from './essential-text.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
 
@@ -13,6 +14,7 @@ export function CurrentEventHeadline() {
   const headline = useHeadlineContent();
   const { title, why } = headline;
   const verdict = useAppState((state) => describeVerdict(state, words));
+  const essential = useAppState((state) => essentialTextOf(state, words));
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
   const isWarning = useAppState((state) => timerResetToWarnOf(state, isRecorded) !== null);
@@ -20,6 +22,7 @@ export function CurrentEventHeadline() {
     <HeadlineText
       title={title}
       why={pausedWhileHidden ? words.playback.hidden : (note ?? why)}
+      essential={essential}
       isAnnounced={isWarning}
       cite={citationOf(headline, words)}
     >

@@ -1,3 +1,5 @@
+import { hidingOrderOf, type SentenceWeight } from './sentence-weights.js';
+
 /** Minimum size of a one-line headline, in rem. Below that, it wraps and becomes larger again. */
 const MIN_ONE_LINE_REM = 1.2;
 const WRAPPED_REM = 1.3;
@@ -15,8 +17,8 @@ const HIDDEN_CLASS = 'in-words';
 
 /**
  * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
- * still higher than its region's usual height, the lines move closer together. If that is not enough, the last
- * `.sentence` elements are hidden, and only then does the title become smaller. Returns the hidden text.
+ * still higher than its region's usual height, the lines move closer together. If that is not enough, the least
+ * important `.sentence` elements are hidden, and only then does the title become smaller. Returns the hidden text.
  *
  * No sentence is hidden as long as the text stays within `extraShare` of the window's height.
  */
@@ -24,7 +26,7 @@ export function fitHeadline(container: HTMLElement, extraShare = 0): string {
   const headline = container.querySelector('h1');
   const explanation = container.querySelector('p');
   if (headline === null || explanation === null) return '';
-  const sentences = [...explanation.querySelectorAll('.sentence')];
+  const sentences = [...explanation.querySelectorAll<HTMLElement>('.sentence')];
   for (const { classList } of sentences) classList.remove(HIDDEN_CLASS);
   for (const { style } of [headline, explanation])
     Object.assign(style, { fontSize: '', columns: '' });
@@ -47,7 +49,7 @@ export function fitHeadline(container: HTMLElement, extraShare = 0): string {
   if (isTooHigh()) container.setAttribute('data-dense', 'explanation');
   const room = Math.max(usualHeight, extraShare * windowHeightOf(container));
   // A region without a usual height, as in a lesson's column, grows with its text.
-  const hidden = usualHeight > 0 ? hideLastSentences(container, sentences, room) : '';
+  const hidden = usualHeight > 0 ? hideSentences(container, sentences, room) : '';
   if (isTooHigh()) container.setAttribute('data-dense', 'all');
   if (container.matches('.with-line-breaks') || container.textContent.length > LONG_TEXT_LENGTH)
     fitLongText(container, [headline, explanation]);
@@ -57,19 +59,22 @@ export function fitHeadline(container: HTMLElement, extraShare = 0): string {
 const windowHeightOf = ({ ownerDocument }: Element): number =>
   ownerDocument.documentElement.clientHeight;
 
-/** Hides sentences from the end until the text fits into `room` px, and returns them. The first sentence always stays. */
-function hideLastSentences(
+/** Hides sentences until the text fits into `room` px, and returns them in their original order. */
+function hideSentences(
   container: HTMLElement,
-  sentences: readonly Element[],
+  sentences: readonly HTMLElement[],
   room: number,
 ): string {
-  let hidden = '';
-  for (const sentence of sentences.slice(1).toReversed()) {
+  const weights = sentences.map(({ dataset }) => dataset['weight'] as SentenceWeight);
+  for (const i of hidingOrderOf(weights)) {
     if (container.offsetHeight <= room) break;
-    sentence.classList.add(HIDDEN_CLASS);
-    hidden = sentence.textContent + hidden;
+    sentences[i]?.classList.add(HIDDEN_CLASS);
   }
-  return hidden.trim();
+  return sentences
+    .filter(({ classList }) => classList.contains(HIDDEN_CLASS))
+    .map(({ textContent }) => textContent)
+    .join('')
+    .trim();
 }
 
 /** Keeps a text within its share of the window, as far as it stays legible. A long list is first set in columns. */

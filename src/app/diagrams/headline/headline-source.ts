@@ -7,7 +7,7 @@ import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { currentStop } from '../../store/playback/scenario-stops.js';
+import { currentStop, explainsEvents } from '../../store/playback/scenario-stops.js';
 import { editedStopToKeep, stopToHintAt } from '../../store/playback/stop-hint.js';
 import { pausesToExplainEditedRule } from '../../store/playback/visible-highlight.js';
 import { visibleSenderNote } from '../../store/actions/view-actions.js';
@@ -76,7 +76,7 @@ export function showsFinding(state: AppState): boolean {
 
 function chooseEvents(state: AppState): HeadlineEvents {
   const { playing, keepsConclusion, skipped, span } = state;
-  if ((playing || keepsConclusion) && currentStop(state)?.explains !== 'event')
+  if ((playing || keepsConclusion) && !explainsEvents(currentStop(state)?.explains))
     return { kind: 'episode' };
   if (skipped !== null) return { kind: 'fold', skipped };
   return span === null ? { kind: 'between-events' } : { kind: 'span', span };

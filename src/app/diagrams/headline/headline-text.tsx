@@ -1,5 +1,6 @@
 import { useContext, useId, useLayoutEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
+import { useWords } from '../../ui/app-context.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -9,6 +10,7 @@ import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 import { ExtraShareContext, IsShortenedContext } from './headline-contexts.js';
 import { MovedSentences, MovedSentencesButton } from './moved-sentences.js';
+import { weightOfSentence } from './sentence-weights.js';
 
 /** The last word of a text, together with its number or value. In Chinese, it is the last two characters. */
 const LAST_WORD =
@@ -21,12 +23,15 @@ const LAST_WORD =
 export function HeadlineText({
   title,
   why = '',
+  essential = '',
   cite,
   isAnnounced = false,
   children,
 }: {
   readonly title: string;
   readonly why?: string | undefined;
+  /** The sentences of `why` that are never hidden. */
+  readonly essential?: string;
   /** The section of the paper. */
   readonly cite?: string | undefined;
   /**
@@ -83,7 +88,7 @@ export function HeadlineText({
       <p className={why === '' ? 'without-reason' : undefined}>
         {whyLines.map(({ text, dir, linesBelow }) => (
           <span key={linesBelow} className="headline-line" dir={dir}>
-            {canShorten ? <Sentences text={text} /> : <Passage text={text} />}
+            {canShorten ? <Sentences text={text} essential={essential} /> : <Passage text={text} />}
             {linesBelow === 0 && (
               <span className="headline-ending">
                 {' '}
@@ -101,11 +106,16 @@ export function HeadlineText({
 }
 
 /** Marks each sentence for `fitHeadline`. A space belongs to the sentence after it, and is hidden with it. */
-function Sentences({ text }: { readonly text: string }): Markup {
+function Sentences({ text, essential }: Readonly<Record<'text' | 'essential', string>>): Markup {
+  const words = useWords();
   const sentences = splitSentences(text);
   const endOf = (count: number): number => sentences.slice(0, count).join('').trimEnd().length;
-  return sentences.map((_, i) => (
-    <span key={endOf(i)} className="sentence">
+  return sentences.map((sentence, i) => (
+    <span
+      key={endOf(i)}
+      className="sentence"
+      data-weight={weightOfSentence(sentence, essential, words)}
+    >
       <Passage text={text.slice(endOf(i), endOf(i + 1))} />
     </span>
   ));

@@ -38,23 +38,17 @@ import { includesEvent, isSameEvent } from '../../../teaching/annotations/same-e
 
 interface SpanHeadlineOptions {
   readonly showsCommands: boolean;
-  /** False if the caller explains the title itself, when the span has nothing else to say. */
-  readonly givesLoneRule?: boolean;
 }
 
 /** Describes a span. The title and the first sentences are about its subject, and the other decisions follow. */
 export function spanHeadline(
   span: SpanSummary,
   allWords: Words,
-  { showsCommands, givesLoneRule = true }: SpanHeadlineOptions,
+  { showsCommands }: SpanHeadlineOptions,
 ): HeadlineContent {
   const words = withoutBrokenRules(allWords, span.events.at(-1)?.moment.deviations.lines ?? []);
   const others = describeOtherNews(span, words);
-  const givesRule = givesLoneRule || others.length > 0;
-  const headline = withShortTitle(
-    (some) => describeSubject(span, some, showsCommands, givesRule),
-    words,
-  );
+  const headline = withShortTitle((some) => describeSubject(span, some, showsCommands), words);
   const why = headline.why ?? '';
   const added = others.filter((sentence) => !why.includes(sentence));
   return added.length === 0
@@ -62,15 +56,21 @@ export function spanHeadline(
     : { ...headline, why: joinSentences(words.facts, [why, ...added]) };
 }
 
+/** Lists the sentences of a span's explanation that say who decided what. */
+export function describeDecisions(
+  { subject, otherChanges }: SpanSummary,
+  words: Words,
+): readonly string[] {
+  return [
+    ...titleOfDecision(subject?.changes ?? [], words).details,
+    ...groupIntoSentences(otherChanges).flatMap((group) => formatChanges(group, words)),
+  ];
+}
+
 const formatAll = (phrases: readonly Phrase[], words: Words): readonly string[] =>
   phrases.map((one) => formatPhrase(words.facts, one));
 
-function describeSubject(
-  span: SpanSummary,
-  words: Words,
-  showsCommands: boolean,
-  givesRule: boolean,
-): HeadlineContent {
+function describeSubject(span: SpanSummary, words: Words, showsCommands: boolean): HeadlineContent {
   const { events, subject, obstacle } = span;
   const main = subject?.events.at(-1);
   if (subject === null || main === undefined)
@@ -90,10 +90,7 @@ function describeSubject(
     ...obstaclePhrases(obstacle),
   ];
   const rejections = rejectionPhrases(changes);
-  const reasons =
-    rejections.length > 0
-      ? rejections
-      : reasonPhrases(change, main, givesRule || context.length > 0);
+  const reasons = rejections.length > 0 ? rejections : reasonPhrases(change, main);
   const { fact } = change;
   return {
     title: joinTitle(words.facts, [...title, ...formatAll(endedMajorityPhrases(obstacle), words)]),
@@ -119,13 +116,9 @@ function titleOfDecision(
 }
 
 /** Gives Raft's rule for a change. A change without such a rule gets the first reason of its last event. */
-function reasonPhrases(
-  change: SpanChange,
-  { moment }: RunEvent,
-  givesRule: boolean,
-): readonly Phrase[] {
+function reasonPhrases(change: SpanChange, { moment }: RunEvent): readonly Phrase[] {
   const rules = changeRulePhrases(change);
-  if (rules.length > 0) return givesRule && moment.deviations.lines.length === 0 ? rules : [];
+  if (rules.length > 0) return moment.deviations.lines.length === 0 ? rules : [];
   const { facts } = moment.world.event;
   const own = facts.find(({ kind }) => kind === change.fact.kind);
   if (own === undefined || change.nodes.length > 1) return [];

@@ -23,6 +23,7 @@ export function useVerdictTexts(isWanted: (verdict?: Verdict) => boolean): reado
       .map((verdict) => ({
         node: verdict.node,
         tone: verdict.tone,
+        ...(verdict.isOneOfSeveral && { isOneOfSeveral: true }),
         ...textsOf(verdict, 1),
         plural: textsOf(verdict, 2),
       })),

@@ -1,10 +1,11 @@
+import { groups } from 'd3';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Verdict } from '../../../i18n/describe/verdicts.js';
 import { SMALL_TEXT_EM, textWidth, type Font } from '../../ui/text-width.js';
 import type { LogGeometry } from './annotation-geometry.js';
 
 /** A verdict in the page's language. A text that is not shown is empty. */
-export interface VerdictText extends Pick<Verdict, 'node' | 'tone'> {
+export interface VerdictText extends Pick<Verdict, 'node' | 'tone' | 'isOneOfSeveral'> {
   readonly text: string;
   readonly compared: string;
   /** The texts to show if several servers share the verdict. */
@@ -57,9 +58,46 @@ function heightOf(text: string, fontSize: number, font: Font, width: number): nu
 const isSameText = (a: VerdictText, b: VerdictText): boolean =>
   a.text === b.text && a.compared === b.compared;
 
+/** Joins verdicts with one text. Their compared values are kept only if they are the same too. */
+function joinVerdicts(
+  chosen: VerdictText,
+  sharing: readonly VerdictText[],
+  geometry: LogGeometry,
+): VerdictBelowRows {
+  const nodes = geometry.logs
+    .map(({ node }) => node)
+    .filter((id) => sharing.some(({ node }) => node === id));
+  const { text, compared } = { ...chosen, ...(nodes.length > 1 && chosen.plural) };
+  // The caption has two lines, so the compared values are left out if either text wraps.
+  const isShown =
+    sharing.every((one) => isSameText(one, chosen)) &&
+    fitsOnLine({ text, compared, nodes }, geometry);
+  return { ...chosen, nodes, text, compared: isShown ? compared : '' };
+}
+
+const fitsOnLine = (
+  { text, compared, nodes }: Pick<VerdictBelowRows, 'text' | 'compared' | 'nodes'>,
+  geometry: LogGeometry,
+): boolean =>
+  Math.max(textWidth(text, CAPTION_EM.font, 'serif'), textWidth(compared, SMALL_TEXT_EM)) <=
+  captionWidthEm(geometry) - nodes.length * CAPTION_EM.name;
+
+/** Puts the verdicts of all servers in the headline on the caption's lines. If they do not fit, none is shown. */
+function joinAllVerdicts(
+  all: readonly VerdictText[],
+  geometry: LogGeometry,
+): readonly VerdictBelowRows[] {
+  const lines = groups(all, ({ text }) => text).map(([, sharing]) =>
+    joinVerdicts(sharing[0]!, sharing, geometry),
+  );
+  if (lines.length === 1) return lines;
+  const short = lines.map((line) => ({ ...line, compared: '' }));
+  return short.length <= MAX_LINES && short.every((one) => fitsOnLine(one, geometry)) ? short : [];
+}
+
 /**
- * Chooses what to show under the rows: both parts of a safety violation, or else the newest verdict, preferring a
- * rejection.
+ * Chooses what to show under the rows: both parts of a safety violation, the verdicts of all servers in the headline,
+ * or else the newest verdict, preferring a rejection.
  */
 function chooseBelow(
   all: readonly VerdictText[],
@@ -67,19 +105,18 @@ function chooseBelow(
 ): readonly VerdictBelowRows[] {
   if (all.every(({ tone }) => tone === 'violation'))
     return all.map((verdict) => ({ ...verdict, nodes: [verdict.node] }));
+  const together = all.filter(({ isOneOfSeveral }) => isOneOfSeveral);
+  if (together.length > 0) return joinAllVerdicts(together, geometry);
   const distinct = all.filter((one) => one === all.find((other) => isSameText(one, other)));
   const chosen = distinct.findLast(({ tone }) => tone !== 'plain') ?? distinct.at(-1);
   if (chosen === undefined) return [];
-  const sharing = new Set(all.filter((one) => isSameText(one, chosen)).map(({ node }) => node));
-  const nodes = geometry.logs.map(({ node }) => node).filter((node) => sharing.has(node));
-  const { text, compared } = { ...chosen, ...(nodes.length > 1 && chosen.plural) };
-  // The caption has two lines, so the compared values are left out if either text wraps.
-  const roomEm = captionWidthEm(geometry) - nodes.length * CAPTION_EM.name;
-  const widthEm = Math.max(
-    textWidth(text, CAPTION_EM.font, 'serif'),
-    textWidth(compared, SMALL_TEXT_EM),
-  );
-  return [{ ...chosen, nodes, text, compared: widthEm <= roomEm ? compared : '' }];
+  return [
+    joinVerdicts(
+      chosen,
+      all.filter((one) => isSameText(one, chosen)),
+      geometry,
+    ),
+  ];
 }
 
 /**

@@ -14,9 +14,14 @@ export function ServerRows(props: RowsProps): Markup {
   const world = useWorldIgnoringTimers();
   const highlight = useHighlight();
   const beat = useIsPausedForAnimation() ? highlight?.latest : undefined;
-  // The strip has what a message brought.
+  // The strip has what one message brought. It cannot show the votes of several servers.
   const verdicts = useVerdictTexts(
-    (one) => one?.event.exchange == null || one.tone === 'violation',
+    (one) =>
+      one?.event.exchange == null ||
+      one.tone === 'violation' ||
+      (one.isOneOfSeveral === true &&
+        one.event.exchange.path === '/request_vote' &&
+        one.event.fact.kind !== 'vote-counted'),
   );
   const layer = useRef<HTMLDivElement>(null);
   const discussedRow = world.servers.findIndex(({ id }) => id === discussed?.to);

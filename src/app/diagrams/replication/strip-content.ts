@@ -196,8 +196,6 @@ function conclusionOf(
       return restraint === undefined
         ? null
         : { conclusion: words.strip.ignoresReply, reason: restraint };
-    case 'became-leader':
-      return { conclusion: words.strip.becomesLeader };
     case 'vote-counted':
       return fact.old === undefined && senderVotes !== null
         ? { conclusion: words.strip.countsVotes(senderVotes, fact.needed) }

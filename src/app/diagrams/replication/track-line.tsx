@@ -2,7 +2,7 @@ import type { RaftServer } from '../../../core/server/raft-server.js';
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { hasFixedMembers } from '../../../core/raft/node.js';
-import { linkName, type World } from '../../../core/simulation/world.js';
+import { linkName, rulesOf, type World } from '../../../core/simulation/world.js';
 import type { ReplicationWords } from '../../../i18n/en/replication.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { findCutOffServers } from '../../../teaching/annotations/cut-off-servers.js';
@@ -10,7 +10,10 @@ import {
   displayedConfiguration,
   membershipRoleOf,
 } from '../../../teaching/explain/members/displayed-configuration.js';
-import { plannedPartitionGroupsOf } from '../../store/state/app-state.js';
+import { visibleTallies } from '../../../teaching/annotations/server-annotations.js';
+import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
+import { formatShortTally } from '../stage/labels/tally-variants.js';
+import { plannedPartitionGroupsOf, type AppState } from '../../store/state/app-state.js';
 import { useReplicationWords } from './words.js';
 import { isPendingRequest } from '../../../core/simulation/exchange.js';
 
@@ -34,11 +37,18 @@ export function useLinkNote(props: TrackProps): LinkNote {
     plannedPartitionGroupsOf(tool)?.findIndex((one) => one.includes(server.id)),
   );
   const cut = describeCut(props, words, pageWords);
-  const note =
-    group === undefined
-      ? (cut ?? describeStatus(world, server, pageWords))
-      : words.group(group + 1);
-  return { note, cut };
+  const votes = useAppState((state) => describeVotes(state, server, pageWords));
+  const notes = [cut ?? describeStatus(world, server, pageWords), votes].filter(Boolean);
+  const note = group === undefined ? notes.join(words.separator) : words.group(group + 1);
+  return { note: note || null, cut };
+}
+
+/** Returns a running candidate's count, because this view has no ballots. */
+function describeVotes(state: AppState, { id, status }: RaftServer, words: Words): string | null {
+  const { moment } = state;
+  if (status !== 'up' || partsHiddenByLesson(state).includes('elections')) return null;
+  const tally = visibleTallies(moment.world, null, moment).find(({ node }) => node === id);
+  return tally ? formatShortTally(tally, rulesOf(moment.world, id), words) : null;
 }
 
 /** The link between a server and the owner of the records. */

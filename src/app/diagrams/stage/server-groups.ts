@@ -18,6 +18,8 @@ export interface ServerGroup {
   readonly isSide?: boolean;
   /** True for a side that the user is still choosing. Only its band may cross the current partition. */
   readonly isPlanned?: boolean;
+  /** The leader whose voters these are. The text names it, and is therefore placed beside it. */
+  readonly leader?: NodeId;
   /** The layouts of the text beside the band, in order of preference. The list is empty if the band has no text. */
   readonly forms: readonly NoteLayout[];
   /** The text for screen readers. */
@@ -87,14 +89,13 @@ export function voterGroupsOfRivalLeaders(
   return [
     ...majorities.map(({ leader, voters, claimedVotes }, i) => {
       const tone = i === 0 ? 'cool' : 'warm';
-      if (claimedVotes === undefined)
-        return groupOf(
-          voters,
-          tone,
-          (isCountDoubtful ? stage.countedBy : stage.majorityOf)(leader),
-        );
+      if (claimedVotes === undefined) {
+        const title = (isCountDoubtful ? stage.countedBy : stage.majorityOf)(leader);
+        return { ...groupOf(voters, tone, title), leader };
+      }
       const miscount = claimedVotes > voters.length ? [stage.asVotes(claimedVotes)] : [];
-      return groupOf(voters, tone, stage.countedBy(leader), [...miscount, stage.side.noMajority]);
+      const remarks = [...miscount, stage.side.noMajority];
+      return { ...groupOf(voters, tone, stage.countedBy(leader), remarks), leader };
     }),
     ...(shared.length === 0 ? [] : [groupOf(shared, 'broken', stage.countedTwice)]),
   ];

@@ -16,15 +16,15 @@ interface Props {
   readonly geometry: StageGeometry;
 }
 
-/** Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. */
+/**
+ * Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. At a split
+ * vote, the tallies are yellow instead.
+ */
 export function ServerSpotlights({ highlight, geometry: { spots, outerRadius } }: Props) {
   const pointed = usePointedName();
+  const spotted = highlight?.splitCandidates ? [] : (highlight?.highlightedServers ?? []);
   return spots
-    .filter(
-      ({ id }) =>
-        highlight?.highlightedServers.includes(id) ||
-        (pointed?.kind === 'server' && pointed.id === id),
-    )
+    .filter(({ id }) => spotted.includes(id) || (pointed?.kind === 'server' && pointed.id === id))
     .map(({ id, x, y }) => (
       <circle key={id} className="server-spot" cx={x} cy={y} r={outerRadius} />
     ));

@@ -5,7 +5,7 @@ import { contradictionOf } from '../../../teaching/annotations/contradiction-ann
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
-import { currentStop } from '../../store/playback/scenario-stops.js';
+import { currentStop, explainsEvents } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { lessonToolOf, predictionStateOf, type AppState } from '../../store/state/app-state.js';
 import { headlineSourceOf } from '../headline/headline-source.js';
@@ -72,7 +72,7 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
   const { kind, events: described } = headlineSourceOf(state);
   // An opening text is about the whole run.
-  if (kind === 'description' || isAtStopAboutSplit(state)) return [];
+  if (kind === 'description') return [];
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.
   if (highlight === null)
@@ -85,7 +85,8 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
       ({ from, to }) => servers.includes(from) && servers.includes(to),
     );
   }
-  if (latest.fact.kind === 'entry-named' || isAboutViolation(state)) return [];
+  if (latest.fact.kind === 'entry-named' || highlight.splitCandidates || isAboutViolation(state))
+    return [];
   const step = described.kind === 'span' ? findSpanOfHighlight(state) : null;
   if (step !== null) return messagesOfSpan(step, latest);
   // Playback pauses only for the first of several equal decisions.
@@ -113,15 +114,10 @@ function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean 
 /** Returns the span whose subject is highlighted. A stop has one only if its text is generated from its events. */
 export function findSpanOfHighlight(state: AppState): SpanSummary | null {
   const { span, isAtStop } = state;
-  if (isAtStop && currentStop(state)?.explains !== 'event') return null;
+  if (isAtStop && !explainsEvents(currentStop(state)?.explains)) return null;
   const main = span?.subject?.events.at(-1);
   return main !== undefined && isSameEvent(main, visibleHighlight(state)?.latest) ? span : null;
 }
-
-/** True at a generated stop that announces a split vote. Its tallies show that, and the last refusal does not. */
-export const isAtStopAboutSplit = (state: AppState): boolean =>
-  currentStop(state)?.explains === 'event' &&
-  state.span?.subject?.failure?.kind === 'split-election';
 
 /** The text about a violation names two conflicting actions, and not the message that revealed the conflict. */
 export function isAboutViolation(state: AppState): boolean {

@@ -15,7 +15,7 @@ export interface RoundMessages {
   readonly arrivals: readonly RunEvent[];
   /** The subject's messages that are under way: answers in place of their requests, or else new requests. */
   readonly sent: readonly Exchange[];
-  /** The other messages that arrived with news, unless their answer takes their place. */
+  /** The other requests that arrived with news, unless their answer takes their place. A counted reply is gone. */
   readonly quiet: readonly Exchange[];
 }
 
@@ -40,7 +40,7 @@ function divideMessages(events: readonly RunEvent[], subject: SpanSubject): Roun
   const quiet = withoutAnsweredRequests(events)
     .filter((event) => hasNews(event) && !includesEvent(arrivals, event))
     .flatMap((event) => receivedIn(event) ?? [])
-    .filter((message) => message.phase === 'reply' || findAnswer(message, end) === undefined);
+    .filter((message) => message.phase === 'request' && findAnswer(message, end) === undefined);
   return { arrivals, sent: shown.flatMap((event) => listSentMessages(event, end)), quiet };
 }
 

@@ -5,7 +5,10 @@ import { advancePlayheadTo } from '../state/playhead.js';
 import { startTimeSlice } from '../util/time-slicing.js';
 
 /** Actions that move the playhead to any time or event. They all pause the run. */
-export function createSeekActions(controller: PlayheadController) {
+export function createSeekActions(
+  controller: PlayheadController,
+  seekStep: (event: number) => void,
+) {
   const { setState: set } = controller.store;
 
   return {
@@ -63,7 +66,7 @@ export function createSeekActions(controller: PlayheadController) {
     jumpToLandmark(landmark: LandmarkEventKind, direction: 1 | -1): boolean {
       const { events } = controller.playhead.moment.world;
       const target = findLandmarkEvent(controller.latestBranch, landmark, events, direction);
-      if (target !== null) controller.goToEvent(target);
+      if (target !== null) seekStep(target);
       return target !== null;
     },
   };

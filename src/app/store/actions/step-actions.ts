@@ -1,4 +1,7 @@
+import type { Moment } from '../../../core/history/moment.js';
 import { axisOf } from '../../../core/history/run-axis.js';
+import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
+import { findFinalTallies } from '../../../teaching/explain/failed-election.js';
 import { lessonProgressOf, type AppState, type Tool } from '../state/app-state.js';
 import type { BranchActions } from './branch-actions.js';
 import { delegateToTool } from './active-tool.js';
@@ -12,16 +15,16 @@ import {
   ROUND_ANIMATION_MS,
   STEP_ANIMATION_MS,
 } from '../state/step-animation.js';
-import { activeStops, stopAtSameMoment } from '../playback/scenario-stops.js';
+import { stopAtSameMoment } from '../playback/scenario-stops.js';
 import {
   explainedAsStep,
   findNextStep,
   findPreviousStep,
+  findStepAbout,
   isEarlier,
   isInsideFold,
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
-import { foldsOf } from '../playback/folds.js';
 import { presentedClass } from '../modes/class-item.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
@@ -52,14 +55,8 @@ export function createStepActions(
   let isAnimationHeld = false;
   let canAnimate: (() => boolean) | undefined;
 
-  const steppedBranch = (): BranchHistoryWithStops => ({
-    ...controller.past,
-    // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
-    stops: get().tool === null ? activeStops(get()) : [],
-    folds: foldsOf({ ...get(), branch: controller.latestBranch }),
-    tip: controller.latestBranch.tip,
-    stepSize: stepSizeOf(get()),
-  });
+  const steppedBranch = (): BranchHistoryWithStops =>
+    controller.steppedBranch(get(), stepSizeOf(get()));
 
   function stepForward(): void {
     // Pausing finishes the highlight animation, so that a step back does not return to the middle of it.
@@ -143,6 +140,16 @@ export function createStepActions(
     return true;
   }
 
+  /** Goes to the step that is about a moment's event. That step can end after the recorded part of the branch. */
+  function goToStepAbout(moment: Moment): void {
+    const step = findStepAbout(moment, steppedBranch());
+    const { source, latestBranch, moments } = controller;
+    const { events } = step.moment.world;
+    let reached = source.at(latestBranch.id, Math.min(events, latestBranch.tip.world.events));
+    while (reached.world.events < events) reached = moments.next(reached);
+    controller.moveTo({ ...step, moment: reached });
+  }
+
   /** Shows the result of the step that is being animated, if there is one. */
   function finishStepAnimation(): void {
     if (get().isAnimatingStep) controller.publish();
@@ -185,6 +192,20 @@ export function createStepActions(
     explainAsStep(): void {
       const playhead = explainedAsStep(controller.playhead, steppedBranch());
       if (playhead.spanLength !== controller.playhead.spanLength) controller.moveTo(playhead);
+    },
+
+    /** Goes to the step that is about an event. Throws a RangeError if this branch has fewer events. */
+    seekStep(event: number): void {
+      goToStepAbout(controller.source.at(controller.branch.id, event));
+    },
+
+    /** Goes to the step that announces an outcome. For a failed election, that is when its last reply arrives. */
+    seekOutcome(outcome: RunOutcome): void {
+      const moment = controller.source.at(controller.branch.id, outcome.event);
+      const isFailure = outcome.kind === 'split-election' || outcome.kind === 'lost-election';
+      // A lesson or Predict must not be taken past its questions.
+      const mayGoOn = isFailure && get().tool === null;
+      goToStepAbout(mayGoOn ? findFinalTallies(outcome, moment, controller.past.peek) : moment);
     },
 
     stepBackEvent(): void {

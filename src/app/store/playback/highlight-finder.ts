@@ -114,8 +114,14 @@ function highlightOfSpan(
   const candidates = candidatesOf(failure).filter(
     (id) => findServer(latest.after, id)?.node.candidacy?.term === failure.term,
   );
-  return highlightOfEvents(latest, events, struckOutEntries, candidates);
+  const highlight = highlightOfEvents(latest, events, struckOutEntries, candidates);
+  return failure.kind === 'split-election'
+    ? { ...highlight, splitCandidates: candidates }
+    : highlight;
 }
+
+const isSameHighlight = (a: Highlight | null, b: Highlight | null): boolean =>
+  shallow(a?.events, b?.events) && shallow(a?.splitCandidates, b?.splitCandidates);
 
 /**
  * Finds the span of events to explain at a playhead, and the annotations to show. The caches only avoid replays.
@@ -196,7 +202,7 @@ export class HighlightFinder {
     const highlight = chooseHighlight();
     return {
       span,
-      highlight: shallow(highlight?.events, shown.highlight?.events) ? shown.highlight : highlight,
+      highlight: isSameHighlight(highlight, shown.highlight) ? shown.highlight : highlight,
       struckOutEntries: shallow(struckOutEntries, shown.struckOutEntries)
         ? shown.struckOutEntries
         : struckOutEntries,

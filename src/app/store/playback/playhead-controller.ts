@@ -9,13 +9,23 @@ import { HighlightFinder } from './highlight-finder.js';
 import { PlaybackPacer } from './playback-pacer.js';
 import {
   pausedPlayhead,
+  peekAtEvent,
   type BranchHistory,
   type MomentSource,
   type Playhead,
 } from '../state/playhead.js';
 import { createRunState } from '../state/run-state.js';
 import { animatedPlayhead, type StepAnimation } from '../state/step-animation.js';
-import { currentStop, nextStop, playheadPositionAmongStops } from './scenario-stops.js';
+import {
+  activeStops,
+  currentStop,
+  explainsEvents,
+  nextStop,
+  playheadPositionAmongStops,
+} from './scenario-stops.js';
+import { explainedAsStep, type BranchHistoryWithStops } from './step-targets.js';
+import { showsReplication } from '../modes/authored-picture.js';
+import type { StepSize } from '../state/preferences.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
@@ -65,7 +75,7 @@ export class PlayheadController {
   readonly past: BranchHistory = {
     atTime: (time) => this.source.atTime(this.branch.id, time),
     first: () => this.source.at(this.branch.id, 0),
-    at: (events) => this.#peekAt(events),
+    at: (events) => peekAtEvent(this.source, this.branch.id, events, this.past.peek),
     peek: (moment) => this.peek(moment),
   };
   readonly #highlightFinder = new HighlightFinder(this.past);
@@ -78,6 +88,8 @@ export class PlayheadController {
   );
   readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];
+  /** The step that a stop explains, for each playhead at such a stop. It keeps the published span's identity. */
+  readonly #stepAtStop = new WeakMap<Playhead, Playhead>();
 
   constructor(store: StoreApi<AppState>, run: Run, stopOptions: ScenarioStopOptions) {
     const { moment, branch } = store.getState();
@@ -157,13 +169,28 @@ export class PlayheadController {
       : this.moments.next(moment);
   }
 
-  /** The moment after a number of events, which may lie beyond the recorded part of the branch. */
-  #peekAt(events: number): Moment {
-    const { source, latestBranch } = this;
-    if (events <= latestBranch.tip.world.events) return source.at(latestBranch.id, events);
-    let moment = latestBranch.tip;
-    for (let count = moment.world.events; count < events; count++) moment = this.peek(moment);
-    return moment;
+  /** Returns the current branch, with everything else that decides where its steps end. */
+  steppedBranch(state: AppState, stepSize: StepSize): BranchHistoryWithStops {
+    const branch = this.latestBranch;
+    return {
+      ...this.past,
+      // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
+      stops: state.tool === null ? activeStops(state) : [],
+      folds: foldsOf({ ...state, branch }),
+      tip: branch.tip,
+      stepSize,
+      showsRecords: showsReplication(state),
+    };
+  }
+
+  /** Explains a playhead at a stop as the round that ends there, whatever step size the viewer has chosen. */
+  #explainStopAsStep(playhead: Playhead, state: AppState): Playhead {
+    const { moment, time } = playhead;
+    const step =
+      this.#stepAtStop.get(playhead) ??
+      explainedAsStep({ moment, time, spanLength: 1 }, this.steppedBranch(state, 'round'));
+    this.#stepAtStop.set(playhead, step);
+    return step;
   }
 
   /** Returns the state that pausing at a playhead would publish. `stop` decides between stops that share a moment. */
@@ -241,13 +268,17 @@ export class PlayheadController {
         : explains === 'result');
     const now = { ...this.store.getState(), ...position };
     const coming = about ?? nextStop(now)?.about;
-    const highlightState = this.#highlightFinder.highlightStateAt(playhead, about, {
+    const explained =
+      explains === 'step'
+        ? this.#explainStopAsStep(playhead, { ...now, runDescription, branch: this.branch })
+        : playhead;
+    const highlightState = this.#highlightFinder.highlightStateAt(explained, about, {
       ...now,
       isHurried: playing && !pausesForAnimations(now),
       comingEventAt: coming && 'event' in coming ? coming.event : undefined,
       isAtStop: position.isAtStop && explains === undefined,
       isAtEventStop: explains === 'event',
-      playing: explains !== 'event' && (playing || keepsConclusion),
+      playing: !explainsEvents(explains) && (playing || keepsConclusion),
     });
     const state = {
       ...this.store.getState(),

@@ -10,7 +10,7 @@ import type {
   StoryItem,
   StoryStop,
 } from '../../../teaching/scenarios/story-items.js';
-import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
+import type { StopExplanation, StopText } from '../../../teaching/scenarios/scenario-stops.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
@@ -90,6 +90,10 @@ export function playheadPositionAmongStops(
  */
 export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop | null =>
   isAtStop && tool === null ? lastStop : null;
+
+/** True for a stop whose text is generated from the events that led to it, as in a paused run. */
+export const explainsEvents = (explains: StopExplanation | undefined): boolean =>
+  explains === 'step' || explains === 'event';
 
 /** Returns the written text for which the current stop's picture was made, or null if the run decides the picture. */
 export function picturedStopText(state: AppState): StopText | null {

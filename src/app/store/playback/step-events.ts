@@ -5,7 +5,7 @@ import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, isAtViolation, type Moment } from '../../../core/history/moment.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import type { World } from '../../../core/simulation/world.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 import { updatesVoteCount } from '../../../teaching/annotations/annotate-event.js';
 import { findSettledFailure } from '../../../teaching/explain/failed-election.js';
 import { findSentExchanges } from '../../../teaching/explain/find-exchange-of-event.js';
@@ -38,7 +38,7 @@ const changesVariable: EventTest = (before, { world }) =>
   variableRowsOf(before, world).some(hasChangedCell);
 
 /** True if a moment's event is the arrival of a message that was delayed on purpose, and not by random faults. */
-function isAtDelayedMessage(moment: Moment): boolean {
+export function isAtDelayedMessage(moment: Moment): boolean {
   const { event } = moment.world;
   if (event.kind !== 'message') return false;
   const { id, phase, sentAt } = event.exchange;
@@ -55,7 +55,7 @@ function isAtDelayedMessage(moment: Moment): boolean {
 }
 
 /** True if a reply raises a follower's matchIndex. Such replies share a step, even if the leader must not commit yet. */
-const raisesMatchIndex = ({ event: { facts } }: World): boolean =>
+export const raisesMatchIndex = ({ event: { facts } }: World): boolean =>
   facts.some((fact) => fact.kind === 'append-acknowledged' && fact.matchIndex > fact.before);
 
 /** True if an event needs its own explanation, which a summary of several events would leave out. */
@@ -82,6 +82,39 @@ export const isSignificantEvent: EventTest = (before, moment) =>
 
 export const sendsHeartbeats = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');
+
+/** True if a leader only sends heartbeats, or only records that one more follower has an entry that is already committed. */
+export const isBookkeepingEvent: EventTest = (before, moment) => {
+  const { world } = moment;
+  const isRoutine = (fact: Fact): boolean =>
+    fact.kind === 'heartbeat-sent' ||
+    (fact.kind === 'append-acknowledged' &&
+      fact.matchIndex <= (findServer(before, fact.node)?.node.commitIndex ?? 0));
+  return (
+    world.event.facts.some(isRoutine) &&
+    !world.event.facts.some(isDecision) &&
+    !isExceptionalEvent(before, moment)
+  );
+};
+
+/**
+ * True if a leader commits its whole log while a request with the last entry is about to reach another follower.
+ * That copy would otherwise need a step of its own.
+ */
+export function commitsBeforeLastCopy(world: World): boolean {
+  const commit = world.event.facts.find((fact) => fact.kind === 'committed');
+  const log = commit && findServer(world, commit.node)?.node.log;
+  if (commit === undefined || commit.to !== log?.length) return false;
+  return world.exchanges.some(
+    (one) =>
+      one.path === '/append_entries' &&
+      one.from === commit.node &&
+      one.phase === 'request' &&
+      one.request.entries.length > 0 &&
+      one.request.leaderCommit < commit.to &&
+      one.arrivesAt - one.sentAt <= world.settings.latency[1],
+  );
+}
 
 /** True if the last message in flight has arrived in an event. */
 export const emptiesNetwork = (before: World, after: World): boolean =>

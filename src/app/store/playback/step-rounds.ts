@@ -1,11 +1,11 @@
 /*
  * Groups the events that are worth showing into rounds. A round has the events that were already on their way when it
- * began, so it ends before a message that it has sent arrives. It also ends at an outcome. A command and an exceptional
- * event each form a round of their own.
+ * began, so it ends before a message that it has sent arrives. It also ends at a fact with the trait `endsRound`. A
+ * command and an exceptional event each form a round of their own.
  *
  * Rounds are counted from the latest point that no round can cross, so they depend only on the run.
  */
-import { isOutcomeFact } from '../../../core/history/fact-traits.js';
+import { endsRound } from '../../../core/history/fact-traits.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js';
 import type { World } from '../../../core/simulation/world.js';
@@ -24,17 +24,19 @@ export interface RoundSource extends BranchHistory {
   readonly isWorthShowing: EventTest;
   /** True if a scenario stops between a moment and the next event. */
   readonly hasStopAfter: (moment: Moment) => boolean;
+  /** True if a round goes on after a moment's event, although that has a fact with the trait `endsRound`. */
+  readonly continuesAfter: (world: World) => boolean;
 }
 
 /** The numbers of past events in which to look for a boundary. Only a network that never empties needs the last. */
 const LOOKBACKS = [16, 64, 512];
 
 /** True if every round ends at a moment or earlier, wherever it began. */
-function isBoundary(moment: Moment, { hasStopAfter }: RoundSource): boolean {
+function isBoundary(moment: Moment, { hasStopAfter, continuesAfter }: RoundSource): boolean {
   const { event, exchanges } = moment.world;
   return (
     event.kind === 'command' ||
-    event.facts.some(isOutcomeFact) ||
+    (event.facts.some(endsRound) && !continuesAfter(moment.world)) ||
     !exchanges.some(isInFlight) ||
     hasStopAfter(moment)
   );

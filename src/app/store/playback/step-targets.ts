@@ -9,6 +9,7 @@
  * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
  *
  * When the user steps by rounds, events that change nothing are left out, and the others of kinds 1 and 2 are grouped.
+ * A leader's bookkeeping is left out too, unless the picture shows its records. It plays within the next step.
  *
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
@@ -24,13 +25,18 @@ import type { BranchHistory, Playhead } from '../state/playhead.js';
 import type { StepSize } from '../state/preferences.js';
 import { lookaheadEndOf, playWhileQuiet } from '../../../core/history/quiet-future.js';
 import { summarizeQuiet } from '../../../teaching/spans/quiet-summary.js';
+import { replaySpan, type PastMoments } from '../../../teaching/spans/span-events.js';
+import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { Fold } from './folds.js';
 import {
+  commitsBeforeLastCopy,
   emptiesNetwork,
-  sendsHeartbeats,
+  isBookkeepingEvent,
   isOrCauses,
   isProductiveEvent,
   isSignificantEvent,
+  raisesMatchIndex,
+  sendsHeartbeats,
 } from './step-events.js';
 import { findRoundOf, type StepRound } from './step-rounds.js';
 
@@ -41,6 +47,8 @@ export interface BranchHistoryWithStops extends BranchHistory {
   /** The last moment that has been recorded. */
   readonly tip: Moment;
   readonly stepSize: StepSize;
+  /** True if the picture shows a leader's records and its messages to each follower, as Replication does. */
+  readonly showsRecords: boolean;
 }
 
 /** A fold that is shorter than this many ms holds too little to get a step of its own. */
@@ -67,16 +75,19 @@ function endsBeforeNextHeartbeats(sent: Moment, { peek }: BranchHistory): boolea
 }
 
 const isRestingPlace = (before: World, moment: Moment, branch: BranchHistory): boolean =>
-  emptiesNetwork(before, moment.world) ||
+  (emptiesNetwork(before, moment.world) && !raisesMatchIndex(moment.world)) ||
   (sendsHeartbeats(moment.world) && !endsBeforeNextHeartbeats(moment, branch));
 
-const isWorthShowing = (
+function isWorthShowing(
   before: World,
   moment: Moment,
-  { stepSize, peek }: BranchHistoryWithStops,
-): boolean =>
-  stepSize === 'event' ||
-  isOrCauses(stepSize === 'round' ? isProductiveEvent : isSignificantEvent, before, moment, peek);
+  { stepSize, showsRecords, peek }: BranchHistoryWithStops,
+): boolean {
+  if (stepSize === 'event') return true;
+  if (stepSize === 'message') return isOrCauses(isSignificantEvent, before, moment, peek);
+  if (!showsRecords && isBookkeepingEvent(before, moment)) return false;
+  return isOrCauses(isProductiveEvent, before, moment, peek);
+}
 
 const isStep = (before: World, moment: Moment, branch: BranchHistoryWithStops): boolean =>
   isWorthShowing(before, moment, branch) ||
@@ -112,6 +123,7 @@ function findRoundAt(step: Playhead, branch: BranchHistoryWithStops): StepRound 
     ...branch,
     isWorthShowing: (before, moment) => isWorthShowing(before, moment, branch),
     hasStopAfter: (moment) => stopsAfter(moment, branch).length > 0,
+    continuesAfter: (world) => !branch.showsRecords && commitsBeforeLastCopy(world),
   });
 }
 
@@ -120,12 +132,36 @@ const playheadAfter = ({ first, last }: StepRound): Playhead => ({
   spanLength: last.world.events - first.world.events + 1,
 });
 
-/** Returns the same position, explained as the step that ends there. */
+/**
+ * Returns the same position, explained as the step that ends there. If only the other view has such a step, that one
+ * counts, because a link or a stop may have been made there.
+ */
 export function explainedAsStep(playhead: Playhead, branch: BranchHistoryWithStops): Playhead {
-  const round = findRoundAt(playhead, branch);
-  return round?.last.world.events === playhead.moment.world.events
-    ? { ...playheadAfter(round), moment: playhead.moment, time: playhead.time }
-    : playhead;
+  for (const showsRecords of [branch.showsRecords, !branch.showsRecords]) {
+    const round = findRoundAt(playhead, { ...branch, showsRecords });
+    if (round?.last.world.events === playhead.moment.world.events)
+      return { ...playheadAfter(round), moment: playhead.moment, time: playhead.time };
+  }
+  return playhead;
+}
+
+/** Summarizes the events of a step. */
+export const summarizeStep = (
+  { moment, spanLength = 1 }: Playhead,
+  past: PastMoments,
+): SpanSummary => summarizeSpan(replaySpan(past, moment.world.events - spanLength, moment));
+
+/** Returns the step whose subject includes a moment's event. If there is none, that event is explained alone. */
+export function findStepAbout(moment: Moment, branch: BranchHistoryWithStops): Playhead {
+  const alone = playheadAt(moment);
+  const round = findRoundAt(alone, branch);
+  if (round === null) return alone;
+  const step = playheadAfter(round);
+  const { events } = moment.world;
+  const isAboutEvent = summarizeStep(step, branch).subject?.events.some(
+    ({ after }) => after.events === events,
+  );
+  return isAboutEvent || round.last.world.events === events ? step : alone;
 }
 
 /** Returns the first step after a playhead. If the run has none left, it returns the end of the run. */

@@ -1,4 +1,10 @@
-import { verdictsOf, type Verdict } from '../../../i18n/describe/verdicts.js';
+import { splitVerdictsOf, verdictsOf, type Verdict } from '../../../i18n/describe/verdicts.js';
+import type { Highlight } from '../../../teaching/annotations/annotation-types.js';
+import { isSameEvent } from '../../../teaching/annotations/same-event.js';
+import {
+  highlightedSplitTallies,
+  visibleTallies,
+} from '../../../teaching/annotations/server-annotations.js';
 import type { AppState } from '../state/app-state.js';
 import { pausesForAnimations, visibleHighlight } from './visible-highlight.js';
 import { hasOpenLessonQuestion, isAwaitingQuizAnswer } from '../modes/is-awaiting-quiz-answer.js';
@@ -23,6 +29,19 @@ function withSubjectLast(verdicts: readonly Verdict[], state: AppState): readonl
   return verdicts.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
+/** Returns the verdicts of a still picture. If the headline names several servers, all of them have one, or none has. */
+function stillVerdictsOf(highlight: Highlight, { moment, span }: AppState): readonly Verdict[] {
+  const split = highlightedSplitTallies(visibleTallies(moment.world, highlight, moment), highlight);
+  const verdicts = split.length > 0 ? splitVerdictsOf(split, highlight) : verdictsOf(highlight);
+  const { events = [], changes = [] } = span?.subject ?? {};
+  const named = isSameEvent(highlight.latest, events.at(-1))
+    ? changes.flatMap(({ nodes }) => nodes)
+    : [];
+  if (named.length < 2 && split.length < 2) return verdicts;
+  const isComplete = named.every((id) => verdicts.some(({ node }) => node === id));
+  return isComplete ? verdicts.map((verdict) => ({ ...verdict, isOneOfSeveral: true })) : [];
+}
+
 /**
  * Returns the verdicts (short descriptions of what each server decided) to display beside the logs. While the run is
  * playing and not at a scenario stop, there is less time to read, so each verdict omits the values that the server
@@ -31,7 +50,8 @@ function withSubjectLast(verdicts: readonly Verdict[], state: AppState): readonl
 export function visibleVerdicts(state: AppState): readonly Verdict[] {
   const highlight = visibleHighlight(state);
   if (highlight === null || hidesVerdicts(state)) return [];
-  if (!state.playing || state.isAtStop) return withSubjectLast(verdictsOf(highlight), state);
+  if (!state.playing || state.isAtStop)
+    return withSubjectLast(stillVerdictsOf(highlight, state), state);
   if (!pausesForAnimations(state) || animationTimeScaleAt(state.speed) < 1) return [];
   return verdictsOf(highlight).map(({ node, event, phrase, tone }) => ({
     node,

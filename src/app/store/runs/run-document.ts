@@ -129,7 +129,6 @@ function showReplayedRun(
   const { speed, selected, events } = document.view;
   const runDescription = descriptionOf(document, replayed.run);
   raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, runDescription, isOwn);
-  if (runDescription?.lesson === undefined) raftarium.explainAsStep();
   const { difference } = replayed;
   const disks = findDiskProblems(document.run.origin);
   if (difference !== null || disks.length > 0) {
@@ -139,6 +138,7 @@ function showReplayedRun(
   if (hasDescription && events === 0) raftarium.showDescription();
   // A file that only names a built-in scenario was saved in Cluster, even if the scenario has another view.
   raftarium.showPicture(document.picture ?? (runDescription?.name ? { view: 'cluster' } : {}));
+  if (runDescription?.lesson === undefined) raftarium.explainAsStep();
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(document.says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected, by: 'saved-run' });

@@ -2,6 +2,7 @@ import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
 import type { PastMoments } from '../../../teaching/spans/span-events.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
+import type { RunSource } from '../../../core/history/run-source.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 
@@ -50,6 +51,19 @@ export interface BranchHistory extends PastMoments {
   /** The oldest moment that is still available. */
   readonly first: () => Moment;
   readonly atTime: (time: number) => Moment;
+}
+
+/** Returns the moment after a number of events, which may lie beyond the recorded part of a branch. */
+export function peekAtEvent(
+  source: RunSource,
+  branch: number,
+  events: number,
+  peek: BranchHistory['peek'],
+): Moment {
+  let moment = source.branch(branch).tip;
+  if (events <= moment.world.events) return source.at(branch, events);
+  for (let count = moment.world.events; count < events; count++) moment = peek(moment);
+  return moment;
 }
 
 /** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */

@@ -32,7 +32,7 @@ export const enEventHeadlines = {
     'Each forced timer moves {node}’s own clock forward, and {node} counts that time as waiting.',
   'heartbeats-with-range': '{node} sends heartbeats, with {range} for {followers}.',
   'heartbeats-with-entries': '{node} sends heartbeats, with entries for {followers}.',
-  'heartbeats-with-commit': '{node}’s heartbeats tell {followers} that entry {index} is committed.',
+  'heartbeats-with-commit': '{node} sends heartbeats to announce that entry {index} is committed.',
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
   'keeps-surplus':
     '{node} keeps its extra {range}, because the message contains no conflicting entry.',

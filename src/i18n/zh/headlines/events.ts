@@ -30,7 +30,7 @@ export const zhEventHeadlines = {
   'clock-skips': '计时器每提前到期一次，{node} 自己的时钟就向前跳一段，这段时间也算作等待。',
   'heartbeats-with-range': '{node} 发送心跳，并把{range} 发给 {followers}',
   'heartbeats-with-entries': '{node} 发送心跳，并把条目发给 {followers}',
-  'heartbeats-with-commit': '{node} 发送心跳，告诉 {followers}：条目 {index} 已提交',
+  'heartbeats-with-commit': '{node} 发出心跳，宣布条目 {index} 已提交',
   'resends-until-confirmed': '跟随者确认之前，领导者会一直重发条目。',
   'keeps-surplus': '消息中没有冲突的条目，所以 {node} 保留多出的{range}。',
   'proves-match-up-to':

@@ -415,9 +415,9 @@ describe('The conclusion of the sender', () => {
         20,
       ],
       {},
-      { conclusion: 'becomes the leader' },
+      { conclusion: 'wins: 2 of 3 votes' },
     ],
-    ['the last vote', [timeOut('S1'), 'S2', 20], {}, { conclusion: 'becomes the leader' }],
+    ['the last vote', [timeOut('S1'), 'S2', 20], {}, { conclusion: 'wins: 2 of 3 votes' }],
   ])('is given for %s', (_, steps, origin, expected) => {
     expect(resultOf(steps, origin).atSender).toEqual(expected);
   });

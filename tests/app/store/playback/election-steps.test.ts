@@ -128,7 +128,11 @@ describe('A candidate without a majority', () => {
       const preferences = { ...returningVisitorPreferences, stepSize };
       const page = createRaftarium({ seed: 1, nodes: 5 }, preferences);
       page.dispatchAll([...['S3', 'S4', 'S5'].map(crash), timeOut('S1')]);
-      expect(titlesOfSteps(page, 2)[1]).toMatch(/^S1 (cannot win term 1 for now|has 2|counts)/);
+      for (let press = 0; !headlineOf(page).title.includes('cannot win'); press++) {
+        expect(press).toBeLessThan(3);
+        expect(talliesOf(page)[0]).toMatch(/open$/);
+        page.stepOver(1);
+      }
       expect(talliesOf(page)).toEqual(['S1 2:0 lost']);
       page.dispatch(restart('S3'));
       expect(headlineOf(page).why).toMatch('S1 can reach S3 again, so it may still win term 1.');

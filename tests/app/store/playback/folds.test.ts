@@ -49,9 +49,9 @@ describe('After five minutes of heartbeats,', () => {
     page.stepOver(-1);
     expect(stateOf(page).skipped?.ms).toBeGreaterThan(10_000);
     page.stepOver(-1);
-    expect(page.playhead().moment.world.event.facts).toMatchObject([
-      { follower: 'S3', matchIndex: 2 },
-    ]);
+    expect(page.playhead().moment.world.event.facts).toContainEqual(
+      expect.objectContaining({ kind: 'append-accepted', node: 'S3', stored: 1 }),
+    );
   });
 
   it('a step forward moves by one round, and says that nothing will change', () => {

@@ -46,6 +46,8 @@ export interface MultilineStageLabel extends LabelToPlace {
   readonly description?: string;
   /** The voter whose ballot drops in during the highlight animation. */
   readonly newestVoter?: NodeId | null;
+  /** True if its ballots get a yellow background. */
+  readonly isHighlighted?: boolean;
 }
 
 export const NAMED_BALLOT: BallotShape = { pitch: 1.85, width: 1.75, height: 1.5, isNamed: true };

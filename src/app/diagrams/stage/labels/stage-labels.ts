@@ -6,7 +6,10 @@ import type {
   Highlight,
   TallyAnnotation,
 } from '../../../../teaching/annotations/annotation-types.js';
-import { findNewestVoter } from '../../../../teaching/annotations/server-annotations.js';
+import {
+  findNewestVoter,
+  highlightedSplitTallies,
+} from '../../../../teaching/annotations/server-annotations.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import type { CaptionDetail } from '../caption-detail.js';
 import { firstLinesOf } from '../caption-layout.js';
@@ -94,14 +97,15 @@ function captionLabels(
 }
 
 function groupLabel(
-  { ids, tone, forms }: ServerGroup,
+  { ids, tone, forms, leader }: ServerGroup,
   all: readonly ServerGroup[],
 ): MultilineStageLabel {
   // Prefer servers that are only in this group, because a note beside a shared server could describe either group.
   const own = ids.filter((id) => all.filter((group) => group.ids.includes(id)).length === 1);
+  const near = own.length > 0 ? own : ids;
   return {
     kind: 'group',
-    owner: { at: 'server', ids: own.length > 0 ? own : ids },
+    owner: { at: 'server', ids: leader === undefined ? near : [leader] },
     forms: [...forms.map(withCardPadding), ...forms.slice(-1)],
     className: `group-note ${tone}`,
   };
@@ -118,6 +122,7 @@ function tallyLabels(
   words: Words,
 ): readonly MultilineStageLabel[] {
   const anyJoint = tallies.find(({ voters }) => voters.length > 1);
+  const highlighted = highlightedSplitTallies(tallies, highlight);
   return spots.flatMap(({ id }): readonly MultilineStageLabel[] => {
     const tally = tallies.find(({ node }) => node === id);
     const term = world.servers.find((one) => one.id === id)?.node.currentTerm ?? 0;
@@ -125,6 +130,7 @@ function tallyLabels(
       owner: { at: 'server', ids: [id] },
       className: `tally ${termColorClass(term)} ${tally?.isPreVote ? 'pre-vote' : ''}`,
       newestVoter: findNewestVoter(highlight, id),
+      isHighlighted: highlighted.some(({ node }) => node === id),
     } as const;
     const box = ballots[id];
     const isJoint = tally !== undefined && tally.voters.length > 1;

@@ -18,6 +18,8 @@ import {
 const BALLOT_ICON_WIDTH_PX = 34;
 /** Distance of the baseline from the top of a line. */
 const BASELINE_EM = 0.88;
+/** How far the yellow background extends beyond a row of ballots. */
+const SPOT_MARGIN_EM = { x: 0.3, y: 0.2 } as const;
 
 /** A few words on the stage, with the ballots of a tally. */
 export function StageNote({
@@ -27,7 +29,7 @@ export function StageNote({
   readonly note: PlacedLabel<MultilineStageLabel>;
   readonly em: number;
 }) {
-  const { className, description, newestVoter = null } = note;
+  const { className, description, newestVoter = null, isHighlighted = false } = note;
   const { lines = [], isCard = false } = note.forms[note.formIndex] ?? {};
   const { x, y, width, height } = note.box;
   const box = isCard
@@ -58,11 +60,26 @@ export function StageNote({
         const left = x + { start: 0, middle: spare / 2, end: spare }[box.anchor];
         return (
           <g key={top} transform={`translate(${left},${box.y + top})`}>
+            {isHighlighted && <BallotRowSpot line={line} em={em} />}
             <BallotRow line={line} newestVoter={newestVoter} em={em} />
           </g>
         );
       })}
     </g>
+  );
+}
+
+function BallotRowSpot({ line, em }: { readonly line: NoteBallotLine; readonly em: number }) {
+  const { x, y } = SPOT_MARGIN_EM;
+  return (
+    <rect
+      className="tally-spot"
+      x={-x * em}
+      y={-y * em}
+      width={(lineWidthOf(line) + 2 * x) * em}
+      height={(lineHeightOf(line) + 2 * y) * em}
+      rx={x * em}
+    />
   );
 }
 

@@ -41,6 +41,12 @@ export function formatTallyLine(tally: TallyAnnotation, rules: Rules, words: Wor
   return tally.result === 'open' ? open(counts, verdict) : decided(counts, verdict);
 }
 
+/** Formats a tally for a place without room for ballots. */
+export const formatShortTally = (tally: TallyAnnotation, rules: Rules, words: Words): string =>
+  tally.result === 'open'
+    ? words.facts.grammar.list(describeTally(tally, rules, words).counts)
+    : formatTallyLine(tally, rules, words);
+
 /** Returns the row of ballots for one set of voters. */
 export function ballotLineOf(
   set: readonly string[],

@@ -22,7 +22,7 @@ import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
 import type { Playhead } from '../../../store/state/playhead.js';
 import type { LabelVocabulary } from './label-vocabulary.js';
 import { senderAndReceiver } from '../../message-text/message-labels.js';
-import { findSpanOfHighlight, isAtStopAboutSplit } from '../../subject/message-subject.js';
+import { findSpanOfHighlight } from '../../subject/message-subject.js';
 import { findRoundMessages, type RoundMessages } from '../../subject/round-messages.js';
 import { isConnectionError, isSameMessage, type MessageRoleInStep } from './messages-in-flight.js';
 
@@ -47,21 +47,23 @@ function worldsAroundRound(span: SpanSummary, main: WorldsAround): WorldsAroundS
 
 /**
  * Returns the highlighted event at which playback is paused, or null. It is always null while the user delivers
- * messages by hand, because the stage must then show only messages that can still be delivered.
+ * messages by hand, because the stage must then show only messages that can still be delivered. It is also null if
+ * a single message settles a split vote, because the tallies show that and the message does not.
  */
 export function findWorldsAroundStep(
   state: AppState,
   { moment, time, slotProgress }: Playhead,
 ): WorldsAroundStep | null {
-  const event = visibleHighlight(state)?.latest;
-  if (event === undefined || state.playing || state.tool?.name === 'by-hand') return null;
-  if (isAtStopAboutSplit(state)) return null;
+  const highlight = visibleHighlight(state);
+  if (highlight === null || state.playing || state.tool?.name === 'by-hand') return null;
+  const event = highlight.latest;
   const round = findSpanOfHighlight(state);
   const { after } = round?.events.at(-1) ?? event;
   const isAtEvent =
     after.events === moment.world.events && after.time === time && slotProgress === undefined;
   if (!isAtEvent || isTargetReferencedByText(event.fact)) return null;
-  return round === null ? event : worldsAroundRound(round, event);
+  const step: WorldsAroundStep = round === null ? event : worldsAroundRound(round, event);
+  return highlight.splitCandidates && step.round === undefined ? null : step;
 }
 
 /** The message between two servers that caused a step. */

@@ -2,6 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
 import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
+import { essentialTextOf } from '../../../diagrams/headline/essential-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
@@ -23,6 +24,7 @@ export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
   const stop = useAppState(currentStop);
+  const essential = useAppState((state) => essentialTextOf(state, words));
   const scenarioWords = useScenarioWords();
   const description = useAppState((state) =>
     headlineKindOf(state) === 'description' ? state.runDescription : null,
@@ -32,7 +34,13 @@ export function ScenarioHeadline() {
       ? [why, firstInstructionOf(description.name, scenarioWords)].join(words.facts.grammar.gap)
       : why;
   return (
-    <HeadlineText title={title} why={text} cite={section && words.sections(section)} isAnnounced>
+    <HeadlineText
+      title={title}
+      why={text}
+      essential={essential}
+      cite={section && words.sections(section)}
+      isAnnounced
+    >
       {stop !== null && stop.place !== 'start' && <WhyButton />}
     </HeadlineText>
   );

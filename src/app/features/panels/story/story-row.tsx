@@ -107,7 +107,7 @@ function StoryRow({
         className={`story-row list-button is-${position}`}
         aria-current={position === 'current' ? 'step' : undefined}
         onClick={() =>
-          isOutcome(item) ? raftarium.seekEvent(item.event) : goToStoryItem(raftarium, item)
+          isOutcome(item) ? raftarium.seekOutcome(item) : goToStoryItem(raftarium, item)
         }
       >
         <StoryMarker item={item} />

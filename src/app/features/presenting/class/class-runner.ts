@@ -1,9 +1,14 @@
+import { sort } from 'd3';
 import { isNextEventPast, type RunPoint } from '../../../../core/history/run-point.js';
 import { contentOfItem, type ItemContent } from '../../../../formats/class-document.js';
 import { LOG_ANSWER_NAMES } from '../../../../teaching/log-questions/log-sheet.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import type { AppState, ActiveClass } from '../../../store/state/app-state.js';
-import { currentStop } from '../../../store/playback/scenario-stops.js';
+import {
+  activeStops,
+  currentStop,
+  isFollowingScenarioStops,
+} from '../../../store/playback/scenario-stops.js';
 import { isSignificantEvent } from '../../../store/playback/step-events.js';
 import type { Raftarium } from '../../../store/store.js';
 import { showsImpossibleLogs } from '../../../ui/shows-impossible-logs.js';
@@ -48,8 +53,24 @@ export async function resumeClass(
   if (item === undefined) return;
   const content = contentOfItem(item);
   await addStopsToOwnRun(raftarium, item, content);
+  goToNearestDraftedStop(raftarium);
   enterItem(raftarium, { source, at, ...content });
   resumeReturnToEditor(raftarium);
+}
+
+/** Drafted stops can change between releases, so a stored position may no longer be at one. */
+function goToNearestDraftedStop(raftarium: Raftarium): void {
+  const state = raftarium.store.getState();
+  const isDrafted = state.runDescription?.savedAs !== undefined;
+  if (!isDrafted || state.isAtStop || !isFollowingScenarioStops(state)) return;
+  const { time, moment } = raftarium.playhead();
+  // Events that were chosen by hand share one millisecond.
+  const [nearest] = sort(
+    activeStops(state),
+    ({ at }) => Math.abs(at - time),
+    ({ events = 0 }) => Math.abs(events - moment.world.events),
+  );
+  if (nearest !== undefined) raftarium.goToStop(nearest);
 }
 
 /** Makes the open run the current item, and shows the item's logs or comparison over it. */

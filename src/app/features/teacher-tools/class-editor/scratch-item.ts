@@ -88,7 +88,13 @@ function giveStopsTheirStyles(scratch: Raftarium): void {
 /** Returns a new stop in the style that a store shows. The page generates its text. */
 export const newStopAt = ({ store }: Raftarium, point: RunPoint): StoryStop =>
   withStyle(
-    { ...point, kind: 'stop', place: 'between', number: 0, explains: 'event' },
+    {
+      ...point,
+      kind: 'stop',
+      place: 'between',
+      number: 0,
+      explains: store.getState().preferences.stepSize === 'round' ? 'step' : 'event',
+    },
     shownStyleOf(store.getState()),
   );
 

@@ -23,11 +23,11 @@ import {
   VOTE_SURVIVES_RESTART,
   openItemNamed,
   openMovesAsItem,
+  openAsSavedEarlier,
   statesAtStops,
   textAtStop,
 } from '../../../../support/drafted-class.js';
 import {
-  byHand,
   deliverAll,
   onMessage,
   originOfLogs,
@@ -58,61 +58,36 @@ describe('The drafted stops of a run', () => {
     [
       'the causes of only the first write',
       [...ELECT, write(1), 150, write(2)],
-      /sent x = 1.*\n.*store entry 1.*\n.*committed x = 1.*\n.*committed x = 2/,
+      /stores x = 1.*\n.*store entry 1.*\n.*commits entry 1.\n.*learn.*\n.*stores x = 2.*\n.*commits entry 2.$/,
     ],
-    ['a forwarded write on its way', [...ELECT, write(1, 'S2')], /forwarded.*\nS1 stores x = 1/],
-    ['the followers knowing the last commit', [...ELECT, write(1)], /S2 and S3 learn.*committed.$/],
-    [
-      'quick actions together',
-      [...ELECT, crash('S2'), 20, crash('S3')],
-      /leads term 1.\nS2 and S3 crash\./,
-    ],
-    [
-      'each of two quick isolations',
-      [...ELECT, { do: 'isolate', node: 'S1' }, 5, { do: 'isolate', node: 'S2' }],
-      /\nAll of S1.*\nAll of S2/,
-    ],
-    [
-      'slower actions one by one',
-      [...ELECT, crash('S2'), 21, crash('S3')],
-      /S2 crashes.*\nS3 crashes/,
-    ],
-    [
-      'an action once if repeating it changes nothing',
-      [...ELECT, heal, 50, heal],
-      /leads term 1.\nThe network is healed.*$/,
-    ],
-    [
-      'a second timeout under another title',
-      [crash('S2'), crash('S3'), timeOut('S1'), 30, timeOut('S1')],
-      /S1 timed out.*\n.*term 2/,
-    ],
-    ['a rival’s timeout', [160, timeOut('S1')], /S1 timed out.*\nS1 and S3 each start/],
+    ['a forwarded write on its way', [...ELECT, write(1, 'S2')], /forwards.*\nS1 stores x = 1/],
+    ['each action', [...ELECT, crash('S2'), crash('S3')], /\nS2 crashes.\nS3 crashes/],
+    ['a rival’s timeout', [160, timeOut('S1')], /^S1 starts.*\nS3 starts/],
     [
       'an election after long timers',
       [setTimer('S1', 9000), setTimer('S2', 5000), setTimer('S3', 9000)],
       /S2 .*leads/,
     ],
     [
-      'a split vote, and the timeout that ends it',
-      [timeOut('S1'), timeOut('S2'), timeOut('S3')],
-      /\nSplit vote.*\n.*election in term 2/,
+      'a split vote, and the whole election that ends it',
+      [...ELECT, timeOut('S1'), crash('S1'), timeOut('S2'), timeOut('S3')],
+      /\nSplit vote.*\n.*starts an election.*\n.*votes? for.*\n.*leads/,
     ],
-    ['a candidate without a majority', [...ELECT, isolate('S3'), 400, write(1)], /\nS3 cannot win/],
+    [
+      'only the first defeat of a candidate without a majority',
+      [...ELECT, isolate('S3'), 900, write(1)],
+      /^(?!.*cannot win.*cannot win).*\nS3 cannot win/s,
+    ],
     [
       'a refused candidate, and the rejection that begins its repair',
       [...ELECT, crash('S3'), write(1), 50, crash('S1'), restart('S3'), timeOut('S3')],
-      /\nS3 has not won.*\nS3 rejects.*\nS3 has caught up/s,
+      /\nS3 cannot win.*\nS3 rejects.*\nS3 stores entry 1/s,
     ],
-    [
-      'a step-down while a question is open',
-      [...ELECT, isolate('S3'), 400, heal],
-      /\nS1 .*steps down/,
-    ],
+    ['a step-down', [...ELECT, isolate('S3'), 400, heal], /\nS1 .*steps down/],
     [
       'the answer to a read',
       [...ELECT, write(1), 50, { do: 'request', to: 'S1', command: 'GET x' }, 200, crash('S2')],
-      /GET x.*\n.+\nS2 crashes/,
+      /GET x.*\nS1 commits entry 2.*\nS2 crashes/s,
     ],
     [
       'refusals and a change of role by hand',
@@ -120,53 +95,35 @@ describe('The drafted stops of a run', () => {
       /restarts.*\nS3 refuses.*\nS1 leads.*\nS2 refuses.*\nS2 gives up.*$/,
     ],
     [
-      'similar deliveries together',
-      [...ELECT, write(1), 50, write(2), byHand('S1 → S3'), byHand('S1 → S2')],
-      /sent x = 2.*\nS2 and S3 store entry 2.*\n.*committed x = 2.$/,
-    ],
-    [
-      'the same deliveries in the listed order',
-      [...ELECT, write(1), 50, write(2), deliverAll, deliverAll],
-      /sent x = 2.*\nS2 and S3 store entry 2.*\n.*committed x = 2.$/,
-    ],
-    [
-      'a resend and its duplicate after lost replies',
-      [...ELECT, write(1), 10, byHand('S2 → S1', 'drop'), byHand('S3 → S1', 'drop'), 200],
-      /2 messages are dropped.*\nS1 sends heartbeats, with entry 1.*\nS3 stores nothing new.\n.*committed/,
+      'similar deliveries on one page',
+      [...ELECT, write(1), 150, write(2), deliverAll, deliverAll],
+      /stores x = 2.*\nS3 stores entry 2.\nS1 commits entry 2.$/,
     ],
     [
       'a commit that must wait',
       [...ELECT, isolate('S1'), write(1), crash('S1'), heal, restart('S1'), timeOut('S1')],
-      /S1 does not mark x = 1 as committed, despite 2 of 3 copies.$/,
+      /S1 does not mark x = 1 as committed/,
     ],
-    ['no heartbeat at the end', [...ELECT, crash('S1')], /took over.*$/],
+    ['no heartbeat at the end', [...ELECT, crash('S1')], /leads term 2.*$/],
     [
       'the reset of timers that were set',
       [...ELECT, setTimer('S2', 100), setTimer('S3', 120), 200],
-      /are set.\n.*reset the timers of S2 and S3.$/,
+      /leads.*\n.*is set to 120 ms.\n.*heartbeat resets/,
     ],
   ])('show %s', async (_, moves, pattern) => {
     expect(await titlesOf(moves)).toMatch(pattern);
   });
 
   it.each<[string, readonly StagedMove[], RegExp]>([
-    ['merged requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
-    [
-      'merged cuts',
-      [...ELECT, { do: 'cut', from: 'S1', to: 'S2' }, { do: 'cut', from: 'S1', to: 'S3' }],
-      /link S1.*S2.*link S1.*S3/,
-    ],
     [
       'a returning candidate’s term',
       [...ELECT, isolate('S3'), 800, heal],
-      /from 1 to 4. Messages can cross/,
+      /from 1 to 4. All links/,
     ],
-    ['a commit that followers learn', [...ELECT, write(1)], /how much of the log is committed.$/],
-    ['grouped votes', ELECT, /one vote per term/],
     [
-      'a later election',
-      [...ELECT, isolate('S3'), write(1), 800, heal, 900],
-      /S3 timed out 4 times.*from 1 to 5.*less up to date.*\nS2 timed out.*term 6. S2 had a majority .* of S1 and S2. S3/s,
+      'an election that has no page',
+      [...ELECT, crash('S1')],
+      /S3 timed out and started an election/,
     ],
     [
       'only the last value of each setting',
@@ -179,6 +136,18 @@ describe('The drafted stops of a run', () => {
         .map(({ why }) => why)
         .join('\n'),
     ).toMatch(pattern);
+  });
+
+  it.each<[string, readonly StagedMove[], RegExp]>([
+    ['quick requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
+    [
+      'quick cuts',
+      [...ELECT, { do: 'cut', from: 'S1', to: 'S2' }, { do: 'cut', from: 'S1', to: 'S3' }],
+      /link S1.*S2.*link S1.*S3/,
+    ],
+  ])('list %s if they were saved as results', async (_, moves, pattern) => {
+    const page = await openAsSavedEarlier(await openMovesAsItem(moves));
+    expect(JSON.stringify(textsOf(page))).toMatch(pattern);
   });
 
   it('show a snapshot being taken, sent and installed', { tags: 'slow' }, async () => {
@@ -199,7 +168,7 @@ describe('The drafted stops of a run', () => {
     const states = statesAtStops(await openMovesAsItem(TIMER_RACE, { nodes: 5 })).slice(4);
     expect(subjectOf(states[0]!).hasCountdowns).toBe(true);
     expect(states.map((state) => textAtStop(state).title).join('\n')).toMatch(
-      /^.*timers of S2, S3, S4 and S5.*\nS2 and S3 each start/,
+      /^S5’s election timer is set.*\nS3 starts an election/,
     );
   });
 
@@ -211,7 +180,7 @@ describe('The drafted stops of a run', () => {
       textsOf(page)
         .map(({ why }) => why)
         .join(),
-    ).toMatch(/for S2 from 5 to 4.*for S3 from 5 to 2/);
+    ).toMatch(/S2 stores entry 4.*for S3 from 5 to 2/);
   });
 
   it('begin at the start of a run that was linked at its end', async () => {
@@ -306,10 +275,14 @@ describe('A run that is saved with its stops', () => {
     expect(textsOf(copy)).toEqual(textsOf(page).slice(2));
   });
 
-  it('needs version 11, and may leave out a title only with `explains`', async () => {
+  it('needs version 16 for its steps, and may leave out a title only with `explains`', async () => {
     const page = await openMovesAsItem(ELECT);
     const json = scenarioToJson(documentWithStops(page, 'Mine', stopsOf(page))) as object;
-    expect(json).toMatchObject({ raftarium: 11 });
+    expect(json).toMatchObject({ raftarium: 16 });
+    const earlier = await openAsSavedEarlier(page);
+    expect(scenarioToJson(documentWithStops(earlier, 'Mine', stopsOf(earlier)))).toMatchObject({
+      raftarium: 11,
+    });
     const ends = [{ at: 900, explains: 'result' }, { at: 900, explains: 'all' }, { at: 900 }];
     expect(ends.map((end) => parseScenario({ ...json, end }).ok)).toEqual([true, false, false]);
   });

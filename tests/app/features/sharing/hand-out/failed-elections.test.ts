@@ -1,6 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../../src/app/diagrams/headline/current-headline.js';
-import { findWorldsAroundStep } from '../../../../../src/app/diagrams/stage/messages/step-messages.js';
+import {
+  findWorldsAroundStep,
+  listStepTriggerMessages,
+} from '../../../../../src/app/diagrams/stage/messages/step-messages.js';
 import { subjectMessagesOf } from '../../../../../src/app/diagrams/subject/message-subject.js';
 import { commandsToTimeOutAll } from '../../../../../src/app/features/controls/actions/time-out-all.js';
 import { createScratchPage } from '../../../../../src/app/features/sharing/export/scratch-page.js';
@@ -67,12 +70,13 @@ describe('A failed election', () => {
     const state = statesAtStops(printed).find((one) => textAtStop(one).title.startsWith('Split'))!;
     const { moment } = state;
     expect(subjectMessagesOf(state)).toEqual([]);
-    expect(findWorldsAroundStep(state, { moment, time: moment.world.time })).toBeNull();
+    const step = findWorldsAroundStep(state, { moment, time: moment.world.time });
+    expect(listStepTriggerMessages(step)).toEqual([]);
   });
 
-  it('keeps its earlier stop in a class, which may have been saved with it', async () => {
+  it('has the same stop in a class', async () => {
     const title = /^Split vote in term.2/;
     const item = await openAsItem(toRunDocument(stepUntil(pageInSplit(), title)));
-    expect(timesOfStops(item, title)).toEqual([241]);
+    expect(timesOfStops(item, title)).toEqual([273]);
   });
 });

@@ -20,7 +20,6 @@ import { mainViewOf, showsTextAlone } from '../../../../../src/app/store/modes/a
 import { currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { encodeClassLink } from '../../../../../src/formats/class-link.js';
-import { enStopNotes } from '../../../../../src/i18n/en/stop-notes.js';
 import { collectSpaceTimeData } from '../../../../../src/teaching/explain/space-time-data.js';
 import {
   openItemNamed,
@@ -142,8 +141,6 @@ it('draws no message on a title page that comes before an action in the same mil
 it('says that a timeout was staged only if it was', async () => {
   for (const staged of [[], [{ do: 'time-out', node: 'S1' }]] as const) {
     const [first] = statesAtStops(await openMovesAsItem([...staged, 400]));
-    expect(textAtStop(first!).why.includes(enStopNotes.rules['forced-election'])).toBe(
-      staged.length > 0,
-    );
+    expect(textAtStop(first!).why.includes('is forced to expire')).toBe(staged.length > 0);
   }
 });

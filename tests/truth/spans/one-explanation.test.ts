@@ -1,0 +1,169 @@
+/* Reaches each step of random runs by stepping, by Story, by a link and by printing, and compares what is shown. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { subjectMessagesOf } from '../../../src/app/diagrams/subject/message-subject.js';
+import { documentWithStops } from '../../../src/app/features/course/scenarios/document-with-stops.js';
+import { createScratchPage } from '../../../src/app/features/sharing/export/scratch-page.js';
+import { currentRunPart } from '../../../src/app/features/sharing/hand-out/current-run-part.js';
+import { newStopAt } from '../../../src/app/features/teacher-tools/class-editor/scratch-item.js';
+import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
+import { openRunDocument, toRunDocument } from '../../../src/app/store/runs/run-document.js';
+import type { AppState } from '../../../src/app/store/state/app-state.js';
+import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
+import { goToStoryItem } from '../../../src/app/ui/use-story-items.js';
+import type { World } from '../../../src/core/simulation/world.js';
+import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
+import { en } from '../../../src/i18n/en/words.js';
+import { formatVerdict } from '../../../src/i18n/format-verdict.js';
+import { loadLanguage } from '../../../src/i18n/languages.js';
+import { wordsForReader } from '../../../src/i18n/words-for-reader.js';
+import { visibleTallies } from '../../../src/teaching/annotations/server-annotations.js';
+import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
+import { openAsItem, statesAtStops, textAtStop } from '../../support/drafted-class.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { runCount } from '../../support/sample-size.js';
+import { SEED } from '../../support/seed.js';
+import { createRandom, randomCapabilities } from '../runs.js';
+import { playRandomMoves } from './random-moves.js';
+
+beforeAll(() => loadLanguage('en'));
+
+/** Paper says "S1 crashes" where the screen says "You crashed S1", so all titles are taken in that form. */
+const titleOf = (state: AppState): string =>
+  currentHeadline(state, wordsForReader(en)).title.replaceAll(/\s/g, ' ');
+
+const notesOf = (state: AppState): readonly string[] =>
+  visibleVerdicts(state).map(({ node, phrase, compared }) =>
+    [node, ...[phrase, compared ?? []].flat().map((one) => formatVerdict(en.verdicts, one))].join(
+      ' ',
+    ),
+  );
+
+const shownIn = (state: AppState) => ({
+  event: state.moment.world.events,
+  title: titleOf(state),
+  subject: state.span?.subject?.events.map(({ after }) => after.events),
+  servers: state.highlight?.highlightedServers,
+  messages: subjectMessagesOf(state).map(({ id }) => id),
+  notes: notesOf(state),
+});
+
+/** Plays a run with faults. Every other one has capabilities. */
+function randomPage(seed: number, moves: number): Raftarium {
+  const capabilities = seed % 4 < 2 ? [] : randomCapabilities(createRandom(seed));
+  const played = playRandomMoves(seed, ['step'], capabilities);
+  for (let count = 1; count < moves; count++) played.next();
+  const { page } = played.next().value as { page: Raftarium };
+  page.updatePreferences({ skipQuiet: false });
+  return page;
+}
+
+/** Steps from the start to an event. Returns the state at each step that has a subject. */
+function stepThrough(page: Raftarium, last: number): readonly AppState[] {
+  const states: AppState[] = [];
+  for (page.seekStart(); page.playhead().moment.world.events < last;) {
+    page.stepOver(1);
+    if (page.store.getState().span?.subject) states.push(page.store.getState());
+  }
+  return states;
+}
+
+async function openLinkTo(page: Raftarium): Promise<AppState> {
+  const read = await decodeRunLink((await encodeRunLink(toRunDocument(page)))!);
+  const reader = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  expect(read.ok && openRunDocument(reader, read.value)).toEqual([]);
+  return reader.store.getState();
+}
+
+async function checkRoutes(seed: number, moves: number): Promise<void> {
+  const page = randomPage(seed, moves);
+  const printed = createScratchPage(page);
+  await currentRunPart('Run').open(printed);
+  const pages = statesAtStops(printed);
+  const states = stepThrough(page, pages.at(-1)!.moment.world.events);
+  const steps = new Map(states.map((state) => [state.moment.world.events, shownIn(state)]));
+
+  for (const state of pages) {
+    const step = steps.get(state.moment.world.events);
+    expect({ ...shownIn(state), title: textAtStop(state).title }).toEqual(step);
+  }
+  for (const [event, step] of steps) {
+    page.seekStart();
+    page.seekStep(event);
+    expect(shownIn(page.store.getState())).toEqual(step);
+    expect(shownIn(await openLinkTo(page))).toEqual(step);
+  }
+  for (const row of mainEventsOf(page.branch().tip.feed).items) {
+    goToStoryItem(page, row);
+    const shown = shownIn(page.store.getState());
+    expect(shown).toEqual(steps.get(row.event) ?? steps.get(shown.event) ?? shown);
+    if (!steps.has(row.event)) expect(shown.subject).toContain(row.event);
+  }
+  // Only some steps are printed by default, but a teacher can give a page to any of them.
+  const some = states.slice(0, 90);
+  const stops = some.map(({ moment: { world } }) =>
+    newStopAt(page, { at: world.time, events: world.events }),
+  );
+  const item = await openAsItem(documentWithStops(page, 'Mine', stops));
+  expect(statesAtStops(item).map(shownIn)).toEqual(some.map(shownIn));
+}
+
+const namesIn = (text: string): readonly string[] => text.match(/S\d/g) ?? [];
+
+/** True if a reply with a vote or a refusal is on its way to a candidate. */
+const awaitsReply = ({ exchanges }: World, id: string, term: number): boolean =>
+  exchanges.some(
+    ({ path, from, phase, request, lost, reply }) =>
+      path === '/request_vote' &&
+      from === id &&
+      request.term === term &&
+      phase === 'reply' &&
+      lost === null &&
+      reply?.failure === null,
+  );
+
+function findPictureFaults(state: AppState): readonly string[] {
+  const { moment, highlight, span } = state;
+  const [title, notes] = [titleOf(state), notesOf(state).join('; ')];
+  const early = visibleTallies(moment.world, highlight, moment).filter(
+    ({ node, term, result }) =>
+      (result === 'split' || result === 'lost') && awaitsReply(moment.world, node, term),
+  );
+  const [, acting = ''] = /^((?:S\d, )*S\d and S\d) /.exec(title) ?? [];
+  const [, repliers = ''] =
+    /(?:records that|tries again with) ((?:S\d, )*S\d and S\d)/.exec(title) ?? [];
+  const unnamed = namesIn(acting + repliers).filter((id) => notes !== '' && !notes.includes(id));
+  const counts = [...notes.matchAll(/(S\d) split vote: has (\d) of (\d)/g)];
+  const isMiscounted = counts.some(([, id, count, size]) => {
+    const { candidacy, peers } = moment.world.servers.find((one) => one.id === id)!.node;
+    return candidacy?.granted.length !== Number(count) || peers.length + 1 !== Number(size);
+  });
+  const isWin = span?.subject?.events.at(-1)?.fact.kind === 'became-leader';
+  return [
+    ...early.map(({ node }) => `${node}’s tally is struck out too early`),
+    ...unnamed.map((id) => `No note names ${id}`),
+    isMiscounted && 'A count is wrong',
+    title.startsWith('Split vote') && !notes.includes('split vote') && 'The split has no note',
+    isWin && !notes.includes('wins') && 'The win has no note',
+  ].flatMap((fault) => (fault ? `${fault}: ${title} (${notes})` : []));
+}
+
+const SEEDS = Array.from({ length: runCount(8, 80) }, (_, i) => SEED * 10_000 + i);
+
+describe('A step', () => {
+  it('has one subject by stepping, by Story, by a link and in print', () => checkRoutes(5, 10));
+
+  it.each(SEEDS)('has one subject by every route in random run %i', { tags: 'slow' }, (seed) =>
+    checkRoutes(seed, 60),
+  );
+
+  it('has notes and tallies that agree with its headline', { tags: 'slow' }, () => {
+    const states = Array.from({ length: runCount(30, 200) }, (_, i) => {
+      const page = randomPage(SEED * 10_000 + i, 60);
+      return stepThrough(page, page.playhead().moment.world.events);
+    }).flat();
+    expect(states.flatMap(findPictureFaults)).toEqual([]);
+    const notes = states.flatMap(notesOf).join('\n');
+    for (const note of [/split vote: has/, /wins: /]) expect(notes).toMatch(note);
+  });
+});
