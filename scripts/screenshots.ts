@@ -23,6 +23,12 @@ const OVERWRITTEN_AT = 684;
 /** A time in ms at which all servers of the opening run have committed its write, and no message is in flight. */
 const SETTLED_AT = 640;
 
+/** A time in ms at which S1's election timer is low, so that the clip of a crash has only a short wait. */
+const CRASH_AT = 800;
+
+/** The simulated ms within which the opening run elects a new leader after a crash. */
+const ELECTION_MS = 300;
+
 const executablePath = findChromium();
 if (executablePath === null)
   throw new Error('Screenshots need Chromium or Chrome. Install one, or set CHROMIUM_PATH.');
@@ -37,6 +43,7 @@ try {
     saveSpaceTime,
     saveClassEditor,
     saveClip,
+    saveCrashClip,
   ]) {
     const page = await browser.newPage({
       baseURL: server.resolvedUrls?.local[0] ?? '',
@@ -129,6 +136,16 @@ async function saveClip(app: RaftariumPage): Promise<void> {
   await app.advance(OVERWRITTEN_AT - (await app.time()));
   const menu = await app.openShare('clip');
   await saveDownload(menu.getByRole('button', { name: words.export.clip.make }), 'clip.gif');
+}
+
+/** Saves the README's first picture: the leader crashes, and the other two servers elect a new one. */
+async function saveCrashClip(app: RaftariumPage): Promise<void> {
+  await app.open('/?play=no');
+  await app.advance(CRASH_AT);
+  await app.action('crashLeader').click();
+  await app.advance(ELECTION_MS);
+  const menu = await app.openShare('clip');
+  await saveDownload(menu.getByRole('button', { name: words.export.clip.make }), 'crash.gif');
 }
 
 /** Clicks a button, and saves the file that the page exports. */
