@@ -393,7 +393,7 @@ test.describe('On a phone', () => {
     await app.advance(900);
     await app.entries('S1').first().tap();
     await app.headlineRegion.getByRole('button', { name: words.causes.stored }).tap();
-    await expect(causeSteps(app).last()).toBeInViewport();
+    await expect(causeSteps(app).first()).toBeInViewport();
     await expect(app.log).toBeVisible();
     await app.panel.getByRole('button', { name: words.causes.close }).tap();
     await expect(app.panel).toBeHidden();

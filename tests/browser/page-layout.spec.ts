@@ -42,15 +42,18 @@ for (const [width, height] of [
       await app.openPaused();
       await app.advance(652);
 
-      await test.step('regions and servers do not move when anything opens', async () => {
+      await test.step('nothing moves, except that a tool takes room from the logs', async () => {
         const before = await placesOfRegions(page);
-        const openers = {
+        const tools = {
           'a server': () => app.node('S1').locator('.disc').click(),
           // On a phone, the cluster shrinks for the open panel, which would otherwise cover servers.
           ...(width > height && {
             Votes: () => app.openTab('votes'),
             Rules: () => app.openTab('rules'),
           }),
+        };
+        const openers = {
+          ...tools,
           Share: () => app.openShare(),
           More: () => app.actions.getByRole('button', { name: words.page.actions.more }).click(),
           Setup: () => app.openSetup(),
@@ -58,8 +61,12 @@ for (const [width, height] of [
         for (const [name, open] of Object.entries(openers)) {
           await open();
           await app.waitForFrame();
-          expect.soft(await placesOfRegions(page), name).toEqual(before);
+          // The logs and the panel are listed just before the playback bar.
+          const fixed = (places: readonly string[]) =>
+            name in tools && width > height ? places.toSpliced(-3, 2) : places;
+          expect.soft(fixed(await placesOfRegions(page)), name).toEqual(fixed(before));
           await page.keyboard.press('Escape');
+          if (width > height) await app.openTab('story');
         }
       });
 

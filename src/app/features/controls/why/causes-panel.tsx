@@ -131,7 +131,7 @@ function CauseItem({
       <span className="what">
         <CauseText {...{ step, chain, words }} />
       </span>
-      <time className="caption faint">{formatMs(at)}</time>
+      <time className="caption faint">{formatMs(at)} ms</time>
     </button>
   );
 }
@@ -144,11 +144,13 @@ function CauseText({ step, chain, words }: Props & { readonly step: CausalStep }
   if (main == null) return <>{words.start}</>;
   const titlesOf = (some: readonly Fact[]) =>
     some.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);
+  // Such a step matters only because it set a timer or sent a heartbeat, which its reason is not about.
+  const isRoutine = step.ends === 'timer' || step.ends === 'routine';
   const { why } = formatFactHeadline(facts, main);
   return (
     <>
       {titlesOf(step.facts)}
-      {why && <small className="detail">{withNonBreakingPhrases(why)}</small>}
+      {!isRoutine && why && <small className="detail">{withNonBreakingPhrases(why)}</small>}
       {isEffect && <small className="detail">{titlesOf(chain.replies)}</small>}
     </>
   );
