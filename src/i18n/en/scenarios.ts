@@ -467,7 +467,6 @@ export const enScenarios = {
     },
     is: { open: 'still to come', met: 'reached', missed: 'not in this branch' },
     hint: 'Hint',
-    notesHidden: 'The notes on what to watch for appear once you stop predicting.',
     ended: (ms: string) =>
       `Your action at ${ms} ms ended the script. From there on, you decide what happens.`,
     again: 'Start again',

@@ -436,6 +436,7 @@ export const en = {
     hide: 'Hide',
     votes: 'Votes',
     roles: 'Roles',
+    members: 'Members',
   },
 
   invalidMs: (min: number, max: number) =>

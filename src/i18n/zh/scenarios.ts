@@ -419,7 +419,6 @@ export const zhScenarios: ScenarioWords = {
     },
     is: { open: '尚未发生', met: '已达成', missed: '在这个分支上没有发生' },
     hint: '提示',
-    notesHidden: '结束预测之后，这里会说明该留意什么。',
     ended: (ms) => `你在 ${ms} 毫秒时介入，预设的过程到此为止。此后发生什么，由你决定。`,
     again: '重新开始',
     steps: (count) => `${count} 步`,

@@ -415,6 +415,7 @@ export const zh: Words = {
     hide: '收起',
     votes: '投票',
     roles: '角色',
+    members: '成员',
   },
 
   invalidMs: (min, max) => `请输入 ${formatMs(min)} 到 ${formatMs(max)} 之间的整数，单位是毫秒。`,

@@ -5,5 +5,5 @@ import { useActivePanelToolName, useWords } from '../../ui/app-context.js';
 export function useTabNames(): Readonly<Record<PanelTab, string>> {
   const { tabs, modes } = useWords();
   const tool = useActivePanelToolName();
-  return tool === null ? tabs : { ...tabs, story: modes[tool] };
+  return tool === null ? tabs : { ...tabs, story: tool === 'members' ? tabs.members : modes[tool] };
 }

@@ -3,7 +3,7 @@ import { comparedCapabilityOf } from '../../../../teaching/scenarios/capability-
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
-import { useApp, useActivePanelToolName, useAppState } from '../../../ui/app-context.js';
+import { useApp, useAppState } from '../../../ui/app-context.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { BuiltInChallengeCard, CustomChallengeCard } from './challenge-card.js';
 import { openScenario } from './open-scenario.js';
@@ -12,18 +12,14 @@ import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 
 /** The description of the run: what to watch for, or the goal. */
 export function RunDescriptionCard({ isNotes = false }: { readonly isNotes?: boolean }) {
-  const words = useScenarioWords();
   const runDescription = useAppState((state) => state.runDescription);
   const title = useRunTitle(runDescription);
-  const predicting = useActivePanelToolName() === 'predict';
   if (runDescription === null) return null;
   const { name, challenge } = runDescription;
   const content = () => {
     if (isBuiltInChallenge(name)) return <BuiltInChallengeCard name={name} />;
     if (challenge !== undefined)
       return <CustomChallengeCard runDescription={runDescription} challenge={challenge} />;
-    // Hide the scenario's text while Predict is on, because the text would reveal the answers.
-    if (predicting) return <p className="note">{words.card.notesHidden}</p>;
     return <ScenarioCard runDescription={runDescription} isNotes={isNotes} />;
   };
   return (

@@ -53,8 +53,8 @@ export function SymbolLegend({ words }: Props) {
       <MessagesSection words={words} />
       <LogSection words={words} />
       <TermsSection words={words} />
-      <BallotsSection words={words} />
       <ClientsSection words={words} />
+      <BallotsSection words={words} />
       <AnnotationsLegend words={words.annotations} />
       <TimelineSection words={words} />
       <LaneEventsSection words={words} />
@@ -67,7 +67,7 @@ function RolesSection({ words }: Props) {
   const { roles: names } = useWords();
   const shown = ['follower', 'candidate', 'leader', 'down', 'unreachable'] as const;
   return (
-    <section>
+    <section className="wide">
       <h3>{words.roles.title}</h3>
       <ul className="legend-row muted legend-roles">
         {shown.map((role) => (
@@ -94,7 +94,7 @@ function RolesSection({ words }: Props) {
 
 function TimersSection({ words }: Props) {
   return (
-    <section>
+    <section className="wide">
       <h3>{words.timers.title}</h3>
       <ul className="legend-row muted">
         {(['election', 'heartbeat'] as const).map((timer) => (
@@ -270,7 +270,7 @@ function LaneEventsSection({ words: { laneEvents } }: Props): Markup {
 function TimelineSection({ words }: Props) {
   const { roles: names } = useWords();
   return (
-    <section>
+    <section className="wide stack">
       <h3>{words.time.title}</h3>
       <ul className="legend-row muted">
         {(['leaderless', 'election', 'led'] as const).map((kind) => (
