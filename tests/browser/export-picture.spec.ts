@@ -6,8 +6,8 @@ import { downloadWith } from './support/download.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 
-test('A saved picture has the bands that tell terms 1, 7 and 13 apart', async ({ app, page }) => {
-  await app.open('/#logs=1,1,1/1,7,7/1,7,13');
+test('A saved picture has the bands that tell terms 1, 9 and 17 apart', async ({ app, page }) => {
+  await app.open('/#logs=1,1,1/1,9,9/1,9,17');
   await page.getByRole('button', { name: 'Continue from here' }).click();
   await expect(page.locator('.cell.banded')).toHaveCount(4);
   await app.openShare('picture');

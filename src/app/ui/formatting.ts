@@ -1,16 +1,16 @@
 import type { Words } from '../../i18n/en/words.js';
 import { isFieldKnown, roleOrStatusOf, type RaftServer } from '../../core/server/raft-server.js';
 
-const TERM_COLOR_COUNT = 6;
+const TERM_COLOR_COUNT = 8;
 const TERM_BANDS = [['bottom'], ['top'], ['top', 'bottom']] as const;
 
-/** Returns the edges at which an entry has a band, which sets its term apart from others of the same colour. Terms 1 to 6 have none. */
+/** Returns the edges at which an entry has a band, which sets its term apart from others of the same colour. Terms 1 to 8 have none. */
 export function termBands(term: number): readonly ('top' | 'bottom')[] {
   const cycle = Math.floor((term - 1) / TERM_COLOR_COUNT);
   return TERM_BANDS[(cycle - 1) % TERM_BANDS.length] ?? [];
 }
 
-/** Returns the CSS class for a term's hue. Terms cycle through six hues, and term 0 is grey. */
+/** Returns the CSS class for a term's hue. Terms cycle through eight hues, and term 0 is grey. */
 export function termHueClass(term: number): string {
   return `t${term === 0 ? 0 : ((term - 1) % TERM_COLOR_COUNT) + 1}`;
 }

@@ -6,7 +6,7 @@ import { termColorClass } from '../../../src/app/ui/formatting.js';
 const [LIGHT = '', DARK = ''] = readFileSync('src/app/ui/styles/tokens.css', 'utf8').split(
   "[data-theme='dark']",
 );
-const TERMS = [1, 2, 3, 4, 5, 6];
+const TERMS = [1, 2, 3, 4, 5, 6, 7, 8];
 
 /** In CIELAB lightness, from 0 to 100. About 2 is just noticeable. */
 const MIN_GREY_DIFFERENCE = 10;
@@ -47,7 +47,7 @@ describe.each([
     'entries of term %i differ from the next term’s in hue, and in greyscale',
     (term) => {
       for (const state of ['', '-edge']) {
-        const pair = [`t${term}${state}`, `t${(term % 6) + 1}${state}`] as const;
+        const pair = [`t${term}${state}`, `t${(term % TERMS.length) + 1}${state}`] as const;
         expect(greyDifference(...pair)).toBeGreaterThan(MIN_GREY_DIFFERENCE);
         expect(colorDifference(...pair)).toBeGreaterThan(MIN_COLOR_DIFFERENCE);
         const turn = Math.abs(hcl(token(pair[0])).h - hcl(token(pair[1])).h);
@@ -74,9 +74,9 @@ describe.each([
   });
 });
 
-it('Any 18 consecutive terms look different from each other and from terms 0 to 6', () => {
-  for (const first of range(7, 200)) {
-    const terms = [0, ...TERMS, ...range(first, first + 18)];
+it('Any 24 consecutive terms look different from each other and from terms 0 to 8', () => {
+  for (const first of range(9, 200)) {
+    const terms = [0, ...TERMS, ...range(first, first + 24)];
     expect(new Set(terms.map(termColorClass)).size).toBe(terms.length);
   }
 });
