@@ -116,7 +116,7 @@ export function RecordCells({
 }
 
 function ElectionCells({
-  server: { id, node },
+  server: { id },
   candidate,
 }: {
   readonly server: RaftServer;
@@ -142,10 +142,6 @@ function ElectionCells({
       <span className="record">
         {granted.includes(id) && <b>{words.yes}</b>}
         {refused.includes(id) && words.no}
-        {/* A narrow view has no column for the votes, so an uncounted one is shown here. */}
-        {![...granted, ...refused].includes(id) && (
-          <small className="when-narrow">{node.votedFor}</small>
-        )}
       </span>
       <span className="record">
         <small>
