@@ -2,7 +2,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { shareOfChapterDone, type Chapter } from './chapters.js';
 
 interface Props {
-  readonly chapters: readonly Chapter[];
+  readonly chapters: readonly Pick<Chapter, 'start' | 'end'>[];
   readonly stepsDone: number;
 }
 
@@ -11,7 +11,7 @@ export function ChapterBar({ chapters, stepsDone }: Props): Markup {
   return (
     <div className="chapter-bar" aria-hidden="true">
       {chapters.map((chapter) => (
-        <span key={chapter.number} style={{ flexGrow: chapter.end - chapter.start }}>
+        <span key={chapter.start} style={{ flexGrow: chapter.end - chapter.start }}>
           <span style={{ width: `${100 * shareOfChapterDone(chapter, stepsDone)}%` }} />
         </span>
       ))}

@@ -24,5 +24,7 @@ export function listChapters(steps: readonly LessonStep[]): readonly Chapter[] {
 }
 
 /** Returns how much of a chapter lies within the first `stepsDone` steps of its lesson, from 0 to 1. */
-export const shareOfChapterDone = ({ start, end }: Chapter, stepsDone: number): number =>
-  Math.max(0, Math.min((stepsDone - start) / (end - start), 1));
+export const shareOfChapterDone = (
+  { start, end }: Pick<Chapter, 'start' | 'end'>,
+  stepsDone: number,
+): number => Math.max(0, Math.min((stepsDone - start) / (end - start), 1));

@@ -16,8 +16,8 @@ import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import './step-menu.css';
 
 /**
- * The learner's place in the lesson: the number of the step, or the chapter and the time left. Its menu returns to a
- * step that the learner has reached, or opens a chapter.
+ * The learner's place in the lesson: a progress bar, the chapter or the number of the step, and the time left. Its
+ * menu returns to a step that the learner has reached, or opens a chapter.
  */
 export function LessonStepMenu(props: StepProps): Markup {
   const words = useLessonWords();
@@ -31,7 +31,10 @@ export function LessonStepMenu(props: StepProps): Markup {
   const stepsDone = progress.step + (phase === 'complete' ? 1 : 0);
   return (
     <>
-      {chapter && <ChapterBar chapters={chapters} stepsDone={stepsDone} />}
+      <ChapterBar
+        chapters={chapter ? chapters : [{ start: 0, end: steps.length }]}
+        stepsDone={stepsDone}
+      />
       <MenuButton
         className="step-number plain"
         label={words.steps}
@@ -53,7 +56,7 @@ export function LessonStepMenu(props: StepProps): Markup {
           )
         }
       </MenuButton>
-      {chapter && stepsDone < steps.length && (
+      {!lesson.test && stepsDone < steps.length && (
         <span className="minutes-left">
           {minutesLeft(estimateStepsMinutes(steps.slice(progress.step)))}
         </span>
