@@ -182,7 +182,8 @@ test('Replication draws the leader’s records only in a step that shows them, a
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await app.open('/lesson/five-logs/');
+  await app.open('/lesson/figure-2/');
+  await advanceUntil(page, '[data-view="replication"]');
   const entry = page.locator('.log-rows .cell').first();
   await expect(entry).toBeVisible();
   await expect(page.locator('.records-heading')).toBeHidden();
@@ -197,10 +198,10 @@ test('On a phone, five logs get the whole picture in a step that is only about t
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.addInitScript(() => {
-    const progress = { 'two-leaders@2': { step: 10, began: 1, done: false, answers: {} } };
+    const progress = { 'own-term@2': { step: 0, began: 1, done: false, answers: {} } };
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
-  await app.open('/lesson/two-leaders/');
+  await app.open('/lesson/own-term/');
   const [cluster, logs] = [page.locator('.main-view'), page.locator('.log-view')];
   await test.step('Rows do not touch beside the cluster and the tools', async () => {
     await button(page, words.lesson.experiment).click();

@@ -135,16 +135,16 @@ test('Lesson steps about logs, snapshots and members show the relevant view and 
   await page.addInitScript(() => {
     const at = { began: 1, done: false, answers: {} };
     const progress = {
-      'five-logs@2': { ...at, step: 3 },
+      'figure-2@3': { ...at, step: 3 },
       'log-grows@2': { ...at, step: 8 },
       'joint-consensus': { ...at, step: 3 },
     };
     localStorage.setItem('raftarium.lessons', JSON.stringify(progress));
   });
-  await app.open('/lesson/five-logs/');
+  await app.open('/lesson/figure-2/');
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await expect(app.logRow('S1').getByTitle(/^nextIndex/)).toBeInViewport({
+    await expect(app.logRow('S2').getByTitle(/^nextIndex/)).toBeInViewport({
       ratio: 1,
       timeout: 500,
     });

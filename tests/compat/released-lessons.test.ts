@@ -43,15 +43,18 @@ const RELEASED = readFileSync('tests/compat/released-lessons.txt', 'utf8')
 
 type Released = (typeof RELEASED)[number];
 
-/** The first versions of these lessons ask the same questions as their second versions. */
-const SAME_QUESTIONS = new Set(['one-two', 'two-leaders']);
+/** The first version of this lesson asks the same questions as its second version. */
+const SAME_QUESTIONS = new Set(['one-two']);
 
 /** The questions that kept their meaning in the lessons that changed. In the other lessons, none did. */
 const KEPT_IDS: Readonly<Record<string, readonly number[]>> = {
   leader: [0, 1, 2, 3, 4, 5, 6, 8, 9],
   'leader-dies': [0, 1, 3, 4, 5],
-  'five-logs': [0, 3, 4, 5, 6, 7, 8, 9, 10],
-  'figure-2': [0, 1, 3, 4, 5, 6],
+  'two-leaders': [0, 1, 2, 3, 4],
+  'five-logs': [4, 10],
+  disk: [1, 2, 4],
+  'own-term': [0, 1, 2],
+  'figure-2': [1, 3, 5, 7],
 };
 
 /** Stores what a release saved for a learner who answered every question up to a step correctly. */
@@ -90,12 +93,17 @@ describe.each(RELEASED)('Progress saved as $key, layout %#', { tags: 'slow' }, (
     storeProgress(released, steps - 1);
     const { runDescription, html, hasChanged } = await openLesson(released);
     const results = findResultLines(html).map(({ result }) => result!);
+    const fullMarks = (label: string | undefined, { length }: readonly unknown[]) => [
+      name,
+      label,
+      { right: length, questions: length },
+    ];
+    const now = questionsOf(runDescription);
+    // A lesson that has only lost questions is finished in its current version, too.
+    const isFinishedToday = !hasChanged || now.every(({ id }) => KEPT_IDS[name]?.includes(id));
     expect(results.map((one) => [one.about, one.version, scoreLessonResult(one)])).toEqual([
-      [
-        name,
-        hasChanged ? version : runDescription.version,
-        { right: questions.length, questions: questions.length },
-      ],
+      ...(hasChanged ? [fullMarks(version, questions)] : []),
+      ...(isFinishedToday ? [fullMarks(runDescription.version, now)] : []),
     ]);
     const missing = { question: () => 'no text', answer: () => 'no text' };
     const described = describeAnswers(results[0]!, runDescription, textInFirstLanguage, missing);
@@ -103,7 +111,8 @@ describe.each(RELEASED)('Progress saved as $key, layout %#', { tags: 'slow' }, (
   });
 
   it('keeps the answers that still apply, and says so if the lesson has changed', async () => {
-    const answered = questions.slice(0, -1);
+    // Lesson 6 has lost its last two questions, and the learner must still have one to answer.
+    const answered = questions.slice(0, name === 'two-leaders' ? 4 : -1);
     storeProgress(released, answered.at(-1)!.step);
     const { runDescription, html, hasChanged } = await openLesson(released);
     const { step, answers } = loadLessonProgress(runDescription);

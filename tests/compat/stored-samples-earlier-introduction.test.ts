@@ -86,13 +86,9 @@ const PROGRESS_BY_SAMPLE: Readonly<Record<string, ExpectedProgress>> = {
       questions: 6,
     },
     'leader-dies': { step: 7, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 1, 4: 0 } },
-    'two-leaders': { step: 7, steps: 12, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 0, 4: 1 } },
-    'five-logs': {
-      step: 6,
-      steps: 13,
-      done: false,
-      answers: { 6: 1, 7: 0, 8: 1, 11: 0, 12: 1, 13: 0 },
-    },
+    'two-leaders': { step: 6, steps: 7, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 0, 4: 1 } },
+    // Every question that this student answered there has been replaced.
+    'five-logs': { step: 0, done: false, answers: {} },
   },
 };
 
@@ -129,7 +125,7 @@ describe('The new introduction', () => {
     ['path-optional.json', 'lesson 2. The earlier introduction continues in lesson 3.'],
     [
       'path-finished.json',
-      'lessons 2, 3, 4, 5, 6 and 7. You have reached the step at which the earlier introduction ended.',
+      'lessons 2, 3, 4, 5 and 6. You have reached the step at which the earlier introduction ended.',
     ],
   ])('tells the student in %s where their answers are', async (sample, text) => {
     stubBrowserStorage(readSample(sample));
@@ -158,6 +154,14 @@ describe('The new introduction', () => {
     const localStorage = { 'raftarium.lessons': JSON.stringify({ write }) };
     stubBrowserStorage(JSON.stringify({ localStorage }));
     expect(findEarlierIntroduction()?.next).toBe(next);
+  });
+
+  it('does not continue in a lesson whose later version is finished', () => {
+    const begun = { step: 1, began: 1, done: false, answers: { 0: 0 } };
+    const progress = { 'two-leaders@2': begun, 'two-leaders@3': { ...begun, done: true } };
+    const localStorage = { 'raftarium.lessons': JSON.stringify(progress) };
+    stubBrowserStorage(JSON.stringify({ localStorage }));
+    expect(findEarlierIntroduction()?.next).toBe('majority');
   });
 
   it.each<[string, (page: Raftarium) => unknown]>([

@@ -151,12 +151,12 @@ describe('the stored class', { tags: 'slow' }, () => {
 describe('a student who began the course in aa3d412d', () => {
   beforeEach(() => stubBrowserStorage(readSample('browser-storage-student.json')));
 
-  // Steps are stored counted from 0.
+  // Steps are stored counted from 0. These lessons have changed since, so each continues at its first new question.
   it.each([
-    ['two-leaders', { step: 11, steps: 12, done: true, right: 3, questions: 7 }],
-    ['five-logs', { step: 4, steps: 13, done: false }],
-    ['own-term', { step: 3, steps: 14, done: false }],
-    ['figure-2', { step: 6, done: true }],
+    ['two-leaders', { step: 6, steps: 7, done: true, right: 2, questions: 5 }],
+    ['five-logs', { step: 0, done: false }],
+    ['own-term', { step: 2, done: false }],
+    ['figure-2', { step: 4, done: true }],
   ] as const)('keeps the progress in the lesson "%s"', async (name, expected) => {
     const read = parseScenario((await LESSON_LOADERS[name]()).default);
     const steps = countLessonSteps(documentOf(read).runDescription!.lesson!);

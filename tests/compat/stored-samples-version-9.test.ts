@@ -138,7 +138,7 @@ it('starts the unfinished lesson over, because it has a new version', async () =
   await openLessonByName(page, 'five-logs');
   expect(activeStepAtPlayhead(page)).toMatchObject({
     phase: 'awaiting-answer',
-    step: { ask: { en: 'Which entries does the request carry?' } },
+    step: { ask: { en: 'Who could win with these five logs?' } },
   });
 });
 

@@ -89,24 +89,19 @@ it(
   'The question about three copies of x = 2 highlights those copies, and then their overwrite',
   { tags: 'slow' },
   async () => {
-    const { before, after } = (await playSteps('own-term'))[6]!;
+    const { before, after } = (await playSteps('own-term'))[3]!;
     expect(annotationsOf(before)).toEqual(
       ['S1', 'S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
     );
-    expect(after.highlight!.latest.fact.kind).toBe('entries-deleted');
+    expect(annotationsOf(after)).toEqual(
+      ['S2', 'S3'].map((node) => ({ kind: 'spot', node, column: 2 })),
+    );
   },
 );
 
 it.each([
-  ['five-logs', 2, /S2 accepts/],
-  ['five-logs', 3, /S1 commits/],
-  ['five-logs', 4, /S1 rejects: its entry 3 differs/],
-  ['five-logs', 5, /S1 rejects: its entry 2 differs/],
-  ['five-logs', 6, /S1 accepts.*deletes/],
-  ['five-logs', 12, /S3 accepts/],
-  ['own-term', 6, /S3 accepts.*older term/],
-  ['own-term', 10, /S1 commits/],
-  ['figure-2', 6, /S2 rejects.*S3 resends from entry 2/],
+  ['figure-2', 3, /S3 refuses S2/],
+  ['figure-2', 5, /S2 accepts/],
   ['figure-2', 7, /S1 commits/],
 ] as const)(
   'In the lesson "%s", step %i rests on its evidence in Replication',
@@ -142,7 +137,6 @@ it('The lesson on Figure 2 shows the indexes that a result names, but none durin
     'S1: commitIndex 1, lastApplied 1',
     'S3: commitIndex 0, lastApplied 0',
     'S2: nextIndex 3, matchIndex 0',
-    'S2: nextIndex 2',
   ]);
 });
 

@@ -31,7 +31,8 @@ export const enLessonUi = {
     no: 'No, this lesson is new',
   },
   earlierVersion: {
-    lessonChanged: 'This lesson has changed since you took it, so it has new questions for you.',
+    lessonChanged:
+      'This lesson has changed since you took it. Your answers to unchanged questions are kept.',
     testChanged: 'This test has changed since you took it, so it has new questions for you.',
     result: (version: string) => `Copy your result from version ${version}`,
   },
@@ -98,7 +99,7 @@ export const enLessonUi = {
       leader: 'It adds elections on a slow network, where the timers are too short.',
       write: 'It adds what each server knows at each step of a write.',
       'leader-dies': 'It adds a crash during a write, and what an error tells the client.',
-      'two-leaders': 'Its end is new: an old leader commits an entry after a new one is elected.',
+      'two-leaders': 'It adds a challenge, in which you get a stored write replaced.',
     },
   },
   groups: {
@@ -147,7 +148,7 @@ export const enLessonUi = {
     say: 'Background',
     ask: 'Question',
     answer: (number: number) => `Answer ${number}`,
-    right: 'This answer is correct',
+    right: 'Correct',
     scored: 'Counts towards the score',
     reply: (number: number) => `Feedback on answer ${number}`,
     do: 'What the learner does (text of the button)',

@@ -27,7 +27,7 @@ export const zhLessonUi: LessonWords = {
     no: '不是，这是新的一课',
   },
   earlierVersion: {
-    lessonChanged: '这一课在你上次学习之后有改动，所以有新的问题要回答。',
+    lessonChanged: '这一课在你上次学习之后有改动。没有变的问题，你的回答仍然保留。',
     testChanged: '这份测验在你上次作答之后有改动，所以有新的问题要回答。',
     result: (version) => `复制你在版本 ${version} 中的结果`,
   },
@@ -84,7 +84,7 @@ export const zhLessonUi: LessonWords = {
       leader: '新内容：网络很慢、计时器太短时的选举。',
       write: '新内容：写入的每一步中，各台服务器知道什么。',
       'leader-dies': '新内容：写入途中的宕机，以及客户端能从报错中得知什么。',
-      'two-leaders': '结尾是新内容：新领导者当选后，旧领导者仍提交了一个条目。',
+      'two-leaders': '补充一个挑战：让一次已存储的写入被覆盖。',
     },
   },
   groups: {
@@ -128,7 +128,7 @@ export const zhLessonUi: LessonWords = {
     say: '背景',
     ask: '问题',
     answer: (number) => `选项 ${number}`,
-    right: '这是正确答案',
+    right: '正确答案',
     scored: '计入成绩',
     reply: (number) => `对选项 ${number} 的反馈`,
     do: '学生要做什么（按钮上的文字）',

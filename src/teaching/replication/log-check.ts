@@ -5,6 +5,7 @@ import { findLeader, findServer, type World } from '../../core/simulation/world.
 import type { Highlight, LogEnd } from '../annotations/annotation-types.js';
 import { hasEntry } from '../annotations/election-annotations.js';
 import { highlightOfServers } from '../annotations/highlight-servers.js';
+import type { MessageRoute } from '../scenarios/picture-needs.js';
 import { repairTrailOf } from './repair-trail.js';
 
 /** A leader's question whether a follower has the entry with an index and a term. */
@@ -17,23 +18,32 @@ export interface LogCheck extends LogEnd {
   readonly refused: readonly number[];
 }
 
-/** Finds the check in the leader's latest request to a running follower, while the request or its reply is in flight. */
-export function findLogCheck(moment: Moment): LogCheck | null {
+/**
+ * Finds the check in the leader's latest request to a running follower, while the request or its reply is in flight.
+ * If one of the `routes` leads from the leader to a follower, only that follower counts.
+ */
+export function findLogCheck(
+  moment: Moment,
+  routes: readonly MessageRoute[] = [],
+): LogCheck | null {
   const { world } = moment;
+  const leader = findLeader(world)?.id;
+  const named = routes.find(({ from }) => from === leader)?.to;
   const exchange = world.exchanges.findLast(
     (one) =>
       one.path === '/append_entries' &&
-      one.from === findLeader(world)?.id &&
+      one.from === leader &&
+      one.to === (named ?? one.to) &&
       findServer(world, one.to)?.status === 'up' &&
       isInFlight(one),
   );
   if (exchange?.path !== '/append_entries' || exchange.request.prevLogIndex < 1) return null;
-  const { from: leader, to: follower, request, reply } = exchange;
+  const { from, to: follower, request, reply } = exchange;
   const { prevLogIndex: index, prevLogTerm: term } = request;
   const matches = hasEntry(world, follower, { index, term });
   const checked = reply === null ? repairTrailOf(moment, exchange).map((next) => next - 1) : [];
   return {
-    leader,
+    leader: from,
     follower,
     index,
     term,

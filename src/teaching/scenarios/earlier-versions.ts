@@ -22,8 +22,18 @@ const EARLIER_VERSIONS: readonly EarlierVersion[] = [
   { name: 'leader', steps: 12, correctAnswers: [1, 1, 0, 0, 1, 0, 0, 1, 0, 0], reusedIds: [7] },
   { name: 'leader-dies', steps: 10, correctAnswers: [0, 1, 0, 0, 1, 0], reusedIds: [2] },
   { name: 'two-leaders', steps: 12, correctAnswers: [1, 0, 1, 1, 0, 1, 0], sameAs: '2' },
+  { name: 'two-leaders', version: '2', steps: 12, correctAnswers: [1, 0, 1, 1, 0, 1, 0] },
   { name: 'five-logs', steps: 13, correctAnswers: [1, 1, 0, 1, 0, 2, 0, 1, 0, 1, 0] },
+  {
+    name: 'five-logs',
+    version: '2',
+    steps: 13,
+    correctAnswers: [1, null, null, 1, 0, 2, 0, 1, 0, 1, 0, 1, 0, 1],
+  },
+  { name: 'disk', steps: 12, correctAnswers: [0, 1, 1, 1, 2, 0, 1] },
+  { name: 'own-term', steps: 14, correctAnswers: [0, 1, 0, 1, 0, 0, 1] },
   { name: 'figure-2', steps: 8, correctAnswers: [1, 0, 2, 0, 1, 2, 1] },
+  { name: 'figure-2', version: '2', steps: 8, correctAnswers: [1, 0, null, 0, 1, 2, 1, 0] },
   {
     name: 'came-back',
     steps: 9,

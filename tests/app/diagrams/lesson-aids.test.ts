@@ -4,6 +4,7 @@ import { labelVocabularyOf } from '../../../src/app/diagrams/stage/messages/labe
 import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
+import { openReleasedLesson } from '../../support/released-lessons.js';
 
 /** Returns the page's state at each step of a lesson. */
 async function statesOf(name: string) {
@@ -21,9 +22,15 @@ async function statesOf(name: string) {
 it.each([
   ['write', { introducesLogs: true, showsValues: true }],
   ['disk', { introducesLogs: false, marksDisk: true }],
-  ['five-logs', { introducesLogs: false, showsValues: false, marksDisk: false }],
+  ['five-logs', { introducesLogs: true, showsValues: false, marksDisk: false }],
+  ['own-term', { introducesLogs: true, showsValues: false }],
+  ['figure-2', { introducesLogs: false }],
 ])('Every step of the lesson "%s" draws its logs with %o', { tags: 'slow' }, async (name, aids) => {
   for (const state of await statesOf(name)) expect(lessonAidsOf(state)).toMatchObject(aids);
+});
+
+it('A lesson that uses Replication keeps the columns for terms and votes', () => {
+  expect(lessonAidsOf(openReleasedLesson('five-logs').store.getState()).introducesLogs).toBe(false);
 });
 
 it('A later lesson shows values only in the steps about applying entries', async () => {

@@ -35,6 +35,7 @@ import {
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { placedLabelsOf } from '../../support/placed-labels.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
+import { openReleasedLesson } from '../../support/released-lessons.js';
 
 const PHONE = { width: 390, height: 320, em: 14 };
 const STAGES = [PHONE, { ...PHONE, height: 180 }, { width: 440, height: 570, em: 16 }];
@@ -148,8 +149,8 @@ describe('A lesson’s step', () => {
   });
 
   it('does not say "no majority" beside a leader that commits', async () => {
-    const page = await openLesson('two-leaders');
-    expect([5, 10].map((step) => hidesSideNotes(stopAt(page, step).state))).toEqual([false, true]);
+    const page = await openLesson('own-term');
+    expect([8, 9].map((step) => hidesSideNotes(stopAt(page, step).state))).toEqual([false, true]);
   });
 
   it('draws the reply that arrived first', async () => {
@@ -157,8 +158,8 @@ describe('A lesson’s step', () => {
     expect(step?.after.event).toMatchObject({ exchange: { to: 'S3', phase: 'reply' } });
   });
 
-  it('ends its verdicts with the server in question, because a phone shows only the last', async () => {
-    const verdicts = visibleVerdicts(stopAt(await openLesson('five-logs'), 4).state);
+  it('ends its verdicts with the server in question, because a phone shows only the last', () => {
+    const verdicts = visibleVerdicts(stopAt(openReleasedLesson('five-logs'), 4).state);
     expect(verdicts).toHaveLength(4);
     expect(verdicts.at(-1)?.node).toBe('S1');
   });

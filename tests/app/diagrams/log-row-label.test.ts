@@ -50,11 +50,11 @@ it('leaves out the entries that a snapshot has replaced', () => {
   );
 });
 
-it('gives the rows the terms that decide whether S1 accepts the check in the lesson on five logs', async () => {
+it('gives the rows the terms that decide who accepts the check in the lesson on five logs', async () => {
   await loadLanguage('en');
   const page = scenarioAt('replication');
   await openLessonByName(page, 'five-logs');
-  openLessonStep(page, page.store.getState().runDescription!, 3);
+  openLessonStep(page, page.store.getState().runDescription!, 1);
   const html = renderReplication(page);
   expect(html).toContain('aria-label="S1, Follower: 4 entries; entries 1 to 4 from term 1"');
   expect(html).toMatch(/aria-label="S2, Leader: [^"]*entry 3 from term 4"/);

@@ -32,6 +32,7 @@ import {
   write,
   type Move,
 } from '../../support/short-runs.js';
+import { openReleasedLesson } from '../../support/released-lessons.js';
 
 const FIVE = { nodes: 5 };
 
@@ -175,8 +176,8 @@ describe('A client that got no answer', () => {
     expect(commandsOn(page)).toEqual(['SET x = 1']);
   });
 
-  it('leaves at the next fault, although its request has only just ended', async () => {
-    const page = await openStep('own-term', 4);
+  it('leaves at the next fault, although its request has only just ended', () => {
+    const page = openReleasedLesson('own-term', 4);
     expect(visibleClients(page.store.getState())).toHaveLength(1);
     expect(commandsOn(page)).toEqual([]);
   });
@@ -187,23 +188,23 @@ describe('A client that got no answer', () => {
 });
 
 describe('In a lesson', () => {
-  it('the subject is the request that the step quotes', async () => {
-    const state = (await openStep('five-logs', 4)).store.getState();
+  it('the subject is the request that the step quotes', () => {
+    const state = openReleasedLesson('five-logs', 4).store.getState();
     const quoted = findQuotedRequest(state);
     expect(quoted).toMatchObject({ to: 'S1', request: { prevLogIndex: 3, prevLogTerm: 4 } });
     expect(subjectMessagesOf(state)[0]).toEqual(quoted);
   });
 
-  it('both refusals of a candidate are highlighted, although a vote came between them', async () => {
-    const page = await openStep('own-term', 11);
+  it('both refusals of a candidate are highlighted, although a vote came between them', () => {
+    const page = openReleasedLesson('own-term', 11);
     const { range, progress } = activeLessonStep(page.store.getState())!;
     answerLessonQuestion(page, 0);
     seekOnBranch(page, progress.path, range.ends);
     expect(subjectOf(page.store.getState()).servers.toSorted()).toEqual(['S2', 'S3']);
   });
 
-  it('the result of a step is not part of the subject until it is displayed', async () => {
-    const page = await openStep('five-logs', 4);
+  it('the result of a step is not part of the subject until it is displayed', () => {
+    const page = openReleasedLesson('five-logs', 4);
     const { range, progress } = activeLessonStep(page.store.getState())!;
     const discussed = () => subjectOf({ ...page.store.getState(), highlight: null }).discussed;
     expect(discussed()).toEqual([]);

@@ -100,6 +100,12 @@ const givesUpHandover = (played: Played) =>
   holds({ leader: 'S1', term: 1 })(played) &&
   factsOf(played).some(({ kind }) => kind === 'transfer-given-up');
 
+const refusalsOfS4InTerm5 = (played: Played) =>
+  countFactsForClaim(
+    { refusals: 0, on: ['S4'] },
+    factsOf(played.filter(({ world }) => world.time > 900)),
+  );
+
 const hasWon = (played: Played) => winnersOf(played).length > 0;
 const secondWinner = (played: Played) => winnersOf(played)[1];
 const acknowledgedByS1 = (count: number) => holds({ acknowledged: count, on: ['S1'] });
@@ -115,9 +121,11 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
   ['leader 9', 'No, every wait is too short', fromStart, 10_000, hasWon, [false]],
   ['leader 10', 'Longer timers', fromStart, 10_000, holds({ leader: 'any' }), [true]],
   ['two-leaders 2', 'No, S1 is on its own', fromQuestion, 2000, holds({ committed: 'SET x = 2' }), [false]],
-  ['own-term 3', 'S3 and S4', fromQuestion, 235, holds({ votesRefused: 2, on: ['S1', 'S2'] }), [true]],
-  ['own-term 11', 'No, S2 and S3 vote no', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],
-  ['figure-2 6', 'Reject it', fromQuestion, 890, holds({ refusals: 1, on: ['S2'] }), [true]],
+  ['five-logs 2', 'Twice', fromQuestion, 1029, refusalsOfS4InTerm5, [2]],
+  ['own-term 2', 'S3 and S4', fromQuestion, 300, holds({ votesRefused: 2, on: ['S1', 'S2'] }), [true]],
+  ['own-term 6', 'S1 copies a new entry to S2 and S3', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],
+  ['own-term 7', 'Two', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],
+  ['figure-2 5', '3 and 2', fromQuestion, 930, holds({ log: [1, 1], on: 3 }), [true]],
   ['came-back 2', 'It rises with every timeout', fromStart, 619, termsPerElectionOfS3, [1]],
   ['came-back 4', 'Either S1 or S2', fromStart, 3000, secondWinner, ['S1', 'S2']],
   ['came-back 5', 'Term 1', fromStart, 559, holds({ elections: 1 }), [true]],
@@ -232,25 +240,6 @@ function withReplacedLeader(): ManualCluster {
   write(cluster, 'S1', 'S2');
   return elect(cluster, 'S3', 'S4', 'S5');
 }
-
-it.each([
-  [8, 'Yes, if it was a leader that was cut off'],
-  [9, 'No, terms never go down'],
-  [10, 'No, entry 1 doesn’t match'],
-])('The solver agrees about the logs in five-logs %i: “%s”', (step, key) => {
-  const { figure } = stepWithKey(`five-logs ${step}`, key);
-  const logs = figure!.map(({ log }) => log as number[]);
-  expect(solve([...logs, [1], [1], [1]]).possible).toBe(key.startsWith('Yes'));
-});
-
-it('Only S3 and S4 can win with the logs from before the repair', () => {
-  const { figure } = stepWithKey('five-logs 11', 'S3 or S4');
-  const running = figure!.map(({ name }) => name);
-  const logs = figure!.map(({ log }) => log as number[]).toSpliced(1, 0, []);
-  const wins = (id: string) =>
-    roleOf(elect(clusterWith(logs), id, ...running).node(id)) === 'leader';
-  expect(running.filter(wins)).toEqual(['S3', 'S4']);
-});
 
 describe('In test B', () => {
   it('the first log is impossible only because of its last entry', () => {

@@ -91,6 +91,12 @@ describe('The questions of the optional lessons', () => {
   });
 });
 
+it('Guessing scores at most half in lessons 7 to 10', async () => {
+  const names = CORE_LESSON_NAMES.slice(6);
+  const questions = await Promise.all(names.map((name) => loadQuestions(LESSON_LOADERS[name])));
+  expect(strategiesAbove(0.5, questions.flat())).toEqual([]);
+});
+
 /** Returns 1 for an answer that begins with yes, -1 for no, and 0 for any other answer. */
 const verdictOf = (text: string): number =>
   Number(/^(Yes|可能|能|会|提交过)[,，]/.test(text)) -

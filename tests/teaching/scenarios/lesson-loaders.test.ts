@@ -126,7 +126,8 @@ describe('The course', () => {
       );
     });
     expect(shown).toEqual(shown.toSorted((a, b) => a - b));
-    expect([...new Set(shown)]).toEqual(PAGE_PARTS_IN_COURSE_ORDER.map((_, i) => i));
+    // No step of the course is about a tab of the panel, which is the last part.
+    expect([...new Set(shown)]).toEqual(PAGE_PARTS_IN_COURSE_ORDER.slice(0, -1).map((_, i) => i));
   });
 
   /** Words that must not appear before their part of the page is visible. */
@@ -192,37 +193,15 @@ describe('The lesson on Figure 8', () => {
         const { event, events } = moment.world;
         if (events > begins && event.kind === 'command') commands.push(event.command.do);
       }
-      const { say, seen, figure = [] } = part.steps[i]!;
-      const servers = serversAt(run, begins);
-      const logs = new Map(servers.map(({ id, log }) => [id, log.map(({ term }) => term)]));
-      return { text: JSON.stringify([say, seen]), figure, servers, logs, commands };
+      const { say, seen } = part.steps[i]!;
+      return { text: JSON.stringify([say, seen]), commands };
     });
-  });
-
-  it.each([
-    ['(c)', [1, 2]],
-    ['(e)', [1, 2, 4]],
-  ])('shows %s when a step goes back to it', (mark, log) => {
-    const back = steps.filter(({ text }) => text.includes(`Back to ${mark}`));
-    expect(back).not.toEqual([]);
-    for (const { servers, logs } of back) {
-      expect(servers[0]).toMatchObject({ standing: 'leader', term: 4 });
-      expect([...logs.values()]).toEqual([log, log, log, [1], [1, 3]]);
-    }
-  });
-
-  it('draws in each figure the logs that the run has at that step', () => {
-    for (const { figure, logs } of steps) {
-      for (const { name, log } of figure) {
-        for (const id of name.split(', ')) expect(logs.get(id)).toEqual(log);
-      }
-    }
   });
 
   it('says when links are cut, and when they are repaired', () => {
     const doing = (command: string) =>
       steps.filter(({ commands }) => commands.includes(command)).map(({ text }) => text);
-    expect(doing('partition').filter((text) => !text.includes('cut off'))).toEqual([]);
+    expect(doing('partition').filter((text) => !/cut off|links change/.test(text))).toEqual([]);
     expect(steps.map(({ text }) => text).filter((text) => text.includes('repaired'))).toEqual(
       doing('heal-all'),
     );

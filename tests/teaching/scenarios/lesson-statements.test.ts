@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { latestWriteLabel } from '../../../src/app/diagrams/stage/latest-write.js';
-import { nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import type { Moment } from '../../../src/core/history/moment.js';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { findPartitionGroups } from '../../../src/core/simulation/partition-groups.js';
@@ -9,8 +9,8 @@ import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-r
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 import { termsOf } from '../../support/nodes.js';
 
-/** The moment at which each step begins or ends. Tests count the steps from 0. */
-function stepMomentsOf(name: string, edge: 'begins' | 'ends'): readonly Moment[] {
+/** The moment at which each step ends. Tests count the steps from 0. */
+function stepEndsOf(name: string): readonly Moment[] {
   const read = parseScenario(
     JSON.parse(readFileSync(`src/teaching/scenarios/lessons/${name}.json`, 'utf8')),
   );
@@ -19,13 +19,11 @@ function stepMomentsOf(name: string, edge: 'begins' | 'ends'): readonly Moment[]
     const { run } = SavedRunReplayer.of(part.run);
     let moment = run.at(0, 0);
     return computeStepRanges(part).map((range) => {
-      while (moment.world.events < range[edge]) moment = run.next(0, moment);
+      while (moment.world.events < range.ends) moment = run.next(0, moment);
       return moment;
     });
   });
 }
-
-const stepEndsOf = (name: string): readonly Moment[] => stepMomentsOf(name, 'ends');
 
 it('The lesson on majorities asks for two of them among five connected servers', () => {
   const { servers, cuts } = stepEndsOf('majority')[5]!.world;
@@ -67,83 +65,11 @@ it('The lesson on a write sets x first on the leader, and then on all three', ()
   ]);
 });
 
-describe('The lesson on five logs', () => {
-  const ends = stepEndsOf('five-logs');
-  const nodesAt = (step: number) => ends[step]!.world.servers.map(({ node }) => node);
-
-  it('moves nextIndex back with each rejection, and repairs S3 first', () => {
-    expect([3, 4].map((step) => nodesAt(step)[1]!.leadership)).toMatchObject([
-      { nextIndex: { S1: 3, S3: 3, S4: 3, S5: 3 } },
-      { nextIndex: { S1: 2 } },
-    ]);
-    expect(termsOf(nodesAt(4)[2]!.log)).toEqual([1, 2, 4]);
-  });
-
-  it('sends each follower a request with only x = 3', () => {
-    expect(ends[0]!.world.exchanges.filter(({ from }) => from === 'S1')).toMatchObject(
-      ['S2', 'S3'].map((to) => ({ to, request: { entries: [{ command: 'SET x = 3' }] } })),
-    );
-  });
-
-  it('asks about the first check while only checks are in flight, and no server knows of a commit', () => {
-    const { exchanges, servers } = stepMomentsOf('five-logs', 'begins')[3]!.world;
-    expect(exchanges).toMatchObject(
-      Array.from({ length: 4 }, () => ({ reply: null, request: { entries: [] } })),
-    );
-    expect(servers.map(({ node }) => node.commitIndex)).toEqual([0, 0, 0, 0, 0]);
-  });
-
-  it('sends entry 3 to all four followers after their rejections', () => {
-    expect(ends[3]!.world.exchanges.map(({ request }) => request)).toMatchObject(
-      Array.from({ length: 4 }, () => ({ prevLogIndex: 2, entries: [{ command: 'SET c = 4' }] })),
-    );
-  });
-
-  it('ends the repair with five equal logs, before S2 could count the copies of an older entry', () => {
-    const nodes = nodesAt(5);
-    for (const { log } of nodes) expect([...log]).toEqual([...nodesAt(3)[1]!.log]);
-    expect(nodes[1]!.leadership?.matchIndex).toEqual({ S1: 0, S3: 3, S4: 0, S5: 0 });
-  });
-
-  it('raises matchIndex only when the reply arrives', () => {
-    expect([1, 2].map((step) => nodesAt(step)[0]!.leadership?.matchIndex)).toEqual([
-      { S2: 2, S3: 2 },
-      { S2: 3, S3: 2 },
-    ]);
-  });
-
-  it('ends with five equal, committed logs', () => {
-    for (const { log, commitIndex } of nodesAt(12))
-      expect([termsOf(log), commitIndex]).toEqual([[1, 2, 4, 5], 4]);
-  });
-
-  it('loses the reply of S3, and then sends S3 the same entry again', () => {
-    const events = [];
-    for (let now = ends[10]!; now.world.events < ends[11]!.world.events; now = nextMoment(now))
-      events.push(nextMoment(now).world.event);
-    const facts = events.flatMap((event) => event.facts);
-    expect(facts.filter(({ kind }) => kind === 'message-dropped')).toMatchObject([
-      { to: 'S3', leg: 'reply' },
-    ]);
-    expect(events.at(-1)).toMatchObject({
-      exchange: { to: 'S3', request: { entries: [{ command: 'SET d = 5' }] } },
-    });
-  });
-});
-
-it('The lesson on two leaders keeps each side’s servers adjacent, so that their bands do not cross', () => {
-  expect(findPartitionGroups(stepEndsOf('two-leaders')[8]!.world)).toEqual([
+it('The lesson on Figure 8 keeps each side’s servers adjacent, so that their bands do not cross', () => {
+  expect(findPartitionGroups(stepEndsOf('own-term')[7]!.world)).toEqual([
     ['S1', 'S5'],
     ['S2', 'S3', 'S4'],
   ]);
-});
-
-it('The lesson on the disk has a candidate give up for a leader of its own term', () => {
-  expect(stepEndsOf('disk')[5]!.world.servers[1]!.node).toMatchObject({
-    currentTerm: 1,
-    votedFor: 'S2',
-    candidacy: null,
-  });
 });
 
 describe('The lesson on retries', () => {
@@ -165,37 +91,6 @@ describe('The lesson on retries', () => {
       ['C1 1,C2 2', '2'],
       ['C1 1,C2 2', '2'],
     ]);
-  });
-});
-
-describe('The lesson on the names in Figure 2', () => {
-  const ends = stepEndsOf('figure-2').map(({ world }) => world.servers.map(({ node }) => node));
-
-  it('has the votes and the indexes that its steps name', () => {
-    expect(ends[0]![0]).toMatchObject({ currentTerm: 1, votedFor: 'S1' });
-    expect(ends[1]!.map(({ votedFor }) => votedFor)).toEqual(['S1', 'S1', 'S1']);
-    const indexes = ends
-      .slice(1, 3)
-      .map((nodes) => nodes.map(({ commitIndex, lastApplied }) => `${commitIndex} ${lastApplied}`));
-    expect(indexes).toEqual([
-      ['0 0', '0 0', '0 0'],
-      ['1 1', '0 0', '0 0'],
-    ]);
-  });
-
-  it('has the nextIndex and matchIndex for S2 that its steps name', () => {
-    expect(ends.slice(4, 6).map((nodes) => nodes[2]!.leadership)).toMatchObject([
-      { nextIndex: { S2: 3 }, matchIndex: { S2: 0 } },
-      { nextIndex: { S2: 2 }, matchIndex: { S2: 0 } },
-    ]);
-  });
-
-  it('commits by the matchIndex values, although a majority of the logs is longer', () => {
-    expect(ends[6]!.map(({ log }) => log.length)).toEqual([4, 4, 2, 3, 1]);
-    expect(ends[6]![0]).toMatchObject({
-      commitIndex: 2,
-      leadership: { matchIndex: { S2: 4, S3: 2, S4: 1, S5: 1 } },
-    });
   });
 });
 

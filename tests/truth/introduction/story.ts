@@ -1,4 +1,4 @@
-/* Plays the lesson "Raft in 30 minutes", and reads its steps from the servers' states and messages alone. */
+/* Plays a lesson, such as "Raft in 30 minutes", and reads its steps from the servers' states and messages alone. */
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { World } from '../../../src/core/simulation/world.js';
@@ -78,8 +78,8 @@ export const doneValuesIn = (worlds: readonly World[]) =>
     'index' in answer ? command.split(' ').at(-1)! : [],
   );
 
-export function playIntroduction() {
-  const read = parseScenario(file);
+export function playLesson(json: unknown) {
+  const read = parseScenario(json);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const lesson = read.value.runDescription!.lesson!;
   const scenes = lesson.parts.flatMap((part) => {
@@ -94,6 +94,11 @@ export function playIntroduction() {
       ({ begins, ends }, i) => new Scene(part.steps[i]!, worlds.slice(begins, ends + 1), worlds),
     );
   });
+  return { lesson, scenes };
+}
+
+export function playIntroduction() {
+  const { lesson, scenes } = playLesson(file);
   const story = scenes.find(({ run }) => run[0]!.servers.length === 3)!.run;
   return { lesson, scenes, story };
 }

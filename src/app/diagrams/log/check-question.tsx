@@ -13,7 +13,7 @@ export const visibleLogCheck = (state: AppState): LogCheck | null =>
   pictureNeedsOf(state).marks?.includes('check') &&
   state.viewpoint === null &&
   visibleStruckOutEntries(state).length === 0
-    ? findLogCheck(state.moment)
+    ? findLogCheck(state.moment, pictureNeedsOf(state).messages)
     : null;
 
 interface Props {

@@ -31,6 +31,17 @@ const mentions = (topic: RegExp, texts: readonly (LocalizedText | undefined)[]):
 
 const TOPICS = { values: /appl(y|ie)|state machine|应用|状态机/i, disk: /disk|磁盘/i } as const;
 
+/** True if the steps draw only the usual logs, and their pictures list marks, but never the votes. */
+function omitsVotes(steps: readonly LessonStep[]): boolean {
+  const pictures = steps.flatMap(({ picture, figure }) =>
+    figure === undefined ? [picture ?? {}] : [],
+  );
+  return (
+    pictures.length > 0 &&
+    pictures.every(({ view, marks }) => view === undefined && marks?.includes('votes') === false)
+  );
+}
+
 export function lessonAidsOf(state: AppState): LessonAids {
   if (state.tool?.name !== 'lesson' || state.viewpoint !== null) return {};
   const textsOf = (step: LessonStep | undefined) => [
@@ -41,12 +52,13 @@ export function lessonAidsOf(state: AppState): LessonAids {
   ];
   const ofStep = textsOf(currentLessonStep(state));
   const ofRun = [...ofStep, ...stepsOfOpenRun(state).flatMap(textsOf)];
-  const introducesLogs = partsHiddenByLesson(state).includes('acts');
+  const hidden = partsHiddenByLesson(state);
   // A run that reveals the logs only later has already shown the values, in the servers' discs.
   const revealsLogs = stepsOfOpenRun(state).some(({ shows }, i) => i > 0 && shows === 'log');
-  const startsWithValues = introducesLogs && !revealsLogs;
+  const startsWithValues = hidden.includes('acts') && !revealsLogs;
   return {
-    introducesLogs,
+    introducesLogs:
+      hidden.includes('acts') || (hidden.includes('next') && omitsVotes(stepsOfOpenRun(state))),
     showsValues: startsWithValues || mentions(TOPICS.values, ofStep),
     hasValueColumn: startsWithValues || mentions(TOPICS.values, ofRun),
     marksDisk: mentions(TOPICS.disk, ofStep),

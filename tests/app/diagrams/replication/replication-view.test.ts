@@ -11,7 +11,6 @@ import {
   answerLessonQuestion,
   openLessonStep,
 } from '../../../../src/app/features/course/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../../src/app/features/course/lesson/resume-lesson.js';
 import { mainViewOf, showsTermsAlone } from '../../../../src/app/store/modes/authored-picture.js';
 import {
   openRunDocumentWithProgress,
@@ -35,6 +34,7 @@ import { renderReplication, textOfClass } from '../../../support/rendered-replic
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
 import { openUserFiles } from '../../../../src/app/features/explore/open-files/open-files.js';
 import { en } from '../../../../src/i18n/en/words.js';
+import { openReleasedLesson } from '../../../support/released-lessons.js';
 
 const stripOf = (page: Raftarium) =>
   createStripMessageFinder(page.runSource)(page.store.getState())!;
@@ -96,10 +96,8 @@ describe('The strip', () => {
   it(
     'stays with the request that a lesson asks about, and rests on its rejection',
     { tags: 'slow' },
-    async () => {
-      const page = newPage();
-      await openLessonByName(page, 'five-logs');
-      openLessonStep(page, page.store.getState().runDescription!, 4);
+    () => {
+      const page = openReleasedLesson('five-logs', 5);
       const find = createStripMessageFinder(page.runSource);
       const ids = new Set([stripOf(page).exchange.id]);
       answerLessonQuestion(page, 1);
@@ -198,9 +196,8 @@ describe('The records', () => {
     expect(visibleRecordNames(newPage().store.getState())).toEqual(['nextIndex', 'matchIndex']);
   });
 
-  it('obey the steps of a lesson, as the view does', async () => {
-    const page = newPage();
-    await openLessonByName(page, 'five-logs');
+  it('obey the steps of a lesson, as the view does', () => {
+    const page = openReleasedLesson('five-logs');
     const shown = [0, 2, 3, 4].map((step) => {
       openLessonStep(page, page.store.getState().runDescription!, step);
       return [viewOf(page), ...visibleRecordNames(page.store.getState())].join();

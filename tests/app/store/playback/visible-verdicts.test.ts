@@ -1,16 +1,15 @@
 import { expect, it } from 'vitest';
 import {
   answerLessonQuestion,
-  openLessonStep,
   performLessonAction,
 } from '../../../../src/app/features/course/lesson/lesson-runner.js';
-import { openLessonByName } from '../../../../src/app/features/course/lesson/resume-lesson.js';
 import type { AppState } from '../../../../src/app/store/state/app-state.js';
 import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
 import { locateLessonStep } from '../../../../src/app/features/course/progress/step-lookup.js';
 import { en } from '../../../../src/i18n/en/words.js';
 import { EPISODE_RUNS, startEpisode } from '../../../support/episode-runs.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
+import { openReleasedLesson } from '../../../support/released-lessons.js';
 
 const keysIn = (state: AppState) =>
   visibleVerdicts(state).flatMap(({ phrase, compared }) =>
@@ -37,19 +36,14 @@ it.each(['automatic requests', 'joint change'] as const)(
 );
 
 /** The lesson on Figure 8, at the question whether x = 2 can still be lost. */
-async function atQuestionOnOverwrite() {
-  const raftarium = scenarioAt('replication');
-  await openLessonByName(raftarium, 'own-term');
-  openLessonStep(raftarium, raftarium.store.getState().runDescription!, 6);
-  return raftarium;
-}
+const atQuestionOnOverwrite = () => openReleasedLesson('own-term', 7);
 
 it.each([false, true])(
   'A lesson’s question hides verdicts if presenting is %s',
   { tags: 'slow' },
-  async (presenting) => {
+  (presenting) => {
     const { highlight } = scenarioAt('replication', 332).store.getState();
-    const state = { ...(await atQuestionOnOverwrite()).store.getState(), highlight, presenting };
+    const state = { ...atQuestionOnOverwrite().store.getState(), highlight, presenting };
     expect(keysIn(state)).toEqual([]);
     expect(keysIn({ ...state, tool: null })).toContain('committed');
   },
@@ -58,8 +52,8 @@ it.each([false, true])(
 it(
   'An overwrite’s verdict also counts the copies deleted in earlier highlights',
   { tags: 'slow' },
-  async () => {
-    const raftarium = await atQuestionOnOverwrite();
+  () => {
+    const raftarium = atQuestionOnOverwrite();
     answerLessonQuestion(raftarium, 0);
     performLessonAction(raftarium);
     const { lesson } = raftarium.store.getState().runDescription!;

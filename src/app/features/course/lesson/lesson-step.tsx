@@ -133,7 +133,9 @@ export function LessonSummary({
   const isGoalAhead =
     useAppState(
       (state) => goalOfferedBy(state) !== undefined && lessonGoalOf(state.tool) === undefined,
-    ) && !continuesIntroduction(runDescription);
+    ) &&
+    !continuesIntroduction(runDescription) &&
+    runDescription.lesson?.ending === undefined;
   const score = useAnnouncedRef<HTMLParagraphElement>();
   useEffect(() => saveResultSeen(runDescription), [runDescription]);
   return (

@@ -29,14 +29,19 @@ interface MissedQuestion {
   readonly chapter: Chapter;
 }
 
-/** Lists the introduction's scored questions that earned no point. Other lessons do not say where an answer is taught. */
+/**
+ * Lists the scored questions of a built-in lesson that earned no point. Outside the introduction, a question's own
+ * chapter teaches its answer. A teacher's lesson does not say where an answer is taught.
+ */
 export function listMissedQuestions(runDescription: RunDescription): readonly MissedQuestion[] {
   const { lesson } = runDescription;
-  if (lesson === undefined || builtInLessonOf(runDescription) !== INTRODUCTION_NAME) return [];
+  const name = builtInLessonOf(runDescription);
+  if (lesson === undefined || name === null) return [];
+  const teachingQuestions = name === INTRODUCTION_NAME ? TEACHING_QUESTIONS : {};
   const chapters = listChapters(stepsOfLesson(lesson));
   const questions = questionsWithSavedAnswers(runDescription);
   return questions.filter(isScored).flatMap((question, i) => {
-    const step = questions.find(({ id }) => id === TEACHING_QUESTIONS[question.id])?.step ?? -1;
+    const { step } = questions.find(({ id }) => id === teachingQuestions[question.id]) ?? question;
     const chapter = chapters.findLast(({ start }) => start <= step);
     return chapter !== undefined && isAnsweredWrongly(question)
       ? [{ number: i + 1, ask: question.ask, chapter }]

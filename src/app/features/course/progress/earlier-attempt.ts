@@ -13,6 +13,7 @@ export interface OpenedVersion {
   readonly version: string | undefined;
   readonly steps: number;
   readonly questions: readonly MultipleChoiceQuestion[];
+  readonly endsWithWrittenAnswer: boolean;
 }
 
 export const asksSameQuestions = (
@@ -45,6 +46,10 @@ export const keptAnswersOf = (
       .map(({ id }) => [id, answers[id] ?? null]),
   );
 
+/** Returns the step at which a learner continues with these answers from an earlier version. */
+export const stepToContinueAt = (answers: SavedAnswers, opened: OpenedVersion): number =>
+  Math.min(stepAfterAnswers(answers, opened.questions), opened.steps - 1);
+
 /** Converts an attempt to progress in the opened version. Returns undefined if none of it applies there. */
 function convertAttempt(
   attempt: EarlierAttempt,
@@ -57,18 +62,16 @@ function convertAttempt(
   const { began, done, restarts, wrote, compared, sawResult } = attempt.progress;
   // A built-in lesson asks for a written answer only in its last step.
   const [lastBefore, last] = [attempt.lesson.steps - 1, opened.steps - 1];
-  const text = wrote?.[lastBefore];
+  const text = opened.endsWithWrittenAnswer ? wrote?.[lastBefore] : undefined;
+  const hasCompared = opened.endsWithWrittenAnswer && compared?.[lastBefore];
   return {
-    step:
-      isSame && isAttemptFinished(attempt)
-        ? last
-        : Math.min(stepAfterAnswers(answers, opened.questions), last),
+    step: isSame && isAttemptFinished(attempt) ? last : stepToContinueAt(answers, opened),
     began,
     done,
     answers,
     ...(restarts !== undefined && { restarts }),
     ...(text !== undefined && { wrote: { [last]: text } }),
-    ...(compared?.[lastBefore] && { compared: { [last]: true } }),
+    ...(hasCompared && { compared: { [last]: true } }),
     ...(isSame && sawResult && { sawResult }),
   };
 }

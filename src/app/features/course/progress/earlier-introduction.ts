@@ -1,5 +1,6 @@
 /* In release 7dbfef9b, the introduction consisted of the beginnings of six lessons, and saved its progress in them. */
 import type { LessonName } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { loadAllProgress } from './progress-storage.js';
 import type { StoredProgress } from './stored-progress.js';
 
@@ -12,6 +13,9 @@ const EXCERPTS: readonly (readonly [lesson: LessonName, key: string, steps: numb
   ['two-leaders', 'two-leaders@2', 7],
   ['five-logs', 'five-logs@2', 6],
 ];
+
+/** None of the questions in this lesson's excerpt is asked any more, so its answers no longer apply. */
+const REWRITTEN_LESSON: LessonName = 'five-logs';
 
 /** What a learner did in the lessons of the earlier introduction, whether they took them as a part of it or not. */
 export interface EarlierIntroduction {
@@ -27,14 +31,21 @@ export function findEarlierIntroduction(): EarlierIntroduction | null {
   const excerpts = EXCERPTS.map(([lesson, key, steps]) => {
     const stored = all[key];
     const progress = stored && 'answers' in stored ? stored : undefined;
-    const { step = 0, reached = 0, done = false } = progress ?? {};
+    const { step = 0, reached = 0 } = progress ?? {};
+    // The learner may have gone on in a later version of the lesson.
+    const isDone = Object.entries(all).some(
+      ([otherKey, other]) =>
+        versionKeyCoversLesson(otherKey, lesson) && 'done' in other && other.done,
+    );
     return {
       lesson,
       isAnswered: progress !== undefined && !progress.isSeparate && hasAnswers(progress),
-      isOver: done || Math.max(step, reached) >= steps,
+      isOver: isDone || Math.max(step, reached) >= steps,
     };
   });
-  const answered = excerpts.filter(({ isAnswered }) => isAnswered).map(({ lesson }) => lesson);
+  const answered = excerpts.flatMap(({ lesson, isAnswered }) =>
+    isAnswered && lesson !== REWRITTEN_LESSON ? [lesson] : [],
+  );
   if (answered.length === 0) return null;
   const open = excerpts.filter(({ isOver }) => !isOver);
   const next = open.find(({ isAnswered }) => isAnswered) ?? open[0];

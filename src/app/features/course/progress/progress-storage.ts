@@ -17,7 +17,7 @@ import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './l
 import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
 import {
   continueAttempt,
-  stepAfterAnswers,
+  stepToContinueAt,
   type EarlierAttempt,
   type OpenedVersion,
 } from './earlier-attempt.js';
@@ -159,8 +159,7 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
   if (progress !== undefined && progress.step < opened.steps) return progress;
   if (progress !== undefined) {
     // The progress is shared with a longer copy of the lesson, or this is a shorter one.
-    const step = Math.min(stepAfterAnswers(progress.answers, opened.questions), opened.steps - 1);
-    return { ...progress, step };
+    return { ...progress, step: stepToContinueAt(progress.answers, opened) };
   }
   const done = Object.entries(all).some(
     ([otherKey, other]) =>
@@ -201,6 +200,7 @@ export const openedVersionOf = (runDescription: RunDescription): OpenedVersion =
   version: runDescription.version,
   steps: currentLayout(runDescription).steps,
   questions: questionsOf(runDescription),
+  endsWithWrittenAnswer: runDescription.lesson?.parts.at(-1)?.steps.at(-1)?.points !== undefined,
 });
 
 const inCurrentFormat = (

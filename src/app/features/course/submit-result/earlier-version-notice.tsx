@@ -8,7 +8,7 @@ import {
   asksSameQuestions,
   isAttemptFinished,
   keptAnswersOf,
-  stepAfterAnswers,
+  stepToContinueAt,
   type EarlierAttempt,
 } from '../progress/earlier-attempt.js';
 import {
@@ -58,9 +58,7 @@ export function EarlierVersionNotice({
         opened.questions.some(({ id }) => answers[id] !== progress.answers[id])
       );
     if (progress.step === 0 && Object.keys(progress.answers).length === 0) return false;
-    return (
-      step === 0 || step === stepAfterAnswers(keptAnswersOf(attempt, opened), opened.questions)
-    );
+    return step === 0 || step === stepToContinueAt(keptAnswersOf(attempt, opened), opened);
   }
   const attempts = findEarlierAttempts(runDescription).filter(isShown);
   const hasChanged = !sawResult && attempts.some((one) => !asksSameQuestions(one, opened));

@@ -1,5 +1,6 @@
 import { createElement, Suspense, type ReactElement } from 'react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { listChapters } from '../../../../../src/app/features/course/lesson/chapters.js';
 import { LessonCard } from '../../../../../src/app/features/course/lesson/lesson-card.js';
 import { LessonListSheet } from '../../../../../src/app/features/course/lesson/lesson-list.js';
 import {
@@ -26,7 +27,10 @@ import {
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { enLessonUi } from '../../../../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
-import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../../src/teaching/scenarios/run-description.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';
@@ -136,10 +140,40 @@ it('Your turn stays the main button of a lesson that is revision', () => {
   expect(htmlOf(openEnd(course[2]!))).toContain('class="your-turn primary"');
 });
 
-it('Lesson 7 says that it is finished before its goal only after the introduction', () => {
-  expect(htmlOf(openEnd(course[6]!))).not.toContain(enLessonUi.finished);
-  finish(introduction);
+it('A lesson says that it is finished before its goal only if it has an ending', () => {
+  expect(htmlOf(openEnd(course[5]!))).not.toContain(enLessonUi.finished);
   expect(htmlOf(openEnd(course[6]!))).toContain(enLessonUi.finished);
+});
+
+it.each([7, 8, 9, 10])(
+  'The ending of lesson %i links a missed question to its chapter',
+  (number) => {
+    const lesson = course[number - 1]!;
+    const questions = questionsOf(lesson);
+    for (const [i, { step, answers }] of questions.entries()) {
+      const isRight = i < questions.length - 1;
+      saveLessonAnswer(
+        lesson,
+        step,
+        answers.findIndex(({ right }) => right === isRight),
+      );
+    }
+    const chapter = listChapters(stepsOfLesson(lesson.lesson!)).at(-1);
+    expect(listMissedQuestions(lesson)).toEqual([
+      { number: questions.length, ask: questions.at(-1)!.ask, chapter },
+    ]);
+    const html = htmlOf(openEnd(lesson));
+    expect(html).toContain(enLessonUi.ending.missed);
+    expect(html).toContain(enLessonUi.ending.points);
+  },
+);
+
+it('Every lesson begins with a progress bar and its minutes', { tags: 'slow' }, () => {
+  for (const lesson of course) {
+    const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    openLessonStep(page, lesson, 0);
+    expect(htmlOf(page)).toMatch(/class="chapter-bar".*class="minutes-left">\d+/s);
+  }
 });
 
 it('Going forward from the end of lesson 7 opens its goal without the introduction', () => {
@@ -171,9 +205,10 @@ it('The home page offers a lesson only between the introduction and the end of t
 it.each([
   ['the introduction', introduction, enLessonUi.introduction.toNext],
   ['lesson 9', course[8]!, 'Next lesson'],
-  ['lesson 10', course[9]!, 'All lessons'],
+  ['lesson 10', course[9]!, 'See the full course'],
+  ['the last optional lesson', course.at(-1)!, 'All lessons'],
   ['a changed introduction', { ...introduction, title: 'Mine' }, 'See the full course'],
-  ['a changed lesson 9', { ...course[8]!, title: 'Mine' }, ''],
+  ['a changed lesson 5', { ...course[4]!, title: 'Mine' }, ''],
 ])('The button after %s says where it leads', async (_, runDescription, label) => {
   expect(
     await loadedTextOf(createElement(NextLessonButton, { runDescription, isPrimary: true })),

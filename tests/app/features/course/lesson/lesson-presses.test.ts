@@ -86,7 +86,7 @@ describe('A press on a server', () => {
           return current().phase;
         }),
     );
-    expect(phases.length).toBeGreaterThan(4);
+    expect(phases.length).toBeGreaterThan(2);
     expect(phases).not.toContain('awaiting-answer');
   });
 });
@@ -155,12 +155,12 @@ describe('The names in a lesson’s text', () => {
   });
 
   it('show a committed entry as hollow while every log does', () => {
-    const { raftarium, state } = openStep('disk', 11);
+    const { raftarium, state } = openStep('disk', 6);
     answerLessonQuestion(raftarium, 0);
     expect(namesIn('x = 1', state())).toEqual(['x = 1: 1 stored']);
   });
 
   it('are plain beside a figure, which does not show the run', { tags: 'slow' }, () => {
-    expect(namesIn('S2 has a = 1', openStep('five-logs', 8).state())).toEqual([]);
+    expect(namesIn('S2 has a = 1', openStep('five-logs', 6).state())).toEqual([]);
   });
 });

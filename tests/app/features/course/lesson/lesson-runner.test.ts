@@ -154,7 +154,6 @@ describe('A lesson', () => {
     expect(activeStep(raftarium).progress.step).toBe(countLessonSteps(first!.lesson!) - 1);
     openLessonStep(raftarium, last!, countLessonSteps(last!.lesson!) - 1);
     raftarium.stepOver(1);
-    raftarium.stepOver(1);
     await expect.poll(() => raftarium.store.getState().sheet).toBe('lessons');
   });
 

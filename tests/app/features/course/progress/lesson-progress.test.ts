@@ -16,6 +16,7 @@ import {
   type LessonResult,
 } from '../../../../../src/formats/lesson-result.js';
 import { findResultLines } from '../../../../../src/formats/find-result-lines.js';
+import { readReleasedLesson } from '../../../../support/released-lessons.js';
 
 /** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
 const saved = JSON.parse(
@@ -126,7 +127,7 @@ describe('Progress saved before a lesson was reordered', () => {
   );
 
   it('is not moved in a later version of the lesson', async () => {
-    const page = await loadPageWith('{"five-logs@2":{"step":3,"began":1,"answers":{}}}');
+    const page = await loadPageWith('{"five-logs@3":{"step":3,"began":1,"answers":{}}}');
     expect(page.loadLessonProgress(readLesson('lessons/five-logs')).step).toBe(3);
   });
 
@@ -321,7 +322,7 @@ describe.each([
 });
 
 describe('A learner with progress under both keys of lesson 6', () => {
-  const runDescription = readLesson('lessons/two-leaders');
+  const runDescription = readReleasedLesson('two-leaders');
   const earlier = { step: 4, began: 1, done: false, answers: { 0: 1, 1: 1, 2: 1 }, restarts: 2 };
   const loadPageWithBoth = (later: object) =>
     loadPageWith(
