@@ -57,5 +57,5 @@ it('gives the rows the terms that decide who accepts the check in the lesson on 
   openLessonStep(page, page.store.getState().runDescription!, 1);
   const html = renderReplication(page);
   expect(html).toContain('aria-label="S1, Follower: 4 entries; entries 1 to 4 from term 1"');
-  expect(html).toMatch(/aria-label="S2, Leader: [^"]*entry 3 from term 4"/);
+  expect(html).toMatch(/aria-label="S2, Leader[^"]*entry 3 from term 4"/);
 });

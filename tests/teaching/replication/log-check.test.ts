@@ -23,6 +23,16 @@ describe('The check of a follower’s log', () => {
     expect(findLogCheck(moment)?.follower).toBe('S2');
   });
 
+  it('is about the follower to which a route leads from the leader', () => {
+    const moment = playWithLeader([write(1), 25, write(2)]);
+    const routes = [
+      { from: 'S1', to: 'S2' },
+      { from: 'S2', to: 'S1' },
+    ];
+    const followers = [routes, routes.slice(1)].map((some) => findLogCheck(moment, some)?.follower);
+    expect(followers).toEqual(['S2', 'S3']);
+  });
+
   it('is made by the current leader, and not by one that is cut off', () => {
     const rivals = [write(1), 25, isolate('S1'), timeOut('S2'), 22];
     expect(findLogCheck(playWithLeader([...rivals, write(2, 'S1')]))?.leader).toBe('S2');

@@ -8,8 +8,10 @@ import {
 import { createStripMessageFinder } from '../../../../src/app/diagrams/replication/strip-message.js';
 import { startManualMode } from '../../../../src/app/features/controls/faults/fault-tools.js';
 import {
+  activeLessonStep,
   answerLessonQuestion,
   openLessonStep,
+  seekOnBranch,
 } from '../../../../src/app/features/course/lesson/lesson-runner.js';
 import { mainViewOf, showsTermsAlone } from '../../../../src/app/store/modes/authored-picture.js';
 import {
@@ -209,6 +211,18 @@ describe('The records', () => {
       'replication,nextIndex',
     ]);
   });
+});
+
+it('A candidate’s box is empty beside a server whose reply it has not counted', () => {
+  // S1 voted for itself in term 4, and has crashed before S5's election in term 5.
+  const page = openReleasedLesson('own-term', 11);
+  const { progress, range } = activeLessonStep(page.store.getState())!;
+  seekOnBranch(page, progress.path, range.ends);
+  const cells = [...renderReplication(page).matchAll(/<span class="record">(.*?)<\/span>/g)];
+  const votes = cells
+    .filter((_, i) => i % 2 === 0)
+    .map(([, html]) => html!.replaceAll(/<.*?>/g, ''));
+  expect(votes).toEqual(['', words.no, words.no, words.yes, words.yes]);
 });
 
 async function throughLink(document: ScenarioDocument): Promise<Raftarium> {
