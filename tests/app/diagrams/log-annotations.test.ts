@@ -143,6 +143,24 @@ it.each([
 });
 
 it.each([
+  [['rejects', 'rejects', 'rejects'], [['S1', 'S2', 'S3']]],
+  [
+    ['rejects', 'refuses', 'rejects'],
+    [['S1', 'S3'], ['S2']],
+  ],
+  [['rejects', 'refuses', 'ignores'], []],
+])('names all servers of a headline under the logs, or none, if they say %j', (texts, lines) => {
+  const all = texts.map((text, i) => ({
+    node: `S${i + 1}`,
+    tone: 'refusal' as const,
+    text,
+    compared: `reason ${i}`,
+    isOneOfSeveral: true,
+  }));
+  expect(layOutVerdicts(all, geometry, span.width).below.map(({ nodes }) => nodes)).toEqual(lines);
+});
+
+it.each([
   [0, []],
   [2, [write(1)]],
 ])('draws %i boxes for a vote that is granted after the writes %j', (boxes, writes) => {

@@ -133,7 +133,7 @@ function findPictureFaults(state: AppState): readonly string[] {
   const [, repliers = ''] =
     /(?:records that|tries again with) ((?:S\d, )*S\d and S\d)/.exec(title) ?? [];
   const unnamed = namesIn(acting + repliers).filter((id) => notes !== '' && !notes.includes(id));
-  const counts = [...notes.matchAll(/(S\d) split vote: has (\d) of (\d)/g)];
+  const counts = [...notes.matchAll(/(S\d) split: (\d) of (\d)/g)];
   const isMiscounted = counts.some(([, id, count, size]) => {
     const { candidacy, peers } = moment.world.servers.find((one) => one.id === id)!.node;
     return candidacy?.granted.length !== Number(count) || peers.length + 1 !== Number(size);
@@ -143,7 +143,7 @@ function findPictureFaults(state: AppState): readonly string[] {
     ...early.map(({ node }) => `${node}’s tally is struck out too early`),
     ...unnamed.map((id) => `No note names ${id}`),
     isMiscounted && 'A count is wrong',
-    title.startsWith('Split vote') && !notes.includes('split vote') && 'The split has no note',
+    title.startsWith('Split vote') && !notes.includes('split:') && 'The split has no note',
     isWin && !notes.includes('wins') && 'The win has no note',
   ].flatMap((fault) => (fault ? `${fault}: ${title} (${notes})` : []));
 }
@@ -164,6 +164,6 @@ describe('A step', () => {
     }).flat();
     expect(states.flatMap(findPictureFaults)).toEqual([]);
     const notes = states.flatMap(notesOf).join('\n');
-    for (const note of [/split vote: has/, /wins: /]) expect(notes).toMatch(note);
+    for (const note of [/split: \d/, /wins: /]) expect(notes).toMatch(note);
   });
 });

@@ -2,8 +2,8 @@
 import { GENERAL_RULE_KEYS } from '../../../i18n/describe/brief-forms.js';
 import type { Words } from '../../../i18n/en/words.js';
 
-/** A `stock` sentence is hidden before any `plain` one. An `essential` one is never hidden. */
-export type SentenceWeight = 'stock' | 'plain' | 'essential';
+/** A `stock` sentence is hidden before any `plain` one. An `essential` one is never hidden, and nor is a `question` for the audience. */
+export type SentenceWeight = 'stock' | 'plain' | 'essential' | 'question';
 
 /** A rule that names no server or entry is the same in every run, so it can be recognized by its template. */
 export function weightOfSentence(
@@ -12,8 +12,8 @@ export function weightOfSentence(
   words: Words,
 ): SentenceWeight {
   const text = sentence.trim();
-  // A question is there for the audience to answer.
-  if (essential.includes(text) || /[?？]$/.test(text)) return 'essential';
+  if (/[?？]$/.test(text)) return 'question';
+  if (essential.includes(text)) return 'essential';
   return GENERAL_RULE_KEYS.some((key) => words.facts.texts[key] === text) ? 'stock' : 'plain';
 }
 

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { RaftServer } from '../../../core/server/raft-server.js';
+import type { Verdict } from '../../../i18n/describe/verdicts.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../ui/app-context.js';
 import { nodeAriaLabel, termHueClass } from '../../ui/formatting.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
@@ -8,21 +9,24 @@ import { useVerdictTexts } from '../log/log-verdicts.js';
 import { Track, TRACK_EM, type RowsProps } from './track.js';
 import { RecordCells } from './record-cells.js';
 
+/**
+ * True for a verdict that nothing else in this view gives. The strip has what one message brought, but cannot show the
+ * votes of several servers. A candidate's track already says that its vote is split.
+ */
+function belongsInTrack(verdict?: Verdict): boolean {
+  if (verdict === undefined || verdict.tone === 'violation') return true;
+  const { event, phrase, isOneOfSeveral = false } = verdict;
+  if (phrase.text === 'split-count' || phrase.text === 'no-winner') return false;
+  return event.exchange === null || (isOneOfSeveral && event.exchange.path === '/request_vote');
+}
+
 /** The layer over the logs' rows. It makes each name a button, and adds the tracks and the records. */
 export function ServerRows(props: RowsProps): Markup {
   const { records, discussed, geometry, usedWidth } = props;
   const world = useWorldIgnoringTimers();
   const highlight = useHighlight();
   const beat = useIsPausedForAnimation() ? highlight?.latest : undefined;
-  // The strip has what one message brought. It cannot show the votes of several servers.
-  const verdicts = useVerdictTexts(
-    (one) =>
-      one?.event.exchange == null ||
-      one.tone === 'violation' ||
-      (one.isOneOfSeveral === true &&
-        one.event.exchange.path === '/request_vote' &&
-        one.event.fact.kind !== 'vote-counted'),
-  );
+  const verdicts = useVerdictTexts(belongsInTrack);
   const layer = useRef<HTMLDivElement>(null);
   const discussedRow = world.servers.findIndex(({ id }) => id === discussed?.to);
   // Many rows scroll on a low screen. `scrollIntoView` would also scroll the page around an embed.

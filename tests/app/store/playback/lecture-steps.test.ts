@@ -120,7 +120,7 @@ describe('A split vote', () => {
     expect(resultsOf(page)).toEqual(['open', 'open']);
     page.stepOver(1);
     expect(resultsOf(page)).toEqual(['split', 'split']);
-    expect(notesOf(page)).toEqual(['S2 split vote: has 2 of 5', 'S3 split vote: has 2 of 5']);
+    expect(notesOf(page)).toEqual(['S2 split: 2 of 5 votes', 'S3 split: 2 of 5 votes']);
     expect(subjectMessagesOf(page.store.getState())).toEqual([]);
   });
 

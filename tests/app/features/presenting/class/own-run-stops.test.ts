@@ -228,6 +228,18 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
     expect(activeStops(reloaded.store.getState())).toEqual(stops);
   });
 
+  it('opens a stored position at the nearest stop', async () => {
+    const link = await linkOf(DEMONSTRATIONS['crash']!, 7);
+    const page = await openClass(link);
+    const stop = activeStops(page.store.getState()).at(-1)!;
+    page.goToStop(stop);
+    page.seekBy(-3);
+    const reloaded = newPage();
+    await openRunDocumentWithProgress(reloaded, toRunDocument(page), undefined, false);
+    await resumeClassFromHash(reloaded, `#class=run/Mine/${link}`);
+    expect(currentStop(reloaded.store.getState())).toEqual(stop);
+  });
+
   it('stops inside one millisecond if it was made by hand', async () => {
     const { page: author } = new Lecturer(3);
     const next = () => author.playhead().moment.world.exchanges.find(isInFlight);
