@@ -11,6 +11,7 @@ import type { AppState } from '../../src/app/store/state/app-state.js';
 import { loadedWords, loadLanguage } from '../../src/i18n/languages.js';
 import type { Raftarium } from '../../src/app/store/store.js';
 import type { Moment } from '../../src/core/history/moment.js';
+import type { Log } from '../../src/core/raft/log.js';
 import { findServer, type Origin, type World } from '../../src/core/simulation/world.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
@@ -35,6 +36,10 @@ function wasCandidate({ world, timeline }: Moment, id: string, term: number): bo
     (i) => lane.at(i).role === 'candidate' && lane.at(i).term === term,
   );
 }
+
+/** Returns the index of a write such as `x = 2` in a log, or 0. */
+const indexOfWrite = (log: Log, name: string): number =>
+  [...log].findIndex(({ command }) => command === `SET ${name}`) + 1;
 
 function worldsOf(page: Raftarium): readonly World[] {
   page.goToStop(stopsOf(page).at(-1)!);
@@ -109,6 +114,13 @@ function checkStops(page: Raftarium): number {
     }
     const open = /(S\d) has not committed entry (\d+) yet/.exec(why);
     if (open) check(nodesIn(open[1]!)[0]!.commitIndex < Number(open[2]));
+    const lost = /(\w+ = \d+) (?:is|are) lost, because (S\d) has committed/.exec(why);
+    if (lost) {
+      const { log, commitIndex } = nodesIn(lost[2]!)[0]!;
+      const holder = world.servers.find(({ node }) => indexOfWrite(node.log, lost[1]!) > 0);
+      check(indexOfWrite(log, lost[1]!) === 0);
+      check(holder === undefined || commitIndex > holder.node.commitIndex);
+    }
     for (const fact of world.event.facts)
       if (fact.kind === 'term-adopted' && fact.role === 'leader')
         check(/step(s|ped)? down/.test(title + why));

@@ -188,7 +188,8 @@ describe.each(Object.entries(SITUATIONS))(
             cause === null && event.kind === 'message' && event.exchange.from !== 'client'
               ? [{ id: event.exchange.id, phase: 'request' }]
               : [];
-          expect(step.drawnCauses).toEqual([...causes, ...unanswered]);
+          // A split vote is shown by its tallies.
+          expect(step.drawnCauses).toEqual(splitTerm ? [] : [...causes, ...unanswered]);
           // The message was already on its way when the step began.
           expect(previous.exchanges.filter(({ id }) => id === cause?.id)).toMatchObject(causes);
         }

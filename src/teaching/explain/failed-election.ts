@@ -60,7 +60,10 @@ function canChangeTally({ from, to, lost, reply }: Exchange, world: World): bool
   return reply === null ? canReplyTo(world, voter, from) : reply.failure === null;
 }
 
-/** True if a candidate's first requests, or others that can change its tally, are still under way in a world. */
+/**
+ * True if a candidate's first requests, or others that can change its tally, are still under way in a world. A request
+ * that is repeated after the failure does not count, or the failure would be announced twice.
+ */
 function awaitsReplies(
   world: World,
   failure: SplitElection | LostElection,
@@ -75,7 +78,7 @@ function awaitsReplies(
       isInFlight(exchange) &&
       exchange.lost !== 'dropped' &&
       (exchange.sentAt === ballotsFor(moment, exchange.from, term)[0]?.at ||
-        canChangeTally(exchange, world)),
+        (exchange.sentAt <= failure.at && canChangeTally(exchange, world))),
   );
 }
 

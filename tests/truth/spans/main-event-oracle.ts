@@ -135,9 +135,14 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
       shown.some((change) => names(text, change)),
       'The headline is not about the highlighted event',
     );
+  // The title of a split vote names the term instead of its candidates.
+  const [, splitTerm] = /^Split vote in term (\d+)/.exec(title) ?? [];
+  const rivals = state.moment.world.servers
+    .filter(({ node }) => node.candidacy?.term === Number(splitTerm))
+    .map(({ id }) => id);
   for (const { node } of visibleVerdicts(state))
     expect(
-      (isFailure ? text : subjectText).includes(node),
+      rivals.includes(node) || (isFailure ? text : subjectText).includes(node),
       `The note is about ${node}, but the title is not`,
     );
 

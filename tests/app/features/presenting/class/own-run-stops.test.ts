@@ -130,9 +130,9 @@ const DEMONSTRATIONS: Readonly<Record<string, (lecturer: Lecturer) => void>> = {
 
 /** What the stops must explain, for the demonstrations that are about more than a win. */
 const REASONS: Readonly<Record<string, RegExp>> = {
-  majority: /Too few servers.*S\d stored it, but cannot commit/,
-  repair: /had a majority.*are lost: a later leader/,
-  partition: /had a majority.*stuck.*is lost: a later leader/,
+  majority: /No majority is left.*stores x = 2.*cannot reach a majority.*commits entry 2/,
+  repair: /had a majority.*are lost, because S\d has committed a conflicting entry/,
+  partition: /had a majority.*cannot reach a majority.*is lost, because/,
 };
 
 async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): Promise<string> {
@@ -205,7 +205,9 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
     author.seekBy(16_797 - author.playhead().time);
     const page = await openClass(await shareLink(author));
     const headlines = clickThrough(page);
-    expect(headlines.join().replaceAll(/\s/g, ' ')).toMatch(/x = 12.*stuck.*x = 12 is lost/);
+    expect(headlines.join().replaceAll(/\s/g, ' ')).toMatch(
+      /x = 12.*cannot reach a majority.*x = 12 is lost/,
+    );
     for (const headline of headlines.toReversed()) {
       expect(headlineOf(page)).toBe(headline);
       page.stepByStop(-1);
