@@ -266,7 +266,7 @@ export const enBugLab: BugLabWords = {
     panic: 'A server crashes by itself.',
     elections: 'One election follows another.',
     leaderless: 'The cluster is left without a leader.',
-    stale: 'A replaced leader keeps leading.',
+    stale: 'An outdated leader keeps leading.',
     committed: 'Entries are not marked as committed.',
     successors: 'A healthy leader is deposed.',
     repeated: 'Entries are sent twice.',

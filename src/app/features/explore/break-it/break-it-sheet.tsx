@@ -83,7 +83,7 @@ export function BreakItSheet() {
   const openQuestions = async () =>
     (await loadLesson()).openLessonByName(raftarium, 'edit-figure-2');
 
-  function results(all: ReactNode): ReactNode {
+  function renderResults(all: ReactNode): ReactNode {
     const found = [
       ...findBugs(query).map(bugCard),
       ...findChallenges(query).map((name) => <ChallengeCard key={name} name={name} />),
@@ -133,7 +133,7 @@ export function BreakItSheet() {
       ]}
       query={query}
       onQuery={showCards}
-      results={query.trim() === '' ? undefined : results}
+      renderResults={query.trim() === '' ? undefined : renderResults}
       details={showsRules ? details : undefined}
     />
   );

@@ -21,7 +21,7 @@ interface Props {
   /** Receives the typed text, and an empty text when the user clicks a section in the index. */
   readonly onQuery: (query: string) => void;
   /** Returns the search results, which may include the sections. It is absent while nothing is searched for. */
-  readonly results?: ((sections: ReactNode) => ReactNode) | undefined;
+  readonly renderResults?: ((sections: ReactNode) => ReactNode) | undefined;
   /** Replaces the search field and the cards. The index marks the section that it belongs to. */
   readonly details?: Pick<CardSection, 'name' | 'content'> | undefined;
   /** Content below the index. */
@@ -30,7 +30,7 @@ interface Props {
 
 /** A sheet with sections of cards, an index at the left, and a search field. */
 export function GalleryFrame(props: Props): Markup {
-  const { className, labels, sections, query, onQuery, results, details, children } = props;
+  const { className, labels, sections, query, onQuery, renderResults, details, children } = props;
   const [sectionInView, setSectionInView] = useState(sections[0]?.name);
   const list = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
@@ -58,7 +58,7 @@ export function GalleryFrame(props: Props): Markup {
     setSectionInView(name);
   }
 
-  const current = details?.name ?? (results === undefined ? sectionInView : null);
+  const current = details?.name ?? (renderResults === undefined ? sectionInView : null);
   const cards = sections.map(({ name, title, note, content }) => (
     <section key={name} data-section={name} aria-label={title} tabIndex={-1}>
       <header>
@@ -98,7 +98,7 @@ export function GalleryFrame(props: Props): Markup {
         {children}
       </div>
       <div className="gallery-sections scrolling" ref={list} onScroll={followScroll}>
-        <Suspense>{results?.(cards) ?? cards}</Suspense>
+        <Suspense>{renderResults?.(cards) ?? cards}</Suspense>
       </div>
       {details !== undefined && <div className="gallery-details">{details.content}</div>}
     </div>

@@ -38,7 +38,9 @@ export function ScenarioGallery() {
       }))}
       query={typed}
       onQuery={setTyped}
-      results={isSearching ? (all) => <SearchResults query={query} otherwise={all} /> : undefined}
+      renderResults={
+        isSearching ? (all) => <SearchResults query={query} otherwise={all} /> : undefined
+      }
     >
       <OpenFileButton>{gallery.openFile}</OpenFileButton>
     </GalleryFrame>
