@@ -241,7 +241,7 @@ test('A sheet takes the focus, and Escape returns it to the button that opened t
   });
 });
 
-for (const [locale, { modes, top }, aloud] of [
+for (const [locale, { modes, top, actions }, aloud] of [
   ['en', words.page, enAnnouncements],
   ['zh-CN', zh, zhAnnouncements],
 ] as const) {
@@ -257,11 +257,7 @@ for (const [locale, { modes, top }, aloud] of [
       const liveRegion = page.getByRole('status').first();
       for (const [name, selector, key] of [
         [modes.partition, '.acts > .partition', 'Enter'],
-        [
-          modes.members,
-          `.more-actions button:has-text("${words.page.actions.names.changeMembers}")`,
-          'Enter',
-        ],
+        [modes.members, `.more-actions button:has-text("${actions.names.changeMembers}")`, 'Enter'],
         [modes['by-hand'], '.transport .play', 'h'],
         [modes.predict, '.transport .play', 'g'],
         [top.present, '.to-present', 'Enter'],

@@ -451,7 +451,7 @@ export const en = {
       restart: 'Restart',
       partition: 'Partition',
       heal: 'Heal',
-      clusterSize: 'Set the number of servers',
+      clusterSize: 'Number of servers',
       changeMembers: 'Change the members',
       predict: 'Predict each decision',
       meet: 'Time out all at once',

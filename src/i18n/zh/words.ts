@@ -428,7 +428,7 @@ export const zh: Words = {
       restart: '重启',
       partition: '网络分区',
       heal: '恢复',
-      clusterSize: '设置服务器数量',
+      clusterSize: '服务器数量',
       changeMembers: '变更成员',
       predict: '预测每个决定',
       meet: '让所有服务器同时超时',

@@ -37,26 +37,28 @@ export function ManualModePanel() {
             <TimerButton key={`${choice.node} ${choice.kind}`} choice={choice} />
           ))}
         </div>
-        <button
-          className="compact"
-          type="button"
-          disabled={messages.length === 0}
-          data-acts
-          onClick={() => deliverMessages(raftarium, messages)}
-        >
-          {words.deliverAll}
-        </button>
-        <button
-          className="compact"
-          type="button"
-          disabled={messages.length === 0}
-          data-acts
-          onClick={() =>
-            raftarium.dispatchAll(messages.map(({ id }) => ({ do: 'drop', exchange: id })))
-          }
-        >
-          {dropAll}
-        </button>
+        <div className="all-buttons line">
+          <button
+            className="compact"
+            type="button"
+            disabled={messages.length === 0}
+            data-acts
+            onClick={() => deliverMessages(raftarium, messages)}
+          >
+            {words.deliverAll}
+          </button>
+          <button
+            className="compact"
+            type="button"
+            disabled={messages.length === 0}
+            data-acts
+            onClick={() =>
+              raftarium.dispatchAll(messages.map(({ id }) => ({ do: 'drop', exchange: id })))
+            }
+          >
+            {dropAll}
+          </button>
+        </div>
       </header>
       <ul aria-label={words.messages}>
         {messages.map((exchange) => (
