@@ -78,7 +78,8 @@ const listScrollingSteps = (page: Page) =>
 for (const [width, height, lesson, language, tooLong] of [
   [1366, 625, 'two-leaders', 'en', []],
   [1366, 625, 'leases', 'zh', []],
-  [700, 500, 'five-logs', 'en', []],
+  // Its last step is the ending, with a list of missed questions.
+  [700, 500, 'five-logs', 'en', [9]],
   [390, 664, 'write', 'zh', [2, 3, 4, 8]],
   [844, 340, 'leader', 'zh', [1, 2, 3, 5, 6, 8, 9, 10, 12]],
 ] as const)
