@@ -48,8 +48,7 @@ test('A screen reader that lags behind the page still finds the feedback to an a
   const { correction } = words.lesson;
   for (const [key, openings] of [
     ['1', [wrong, correction]],
-    ['1', [right]],
-    ['1', [wrong, correction]],
+    ['3', [right]],
     ['PageDown', [correction]],
   ] as const) {
     await expect(app.announcements.last()).toContainText(words.lesson.pressTab);
@@ -84,7 +83,7 @@ test('Old announcements are removed from the live region', async ({ app, page })
   await app.open('/lesson/five-logs/');
   await expect(app.announcements.last()).toContainText(words.lesson.pressTab);
   await page.clock.fastForward('01:00');
-  await page.keyboard.press('2');
+  await page.keyboard.press('3');
   await expect(app.announcements.first()).toContainText(words.lesson.verdicts.right);
 });
 
@@ -92,9 +91,9 @@ test('A log’s row is read with its terms, but not before a lesson has introduc
   app,
   page,
 }) => {
-  const rows = page.getByRole('listitem', { name: words.page.log.termOfEntries(1, 2, 1) });
+  const rows = page.getByRole('listitem', { name: words.page.log.termOfEntries(1, 4, 1) });
   await app.open('/lesson/five-logs/');
-  await expect(rows).toHaveCount(2);
+  await expect(rows).toHaveCount(1);
   await app.open('/lesson/majority/');
   await expect(app.cluster).toBeVisible();
   await expect(app.logRow('S1')).toHaveCount(0);

@@ -67,8 +67,8 @@ function safeIndexes(s: Scene): string {
 const STEPS: Record<(typeof NAMES)[number], readonly (readonly [string, (s: Scene) => unknown[], unknown[]])[]> = {
   'five-logs': [
     ['S2, S3 or S4', (s) => [new Set(termsBefore(s).map(String)).size, winners(termsBefore(s)), s.after('S2').is, s.worlds.at(-1)!.cuts.length], [5, 'S2,S3,S4', 'leader 5', 12]],
-    ['Twice', (s) => [checks(s, 'S4'), s.before('S2').terms, s.after('S4').terms], ['3 false,2 false', [1, 2, 4], [1, 3, 3]]],
-    ['Neither', (s) => [checks(s, 'S4'), values(s), s.run.some((world) => world.events < s.worlds.at(-1)!.events && viewsOf(world).some(({ commit }) => commit > 1))], ['1 true', '1 1 1 1,1 2 4,1 2,1 2 4,1', false]],
+    ['Twice', (s) => [checks(s, 'S3'), s.before('S2').terms, s.after('S3').terms], ['3 false,2 false', [1, 2, 4], [1, 3, 3]]],
+    ['Neither', (s) => [checks(s, 'S3'), values(s), s.run.some((world) => world.events < s.worlds.at(-1)!.events && viewsOf(world).some(({ commit }) => commit > 1))], ['1 true', '1 1 1 1,1 2 4,1 2 4,1 2,1', false]],
     ['Only S1', (s) => [termsBefore(s).map((log) => log.some((term, i) => term !== s.before('S2').terms[i])), values(s), s.after('S2').commit], [[true, false, false, false, false], '1 2 4,1 2 4,1 2 4,1 2 4,1 2 4', 0]],
     ['Keep the entry it has', (s) => [requests(s, 'S3', '/append_entries').filter(({ request, isAccepted }) => isAccepted && JSON.stringify(request).includes('d = 5')).length, s.after('S3').log, s.all().map(({ commit }) => commit)], [2, '1 2 4 5', [4, 4, 4, 4, 4]]],
     ['S3', (s) => s.figure().map((log) => canOccur(log)), [true, true, false, true]],

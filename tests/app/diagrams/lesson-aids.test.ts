@@ -25,12 +25,21 @@ it.each([
   ['five-logs', { introducesLogs: true, showsValues: false, marksDisk: false }],
   ['own-term', { introducesLogs: true, showsValues: false }],
   ['figure-2', { introducesLogs: false }],
+  ['leader-dies', { introducesLogs: false }],
+  ['leases', { introducesLogs: false }],
 ])('Every step of the lesson "%s" draws its logs with %o', { tags: 'slow' }, async (name, aids) => {
   for (const state of await statesOf(name)) expect(lessonAidsOf(state)).toMatchObject(aids);
 });
 
-it('A lesson that uses Replication keeps the columns for terms and votes', () => {
-  expect(lessonAidsOf(openReleasedLesson('five-logs').store.getState()).introducesLogs).toBe(false);
+it('A lesson with chapters keeps the columns for terms and votes in Replication', () => {
+  const state = openReleasedLesson('five-logs').store.getState();
+  const lesson = state.runDescription!.lesson!;
+  const parts = lesson.parts.map((part) => ({
+    ...part,
+    steps: part.steps.map((step) => ({ ...step, shows: 'time', chapter: 'Mine' }) as const),
+  }));
+  const runDescription = { ...state.runDescription!, lesson: { ...lesson, parts } };
+  expect(lessonAidsOf({ ...state, runDescription }).introducesLogs).toBe(false);
 });
 
 it('A later lesson shows values only in the steps about applying entries', async () => {

@@ -100,9 +100,9 @@ const givesUpHandover = (played: Played) =>
   holds({ leader: 'S1', term: 1 })(played) &&
   factsOf(played).some(({ kind }) => kind === 'transfer-given-up');
 
-const refusalsOfS4InTerm5 = (played: Played) =>
+const refusalsOfS3InTerm5 = (played: Played) =>
   countFactsForClaim(
-    { refusals: 0, on: ['S4'] },
+    { refusals: 0, on: ['S3'] },
     factsOf(played.filter(({ world }) => world.time > 900)),
   );
 
@@ -121,7 +121,7 @@ const KEYS: readonly (readonly [string, string, typeof fromStart, number, (playe
   ['leader 9', 'No, every wait is too short', fromStart, 10_000, hasWon, [false]],
   ['leader 10', 'Longer timers', fromStart, 10_000, holds({ leader: 'any' }), [true]],
   ['two-leaders 2', 'No, S1 is on its own', fromQuestion, 2000, holds({ committed: 'SET x = 2' }), [false]],
-  ['five-logs 2', 'Twice', fromQuestion, 1029, refusalsOfS4InTerm5, [2]],
+  ['five-logs 2', 'Twice', fromQuestion, 1029, refusalsOfS3InTerm5, [2]],
   ['own-term 2', 'S3 and S4', fromQuestion, 300, holds({ votesRefused: 2, on: ['S1', 'S2'] }), [true]],
   ['own-term 6', 'S1 copies a new entry to S2 and S3', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],
   ['own-term 7', 'Two', fromQuestion, 3000, holds({ leader: 'S5' }), [false]],

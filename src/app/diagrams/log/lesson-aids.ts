@@ -3,6 +3,7 @@ import {
   type LocalizedText,
 } from '../../../teaching/scenarios/localized-text.js';
 import type { LessonStep } from '../../../teaching/scenarios/lesson-steps.js';
+import { stepsOfLesson } from '../../../teaching/scenarios/run-description.js';
 import {
   currentLessonStep,
   partsHiddenByLesson,
@@ -31,14 +32,22 @@ const mentions = (topic: RegExp, texts: readonly (LocalizedText | undefined)[]):
 
 const TOPICS = { values: /appl(y|ie)|state machine|应用|状态机/i, disk: /disk|磁盘/i } as const;
 
-/** True if the steps draw only the usual logs, and their pictures list marks, but never the votes. */
-function omitsVotes(steps: readonly LessonStep[]): boolean {
-  const pictures = steps.flatMap(({ picture, figure }) =>
-    figure === undefined ? [picture ?? {}] : [],
-  );
+/**
+ * True if a lesson keeps the introduction's plain logs after it has shown the actions. A lesson with chapters does until
+ * it shows `next`, in each run whose pictures choose no view and list their marks without the votes.
+ */
+function keepsPlainLogs(state: AppState): boolean {
+  const lesson = state.runDescription?.lesson;
+  const hasChapters =
+    lesson !== undefined && stepsOfLesson(lesson).some(({ chapter }) => chapter !== undefined);
+  const steps = stepsOfOpenRun(state).filter(({ figure }) => figure === undefined);
   return (
-    pictures.length > 0 &&
-    pictures.every(({ view, marks }) => view === undefined && marks?.includes('votes') === false)
+    hasChapters &&
+    partsHiddenByLesson(state).includes('next') &&
+    steps.length > 0 &&
+    steps.every(
+      ({ picture }) => picture?.view === undefined && picture?.marks?.includes('votes') === false,
+    )
   );
 }
 
@@ -52,13 +61,12 @@ export function lessonAidsOf(state: AppState): LessonAids {
   ];
   const ofStep = textsOf(currentLessonStep(state));
   const ofRun = [...ofStep, ...stepsOfOpenRun(state).flatMap(textsOf)];
-  const hidden = partsHiddenByLesson(state);
+  const hidesActions = partsHiddenByLesson(state).includes('acts');
   // A run that reveals the logs only later has already shown the values, in the servers' discs.
   const revealsLogs = stepsOfOpenRun(state).some(({ shows }, i) => i > 0 && shows === 'log');
-  const startsWithValues = hidden.includes('acts') && !revealsLogs;
+  const startsWithValues = hidesActions && !revealsLogs;
   return {
-    introducesLogs:
-      hidden.includes('acts') || (hidden.includes('next') && omitsVotes(stepsOfOpenRun(state))),
+    introducesLogs: hidesActions || keepsPlainLogs(state),
     showsValues: startsWithValues || mentions(TOPICS.values, ofStep),
     hasValueColumn: startsWithValues || mentions(TOPICS.values, ofRun),
     marksDisk: mentions(TOPICS.disk, ofStep),
