@@ -5,8 +5,8 @@ import { findCoveredEntries } from './support/covered-entries.js';
 import { hideDrawings } from './support/cut-off-parts.js';
 import { expect, test } from './support/fixtures.js';
 
-/** Stops with a count, a comparison of two logs, and an overwrite, in ms. */
-const FIGURE_8_STOPS = [463, 623, 684];
+/** Moments with a comparison of two logs, an overwrite, and a count, in ms. */
+const FIGURE_8_STOPS = [623, 684, 697];
 
 /** The texts in the logs that a tick, a cross or a verdict covers, and the verdicts that leave their row or the logs. */
 function findCoveredTexts(log: Element): readonly string[] {

@@ -62,7 +62,7 @@ function canChangeTally({ from, to, lost, reply }: Exchange, world: World): bool
 
 /**
  * True if a candidate's first requests, or others that can change its tally, are still under way in a world. A request
- * that is repeated after the failure does not count, or the failure would be announced twice.
+ * that is repeated after the failure counts only if its voter was absent, or the failure would be announced twice.
  */
 function awaitsReplies(
   world: World,
@@ -78,7 +78,8 @@ function awaitsReplies(
       isInFlight(exchange) &&
       exchange.lost !== 'dropped' &&
       (exchange.sentAt === ballotsFor(moment, exchange.from, term)[0]?.at ||
-        (exchange.sentAt <= failure.at && canChangeTally(exchange, world))),
+        ((exchange.sentAt <= failure.at || failure.absent.includes(exchange.to)) &&
+          canChangeTally(exchange, world))),
   );
 }
 

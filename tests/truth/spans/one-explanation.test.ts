@@ -122,12 +122,15 @@ const awaitsReply = ({ exchanges }: World, id: string, term: number): boolean =>
       reply?.failure === null,
   );
 
-function findPictureFaults(state: AppState): readonly string[] {
+/** `titles` are those of the run's steps so far. */
+function findPictureFaults(state: AppState, titles: string): readonly string[] {
   const { moment, highlight, span } = state;
   const [title, notes] = [titleOf(state), notesOf(state).join('; ')];
   const early = visibleTallies(moment.world, highlight, moment).filter(
     ({ node, term, result }) =>
-      (result === 'split' || result === 'lost') && awaitsReply(moment.world, node, term),
+      (result === 'split' || result === 'lost') &&
+      awaitsReply(moment.world, node, term) &&
+      !new RegExp(`(Split vote in|${node} cannot win) term ${term}\\b`).test(titles),
   );
   const [, acting = ''] = /^((?:S\d, )*S\d and S\d) /.exec(title) ?? [];
   const [, repliers = ''] =
@@ -158,12 +161,16 @@ describe('A step', () => {
   );
 
   it('has notes and tallies that agree with its headline', { tags: 'slow' }, () => {
-    const states = Array.from({ length: runCount(30, 200) }, (_, i) => {
+    const runs = Array.from({ length: runCount(30, 200) }, (_, i) => {
       const page = randomPage(SEED * 10_000 + i, 60);
       return stepThrough(page, page.playhead().moment.world.events);
-    }).flat();
-    expect(states.flatMap(findPictureFaults)).toEqual([]);
-    const notes = states.flatMap(notesOf).join('\n');
+    });
+    const faults = runs.flatMap((states) => {
+      const titles = states.map(titleOf);
+      return states.flatMap((state, i) => findPictureFaults(state, titles.slice(0, i + 1).join()));
+    });
+    expect(faults).toEqual([]);
+    const notes = runs.flat().flatMap(notesOf).join('\n');
     for (const note of [/split: \d/, /wins: /]) expect(notes).toMatch(note);
   });
 });

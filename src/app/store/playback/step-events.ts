@@ -3,6 +3,7 @@ import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { factPriority } from '../../../core/history/fact-priority.js';
 import { hasFactPurpose } from '../../../core/history/fact-traits.js';
 import { isAtDuplicatedMessage, isAtViolation, type Moment } from '../../../core/history/moment.js';
+import type { NodeId } from '../../../core/raft/node.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
@@ -83,13 +84,31 @@ export const isSignificantEvent: EventTest = (before, moment) =>
 export const sendsHeartbeats = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');
 
-/** True if a leader only sends heartbeats, or only records that one more follower has an entry that is already committed. */
+/** True if an entry is about to reach a running follower, on a link that is not unusually slow. */
+const hasCopyUnderWay = (world: World, leader: NodeId, index: number): boolean =>
+  world.exchanges.some(
+    (one) =>
+      one.path === '/append_entries' &&
+      one.from === leader &&
+      one.phase === 'request' &&
+      one.lost === null &&
+      findServer(world, one.to)?.status === 'up' &&
+      one.request.prevLogIndex === index - 1 &&
+      one.request.entries.length > 0 &&
+      one.arrivesAt - one.sentAt <= world.settings.latency[1],
+  );
+
+/**
+ * True if a leader only sends heartbeats, or only records a copy that changes nothing. That is so if the entry is
+ * committed already, or if the same entry has yet to reach another follower.
+ */
 export const isBookkeepingEvent: EventTest = (before, moment) => {
   const { world } = moment;
   const isRoutine = (fact: Fact): boolean =>
     fact.kind === 'heartbeat-sent' ||
     (fact.kind === 'append-acknowledged' &&
-      fact.matchIndex <= (findServer(before, fact.node)?.node.commitIndex ?? 0));
+      (fact.matchIndex <= (findServer(before, fact.node)?.node.commitIndex ?? 0) ||
+        hasCopyUnderWay(before, fact.node, fact.matchIndex)));
   return (
     world.event.facts.some(isRoutine) &&
     !world.event.facts.some(isDecision) &&
@@ -97,24 +116,11 @@ export const isBookkeepingEvent: EventTest = (before, moment) => {
   );
 };
 
-/**
- * True if a leader commits its whole log while a request with the last entry is about to reach another follower.
- * That copy would otherwise need a step of its own.
- */
-export function commitsBeforeLastCopy(world: World): boolean {
-  const commit = world.event.facts.find((fact) => fact.kind === 'committed');
-  const log = commit && findServer(world, commit.node)?.node.log;
-  if (commit === undefined || commit.to !== log?.length) return false;
-  return world.exchanges.some(
-    (one) =>
-      one.path === '/append_entries' &&
-      one.from === commit.node &&
-      one.phase === 'request' &&
-      one.request.entries.length > 0 &&
-      one.request.leaderCommit < commit.to &&
-      one.arrivesAt - one.sentAt <= world.settings.latency[1],
+/** True if a leader commits an entry that is about to reach another follower. That copy needs no step of its own. */
+export const commitsBeforeLastCopy = (world: World): boolean =>
+  world.event.facts.some(
+    (fact) => fact.kind === 'committed' && hasCopyUnderWay(world, fact.node, fact.to),
   );
-}
 
 /** True if the last message in flight has arrived in an event. */
 export const emptiesNetwork = (before: World, after: World): boolean =>

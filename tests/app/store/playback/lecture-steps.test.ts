@@ -75,6 +75,13 @@ describe('A write', () => {
     expect(seeds.filter((seed) => presses(seed) > 4)).toEqual([]);
   });
 
+  it.each([
+    ['a reply overtakes another request', { seed: 184, nodes: 5 }],
+    ['the commit comes before the last copy', { seed: 39, nodes: 3 }],
+  ])('needs no fifth press if %s', (_, origin) => {
+    expect(stepToRest(pageAfterWrite(origin))).toHaveLength(4);
+  });
+
   it('keeps the count of copies that are not a majority yet', () => {
     const page = pageAtRest({ seed: 23, nodes: 5 });
     page.dispatchAll([crash('S1'), crash('S3'), crash('S4'), write(1)]);
