@@ -24,7 +24,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase & { values: { ser
     'has-leader': '{servers|has|have} a leader',
     wins: 'wins term {term}',
     'wins-with': 'wins: {votes} of {clusterSize} {clusterSize|vote|votes}',
-    'split-count': 'split: {count} of {size} votes{servers|| each}',
+    'split-count': 'split: {count} of {size} {size|vote|votes}{servers|| each}',
     'no-winner': 'split: no winner',
     'sees-higher-term': '{servers|adopts|adopt} the higher term {to}',
     follows: '{servers|accepts|accept} {leader} as leader',

@@ -75,7 +75,8 @@ async function openLinkTo(page: Raftarium): Promise<AppState> {
   return reader.store.getState();
 }
 
-async function checkRoutes(seed: number, moves: number): Promise<void> {
+/** Compares the routes to each step of a random run. Returns the number of steps. */
+async function compareRoutes(seed: number, moves: number): Promise<number> {
   const page = randomPage(seed, moves);
   const printed = createScratchPage(page);
   await currentRunPart('Run').open(printed);
@@ -97,7 +98,7 @@ async function checkRoutes(seed: number, moves: number): Promise<void> {
     goToStoryItem(page, row);
     const shown = shownIn(page.store.getState());
     expect(shown).toEqual(steps.get(row.event) ?? steps.get(shown.event) ?? shown);
-    if (!steps.has(row.event)) expect(shown.subject).toContain(row.event);
+    expect(steps.has(row.event) || shown.subject?.includes(row.event)).toBe(true);
   }
   // Only some steps are printed by default, but a teacher can give a page to any of them.
   const some = states.slice(0, 90);
@@ -106,6 +107,7 @@ async function checkRoutes(seed: number, moves: number): Promise<void> {
   );
   const item = await openAsItem(documentWithStops(page, 'Mine', stops));
   expect(statesAtStops(item).map(shownIn)).toEqual(some.map(shownIn));
+  return steps.size;
 }
 
 const namesIn = (text: string): readonly string[] => text.match(/S\d/g) ?? [];
@@ -154,10 +156,16 @@ function findPictureFaults(state: AppState, titles: string): readonly string[] {
 const SEEDS = Array.from({ length: runCount(8, 80) }, (_, i) => SEED * 10_000 + i);
 
 describe('A step', () => {
-  it('has one subject by stepping, by Story, by a link and in print', () => checkRoutes(5, 10));
+  it('has one subject by stepping, by Story, by a link and in print', async () => {
+    expect(await compareRoutes(5, 10)).toBeGreaterThan(5);
+  });
 
-  it.each(SEEDS)('has one subject by every route in random run %i', { tags: 'slow' }, (seed) =>
-    checkRoutes(seed, 60),
+  it.each(SEEDS)(
+    'has one subject by every route in random run %i',
+    { tags: 'slow' },
+    async (seed) => {
+      expect(await compareRoutes(seed, 60)).toBeGreaterThan(20);
+    },
   );
 
   it('has notes and tallies that agree with its headline', { tags: 'slow' }, () => {

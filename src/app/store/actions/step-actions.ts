@@ -195,9 +195,8 @@ export function createStepActions(
     },
 
     /** Goes to the step that is about an event. Throws a RangeError if this branch has fewer events. */
-    seekStep(event: number): void {
-      goToStepAbout(controller.source.at(controller.branch.id, event));
-    },
+    seekStep: (event: number): void =>
+      goToStepAbout(controller.source.at(controller.branch.id, event)),
 
     /** Goes to the step that announces an outcome. For a failed election, that is when its last reply arrives. */
     seekOutcome(outcome: RunOutcome): void {

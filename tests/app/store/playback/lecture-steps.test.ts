@@ -58,6 +58,28 @@ function pageAfterWrite(origin: Origin): Raftarium {
   return page;
 }
 
+function pageAfterCrash(): Raftarium {
+  const page = pageAtRest({ seed: 26, nodes: 5 });
+  page.dispatch(crash(findLeader(page.playhead().moment.world)!.id));
+  return page;
+}
+
+function resultsOf({ store }: Raftarium): readonly string[] {
+  const { moment, highlight } = store.getState();
+  return visibleTallies(moment.world, highlight, moment).map(({ result }) => result);
+}
+
+/** Returns the sentences that remain if as many as possible are hidden. */
+function shortestTextOf(page: Raftarium): string {
+  const sentences = splitSentences(headlineOf(page).why ?? '');
+  const essential = essentialTextOf(page.store.getState(), en);
+  const hidden = hidingOrderOf(sentences.map((one) => weightOfSentence(one, essential, en)));
+  return sentences.filter((_, i) => !hidden.includes(i)).join('');
+}
+
+const pressesOfWrite = (seed: number): number =>
+  stepToRest(pageAfterWrite({ seed, nodes: seed % 2 === 0 ? 5 : 3 })).length;
+
 describe('A write', () => {
   it('is stored, committed, learned and at rest after four presses', () => {
     expect(stepToRest(pageAfterWrite({ seed: 23, nodes: 5 }))).toEqual([
@@ -70,9 +92,7 @@ describe('A write', () => {
 
   it('rests after at most four presses with any seed', { tags: 'slow' }, () => {
     const seeds = Array.from({ length: sampleSize(100, 400) }, (_, i) => i + 1);
-    const presses = (seed: number): number =>
-      stepToRest(pageAfterWrite({ seed, nodes: seed % 2 === 0 ? 5 : 3 })).length;
-    expect(seeds.filter((seed) => presses(seed) > 4)).toEqual([]);
+    expect(seeds.filter((seed) => pressesOfWrite(seed) > 4)).toEqual([]);
   });
 
   it.each([
@@ -85,7 +105,7 @@ describe('A write', () => {
   it('keeps the count of copies that are not a majority yet', () => {
     const page = pageAtRest({ seed: 23, nodes: 5 });
     page.dispatchAll([crash('S1'), crash('S3'), crash('S4'), write(1)]);
-    stepUntil(page, /that makes 2/);
+    expect(stepToRest(page).join()).toContain('that makes 2');
   });
 
   it('keeps the steps of the leader’s records in Replication, where one note names every follower', () => {
@@ -110,17 +130,6 @@ describe('A write', () => {
 });
 
 describe('A split vote', () => {
-  function pageAfterCrash(): Raftarium {
-    const page = pageAtRest({ seed: 26, nodes: 5 });
-    page.dispatch(crash(findLeader(page.playhead().moment.world)!.id));
-    return page;
-  }
-
-  function resultsOf({ store }: Raftarium): readonly string[] {
-    const { moment, highlight } = store.getState();
-    return visibleTallies(moment.world, highlight, moment).map(({ result }) => result);
-  }
-
   it('leaves the tallies open while the votes travel, and then shows both counts and no message', () => {
     const page = pageAfterCrash();
     stepUntil(page, /S1 votes for S3, while S5 votes for S2/);
@@ -148,14 +157,6 @@ describe('A split vote', () => {
 });
 
 describe('An explanation that is too long', () => {
-  /** Returns the sentences that remain if as many as possible are hidden. */
-  function shortestTextOf(page: Raftarium): string {
-    const sentences = splitSentences(headlineOf(page).why ?? '');
-    const essential = essentialTextOf(page.store.getState(), en);
-    const hidden = hidingOrderOf(sentences.map((one) => weightOfSentence(one, essential, en)));
-    return sentences.filter((_, i) => !hidden.includes(i)).join('');
-  }
-
   it('loses stock sentences first, and then others from the end', () => {
     expect(hidingOrderOf(['stock', 'plain', 'stock', 'plain', 'essential', 'plain'])).toEqual([
       2, 0, 5, 3,
