@@ -83,6 +83,8 @@ async function openLesson({ name, version }: Released) {
   return { runDescription, html, hasChanged };
 }
 
+const fullMarks = ({ length }: readonly unknown[]) => ({ right: length, questions: length });
+
 beforeAll(loadAllLanguages);
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -93,17 +95,12 @@ describe.each(RELEASED)('Progress saved as $key, layout %#', { tags: 'slow' }, (
     storeProgress(released, steps - 1);
     const { runDescription, html, hasChanged } = await openLesson(released);
     const results = findResultLines(html).map(({ result }) => result!);
-    const fullMarks = (label: string | undefined, { length }: readonly unknown[]) => [
-      name,
-      label,
-      { right: length, questions: length },
-    ];
     const now = questionsOf(runDescription);
     // A lesson that has only lost questions is finished in its current version, too.
     const isFinishedToday = !hasChanged || now.every(({ id }) => KEPT_IDS[name]?.includes(id));
     expect(results.map((one) => [one.about, one.version, scoreLessonResult(one)])).toEqual([
-      ...(hasChanged ? [fullMarks(version, questions)] : []),
-      ...(isFinishedToday ? [fullMarks(runDescription.version, now)] : []),
+      ...(hasChanged ? [[name, version, fullMarks(questions)]] : []),
+      ...(isFinishedToday ? [[name, runDescription.version, fullMarks(now)]] : []),
     ]);
     const missing = { question: () => 'no text', answer: () => 'no text' };
     const described = describeAnswers(results[0]!, runDescription, textInFirstLanguage, missing);

@@ -44,8 +44,9 @@ async function openLesson(name: string): Promise<Raftarium> {
 }
 
 const lessonOf = ({ store }: Raftarium) => store.getState().runDescription!;
+const cardProps = { headline: null, children: null };
 const htmlOf = (page: Raftarium): string =>
-  renderInPage(page, createElement(LessonCard, { headline: null, children: null }));
+  renderInPage(page, createElement(LessonCard, cardProps));
 const resultsOn = (page: Raftarium) =>
   findResultLines(htmlOf(page)).map(({ result }) => [result!.version, scoreLessonResult(result!)]);
 
@@ -68,15 +69,16 @@ describe('The student who stopped in lesson 8, at the forgotten log', () => {
   });
 });
 
-describe('A student of lesson 6', () => {
-  function takeUpTo(step: number): void {
-    stubBrowserStorage('{ "localStorage": {} }');
-    const released = lessonOf(openReleasedLesson('two-leaders', step));
-    for (const question of questionsOf(released).filter((one) => one.step < step))
-      saveLessonAnswer(released, question.step, 0);
-    if (step === 12) saveFreeTextAnswer(released, 11, 'Majorities overlap.');
-  }
+/** Takes the released lesson 6 up to a step, always with the first answer. */
+function takeUpTo(step: number): void {
+  stubBrowserStorage('{ "localStorage": {} }');
+  const released = lessonOf(openReleasedLesson('two-leaders', step));
+  for (const question of questionsOf(released).filter((one) => one.step < step))
+    saveLessonAnswer(released, question.step, 0);
+  if (step === 12) saveFreeTextAnswer(released, 11, 'Majorities overlap.');
+}
 
+describe('A student of lesson 6', () => {
   it('who stopped among the steps that have moved is at its end, with all five answers', async () => {
     takeUpTo(9);
     const page = await openLesson('two-leaders');
