@@ -35,7 +35,7 @@ export interface LatestAction extends TimedFact {
 }
 
 /** The longest gap in simulated ms between actions that count as repeats. It is one second at the default speed. */
-export const QUICK_REPEAT_MS = 20;
+const QUICK_REPEAT_MS = 20;
 
 /** Returns the latest action and what followed it, or null if there is no recent action. */
 export function findLatestAction(moment: Moment): LatestAction | null {

@@ -8,6 +8,7 @@ import {
 } from '../../../../src/app/diagrams/headline/sentence-weights.js';
 import { subjectMessagesOf } from '../../../../src/app/diagrams/subject/message-subject.js';
 import { STARTER_SCENARIOS } from '../../../../src/app/features/course/scenarios/scenario-order.js';
+import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
 import { visibleVerdicts } from '../../../../src/app/store/playback/visible-verdicts.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { findLeader, type Origin } from '../../../../src/core/simulation/world.js';
@@ -16,6 +17,7 @@ import { formatVerdict } from '../../../../src/i18n/format-verdict.js';
 import { localizeText } from '../../../../src/i18n/localized-text.js';
 import { visibleTallies } from '../../../../src/teaching/annotations/server-annotations.js';
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
+import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { sampleSize } from '../../../support/sample-size.js';
 import { crash, write } from '../../../support/short-runs.js';
@@ -147,6 +149,15 @@ describe('A split vote', () => {
       [...page.branch().tip.outcomes.list].find(({ kind }) => kind === 'split-election')!,
     );
     expect(titleOf(page)).toMatch(/^Split vote in term 2/);
+  });
+
+  it.each([
+    ['split-vote', 145, ['S1 split: 2 of 4 votes', 'S2 split: 2 of 4 votes']],
+    ['split-after-crash', 356, ['S2 split: 2 of 5 votes', 'S3 split: 2 of 5 votes']],
+  ] as const)('has both counts at its stop in %s', (name, time, notes) => {
+    const page = scenarioAt(name);
+    page.goToStop(activeStops(page.store.getState()).find(({ at }) => at === time)!);
+    expect(notesOf(page)).toEqual(notes);
   });
 
   it('ends with a note for the winner', () => {
