@@ -196,7 +196,7 @@ function faultsOfEmphasis(page: Raftarium, strip: Strip): string[] {
     selected: null,
     minFlightMs: 0,
     isStopped: true,
-  }).filter(({ part }) => part === 'cause' || part === 'effect');
+  }).filter(({ part }) => part === 'cause' || part === 'answer' || part === 'effect');
   const isInFlight = world.exchanges.some(
     (one) =>
       fits(one, strip) && ['request', 'reply'].includes(one.phase) && one.reply?.failure == null,
