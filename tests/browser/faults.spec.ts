@@ -86,6 +86,9 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
 }) => {
   await app.openEmptyRun();
   await selectLink(app, 'S1', 'S2');
+  await expect(app.selectionMenu()).toContainText(words.faults.link.title('S1', 'S2'));
+  await expect(app.panel).not.toContainText(words.faults.link.open);
+  await page.keyboard.press('i');
   await expect(app.panel).toContainText(words.faults.link.open);
   await page.keyboard.press('x');
   await expect(app.headline).toHaveText(factPattern('you-cut-link', { link: 'S1 ↔ S2' }));
@@ -106,9 +109,10 @@ test('A link is cut and healed both ways with X, and one way in its menu', async
   );
   // The action has ended the selection.
   await selectLink(app, 'S1', 'S2');
-  await oneWay.getByRole('spinbutton', { name: words.settings.latencyMin }).fill('90');
+  await app.openTab('inspect');
+  await oneWay.getByRole('spinbutton').fill('30');
   await page.keyboard.press('Enter');
-  await expect(app.headline).toHaveText(factPattern('link-takes', { from: 'S2', to: 'S1' }));
+  await expect(app.headline).toHaveText(factPattern('link-loses', { from: 'S2', to: 'S1' }));
   await oneWay.getByRole('button', { name: words.faults.link.useDefaults }).click();
   await expect(app.headline).toHaveText(factPattern('link-is-usual', { from: 'S2', to: 'S1' }));
   await app.action('heal').click();

@@ -131,3 +131,42 @@ test('A server responds to dragging and to its menu’s keys', async ({ app, pag
     await expect(page.getByText(words.faults.hand.note)).toBeVisible();
   });
 });
+
+test('The run plays on under the speed menu, and says that it waits under any other menu', async ({
+  app,
+  page,
+}) => {
+  const time = () => page.evaluate('raftarium.world().time');
+  const note = page.getByText(words.page.playback.held);
+  await app.openEmptyRun();
+  await app.playButton.click();
+  await app.speedButton.click();
+  const before = await time();
+  await expect.poll(time).not.toBe(before);
+  await expect(note).toBeHidden();
+  await page.keyboard.press('Escape');
+  await app.openMore();
+  await expect(note).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(note).toBeHidden();
+});
+
+test('A crashed server has a red cross, and no server that has stopped is highlighted in yellow', async ({
+  app,
+  page,
+}) => {
+  const spotColour = () =>
+    page.locator('.server-spot').evaluate((spot) => getComputedStyle(spot).fill);
+  await app.openEmptyRun();
+  await app.actOnServer('S1', 'timeOut');
+  const yellow = await spotColour();
+  for (const [id, action, crosses] of [
+    ['S1', 'freeze', 0],
+    ['S2', 'crash', 1],
+    ['S3', 'wipe', 2],
+  ] as const) {
+    await app.actOnServer(id, action);
+    await expect(app.cluster.locator('.crash-mark')).toHaveCount(crosses);
+    await expect.poll(spotColour).not.toBe(yellow);
+  }
+});

@@ -1,3 +1,4 @@
+import { isClockHeld } from '../store/playback/clock-hold.js';
 import type { Playhead } from '../store/state/playhead.js';
 import {
   differOnlyInAnimatedParts,
@@ -43,7 +44,9 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
     const { playing, moment } = store.getState();
     const playhead = raftarium.visiblePlayhead();
     const mustRedraw =
-      !playing || raftarium.isClockHeld() || !differOnlyInAnimatedParts(drawnMoment, moment);
+      !playing ||
+      isClockHeld(raftarium.store.getState()) ||
+      !differOnlyInAnimatedParts(drawnMoment, moment);
     drawnMoment = moment;
     const minIntervalMs = reducedMotion.matches ? REDUCED_MOTION_FRAME_MS : 1;
     for (const subscriber of subscribers) {

@@ -23,20 +23,30 @@ interface Props {
   /** The button's accessible name, if its content has none. */
   readonly buttonLabel?: string;
   readonly className?: string;
+  /** False if the run plays on under the menu, so that the user sees the effect of each choice. */
+  readonly holdsClock?: boolean;
   /** Rendered only while the menu is open. */
   readonly children: (close: () => void) => ReactNode;
 }
 
-/** A button with a small menu beside it. Escape or a click elsewhere closes the menu. The run waits meanwhile. */
-export function MenuButton({ label, button, buttonLabel, className, children }: Props) {
+/** A button with a small menu beside it. Escape or a click elsewhere closes the menu. Normally, the run waits meanwhile. */
+export function MenuButton({
+  label,
+  button,
+  buttonLabel,
+  className,
+  holdsClock = true,
+  children,
+}: Props) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
   const [menu, setMenu] = useState<HTMLElement | null>(null);
   const [isOpen, setOpen] = useState(false);
   const { raftarium } = useApp();
   useEffect(
-    () => (isOpen ? raftarium.holdClockForMenu(() => menu?.hidePopover()) : undefined),
-    [isOpen, menu, raftarium],
+    () =>
+      isOpen && holdsClock ? raftarium.holdClockForMenu(() => menu?.hidePopover()) : undefined,
+    [isOpen, holdsClock, menu, raftarium],
   );
   useLayoutEffect(() => {
     const { current: opener } = anchor;

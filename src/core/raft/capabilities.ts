@@ -151,3 +151,8 @@ export function resolveCapabilities(
   const isValid = names.length === new Set(requested).size && areCapabilitiesCompatible(names);
   return isValid ? withRequiredCapabilities(names) : null;
 }
+
+export function allowsMembershipChanges(capabilities: readonly CapabilityName[]): boolean {
+  const rules = withCapabilities(FIGURE_2_RULES, capabilities);
+  return rules.changesVoters() !== null || rules.hasLearners();
+}

@@ -55,8 +55,6 @@ export const enClusterSetup = {
   to: 'to',
   lowest: (name: string) => `${name}, at least`,
   highest: (name: string) => `${name}, at most`,
-  latencyMin: 'Latency from',
-  latencyMax: 'to',
   loss: 'Messages lost',
   ms: 'ms',
   percent: '%',

@@ -19,6 +19,11 @@ export const enFaultControls = {
     of: (name: string) => `Actions for ${name}`,
     message: 'Actions for this message',
     clients: 'Actions for these clients',
+    /** The parts of the menus' titles. */
+    request: 'Request',
+    reply: 'Reply',
+    client: 'client',
+    clientsOf: (node: string) => `Clients of ${node}`,
     setTimer: 'Set timer…',
     latency: 'Latency each way',
     linkTo: 'Link to …',

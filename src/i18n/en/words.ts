@@ -363,6 +363,7 @@ export const en = {
     title: 'Playback',
     play: 'Play',
     pause: 'Pause',
+    held: 'Waiting for your choice',
     back: 'One step back',
     step: 'One step forward',
     speed: 'Speed',

@@ -39,8 +39,6 @@ export const zhClusterSetup: ClusterSetupWords = {
   to: '到',
   lowest: (name) => `${name}，下限`,
   highest: (name) => `${name}，上限`,
-  latencyMin: '延迟，从',
-  latencyMax: '到',
   loss: '丢包',
   ms: 'ms',
   percent: '%',

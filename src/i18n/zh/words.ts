@@ -345,6 +345,7 @@ export const zh: Words = {
     title: '播放控制',
     play: '播放',
     pause: '暂停',
+    held: '等待你的选择',
     back: '后退一步',
     step: '前进一步',
     speed: '速度',

@@ -116,7 +116,7 @@ export function ClusterDiagram({
               aria-label={words.stage.label}
             >
               <ServerGroupBackgrounds {...{ groups, unnamedSides, notes, geometry }} />
-              <ServerSpotlights highlight={highlight} geometry={geometry} />
+              <ServerSpotlights highlight={highlight} world={world} geometry={geometry} />
               <RenderWhenIdle fallback={<StaticNetworkLinks {...{ world, geometry }} />}>
                 <layers.ClickableNetworkLinks
                   world={nodeView?.world ?? world}

@@ -16,6 +16,7 @@ interface Props {
   readonly details: readonly string[];
   readonly hasLargeDetail?: boolean;
   readonly isCandidate?: boolean;
+  readonly isCrashed?: boolean;
   /** A leader's crown, in the coordinate system of `CROWN_PATH`. */
   readonly crown?: ReactNode;
 }
@@ -27,6 +28,7 @@ export function DiscDrawing({
   details,
   hasLargeDetail = false,
   isCandidate = false,
+  isCrashed = false,
   crown = null,
 }: Props) {
   const crownPlacement = crownPlacementOn(disc);
@@ -62,6 +64,7 @@ export function DiscDrawing({
           {crown}
         </g>
       )}
+      {isCrashed && <CrashMark disc={disc} em={em} />}
       <text className="id" y={idBaseline} fontSize={idSize}>
         {spot.id}
       </text>
@@ -75,6 +78,19 @@ export function DiscDrawing({
           {detail}
         </text>
       )}
+    </g>
+  );
+}
+
+/** A red cross on the upper right of a disc's rim, where it leaves the name and the term readable. */
+function CrashMark({ disc, em }: Pick<StageGeometry, 'disc' | 'em'>) {
+  const offset = disc * Math.SQRT1_2;
+  const arm = clamp(0.24 * disc, 0.26 * em, 0.7 * em);
+  const d = `M${-arm},${-arm}L${arm},${arm}M${arm},${-arm}L${-arm},${arm}`;
+  return (
+    <g className="crash-mark" transform={`translate(${offset},${-offset})`}>
+      <path className="crash-mark-outline" d={d} strokeWidth={0.9 * arm} />
+      <path d={d} strokeWidth={0.45 * arm} />
     </g>
   );
 }

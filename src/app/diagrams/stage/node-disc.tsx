@@ -131,6 +131,7 @@ export function NodeShape({ server, spot, geometry, words, crown }: ShapeProps) 
       details={details()}
       hasLargeDetail={!hasTerm}
       isCandidate={role === 'candidate'}
+      isCrashed={role === 'down'}
       crown={hasCrown && leads ? (crown ?? <path d={CROWN_PATH} />) : null}
     />
   );

@@ -1,3 +1,4 @@
+import { findServer, type World } from '../../../core/simulation/world.js';
 import type { Highlight } from '../../../teaching/annotations/annotation-types.js';
 import { findServerEvent } from '../../../teaching/annotations/server-annotations.js';
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
@@ -18,15 +19,26 @@ interface Props {
 
 /**
  * Draws a yellow circle behind the highlighted servers, and behind the server whose name the user points at. At a split
- * vote, the tallies are yellow instead.
+ * vote, the tallies are yellow instead. Yellow would look like a win on a server that has stopped, so the style sheet
+ * gives each status its own colour.
  */
-export function ServerSpotlights({ highlight, geometry: { spots, outerRadius } }: Props) {
+export function ServerSpotlights({
+  highlight,
+  world,
+  geometry: { spots, outerRadius },
+}: Props & { readonly world: World }) {
   const pointed = usePointedName();
   const spotted = highlight?.splitCandidates ? [] : (highlight?.highlightedServers ?? []);
   return spots
     .filter(({ id }) => spotted.includes(id) || (pointed?.kind === 'server' && pointed.id === id))
     .map(({ id, x, y }) => (
-      <circle key={id} className="server-spot" cx={x} cy={y} r={outerRadius} />
+      <circle
+        key={id}
+        className={`server-spot ${findServer(world, id)?.status}`}
+        cx={x}
+        cy={y}
+        r={outerRadius}
+      />
     ));
 }
 

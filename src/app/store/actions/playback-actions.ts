@@ -15,6 +15,7 @@ import type { PlayheadController } from '../playback/playhead-controller.js';
 import { setActiveTool, delegateToTool } from './active-tool.js';
 import type { ViewActions } from './view-actions.js';
 import type { WaitingTap } from './waiting-tap.js';
+import { isClockHeld } from '../playback/clock-hold.js';
 import { stopReadingTimeMs } from '../playback/stop-reading-time.js';
 import { isRunPausedBySheet } from '../modes/page-modes.js';
 import { advancePlayhead, type PlayedEvent, type Playhead } from '../state/playhead.js';
@@ -42,21 +43,9 @@ export function createPlaybackActions(
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
 
-  /** For each open menu, the function that closes it. */
-  const openMenus = new Set<() => void>();
-
-  /**
-   * Returns whether playback is waiting while the user chooses from a menu or draws a partition. It never waits for
-   * that with real servers.
-   */
-  function isClockHeld(): boolean {
-    const { liveSource, tool } = get();
-    return liveSource === null && (openMenus.size > 0 || tool?.name === 'partition');
-  }
-
   /** Plays the run. This closes menus, and ends manual control. */
   function play(): void {
-    for (const close of openMenus) close();
+    for (const close of get().openMenus) close();
     if (delegateToTool(controller, (tool) => tool.onAdvance?.('play'))) return;
     if (get().tool?.name === 'by-hand') setActiveTool(controller, null);
     viewActions.restoreTabIfPresenting();
@@ -141,7 +130,8 @@ export function createPlaybackActions(
     tick(realMs: number, now: number): void {
       const { playing, speed, followsLive, liveSource, comparison } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
-      if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld()) return;
+      if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld(get()))
+        return;
       // A tap acts on the moment at which it was made.
       if (tap.isWaiting()) return;
       if (controller.isLingering) return controller.advanceWait(realMs);
@@ -187,15 +177,14 @@ export function createPlaybackActions(
 
     play,
     isLingering: (): boolean => controller.isLingering,
-    isClockHeld,
 
     /** Stops the clock without changing `playing`, until the returned function is called. */
     holdClockForMenu(close: () => void): () => void {
-      openMenus.add(close);
+      set({ openMenus: [...get().openMenus, close] });
       // Publish the playhead first. The store can be a few events behind, and the menu must offer the actions that are
       // possible now.
       if (get().playing) controller.publish();
-      return () => void openMenus.delete(close);
+      return () => set({ openMenus: get().openMenus.filter((other) => other !== close) });
     },
 
     /** Offers to watch a run from the start, if it was opened at its end and has no description of its own. */

@@ -482,6 +482,8 @@ export interface AppState extends RunState {
   readonly presenterWindow: WindowProxy | null;
   readonly activeClass: ActiveClass | null;
   readonly pausedWhileHidden: boolean;
+  /** For each open menu that holds the clock, the function that closes it. */
+  readonly openMenus: readonly (() => void)[];
   /** The reasons why a link or file could not be opened, until the user closes them. */
   readonly problems: readonly ValidationProblem[];
   /** The progress of a run that takes a while to open. */

@@ -48,6 +48,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     activeClass: null,
     presenterWindow: null,
     pausedWhileHidden: false,
+    openMenus: [],
     problems: [],
     loadProgress: null,
     attachOffer: '',

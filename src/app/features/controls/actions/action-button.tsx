@@ -43,9 +43,9 @@ export function ActionButton({ className, note, shortcut, impossible, onPress, c
       >
         {children}
         {key !== undefined && (
-          <small className="menu-key note" aria-hidden="true" translate="no">
+          <kbd className="menu-key note" aria-hidden="true" translate="no">
             {key}
-          </small>
+          </kbd>
         )}
       </button>
       {refusal !== null && refusal.reason === impossible && (

@@ -15,6 +15,7 @@ import { startManualMode } from '../faults/fault-tools.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { loadPredict } from '../predict/lazy.js';
+import { allowsMembershipChanges } from '../../../../core/raft/capabilities.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { PartitionButton } from './partition-button.js';
 import { takeSnapshotAction } from './selection-actions.js';
@@ -36,7 +37,7 @@ export function MoreActions({ draft, close, children }: Props) {
   const isLive = useIsLive();
   const { names } = useWords().actions;
   const { raftarium } = useApp();
-  const rules = rulesOf(useWorldIgnoringTimers());
+  const { capabilities } = useWorldIgnoringTimers();
   const tool = useActivePanelToolName();
   const item = (label: string, press: () => unknown, shortcut?: string) => (
     <ActionButton
@@ -61,8 +62,7 @@ export function MoreActions({ draft, close, children }: Props) {
         <ClientRequestForm draft={draft} onSent={close} />
         <PartitionButton className="menu-item" onDone={close} />
         {!isLive && item(names.clusterSize, () => raftarium.toggleSheet('setup'))}
-        {(rules.changesVoters() !== null || rules.hasLearners()) &&
-          item(names.changeMembers, changeMembers)}
+        {allowsMembershipChanges(capabilities) && item(names.changeMembers, changeMembers)}
       </div>
       {!isLive && (
         <>

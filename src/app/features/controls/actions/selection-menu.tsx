@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../../core/raft/node.js';
+import { CLIENT_SENDER_ID } from '../../../../core/simulation/exchange.js';
 import type { DiagramSelection } from '../../../store/state/app-state.js';
 import { partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
 import {
@@ -40,13 +41,35 @@ function nameOf(selection: DiagramSelection): string {
   }
 }
 
+function titleOf(selection: DiagramSelection, { menu, link }: FaultWords): string {
+  switch (selection.kind) {
+    case 'node':
+      return selection.id;
+    case 'clients':
+      return menu.clientsOf(selection.node);
+    case 'link':
+      return link.title(selection.from, selection.to);
+    case 'message': {
+      const { from, to, phase } = selection.exchange;
+      const isReply = phase === 'reply';
+      const [sender, receiver] = (isReply ? [to, from] : [from, to]).map((id) =>
+        id === CLIENT_SENDER_ID ? menu.client : id,
+      );
+      return `${isReply ? menu.reply : menu.request} ${sender} → ${receiver}`;
+    }
+  }
+}
+
+type FaultWords = ReturnType<typeof useFaultWords>;
+
 interface MenuProps {
   readonly selection: DiagramSelection;
   readonly dismiss: () => void;
 }
 
 function Menu({ selection, dismiss }: MenuProps) {
-  const words = useFaultWords().menu;
+  const faultWords = useFaultWords();
+  const words = faultWords.menu;
   const { kind } = selection;
   const menu = useMenuAnchor(kind, dismiss);
   const { raftarium } = useApp();
@@ -69,11 +92,7 @@ function Menu({ selection, dismiss }: MenuProps) {
         kind === 'message' || kind === 'clients' ? words[kind] : words.of(nameOf(selection))
       }
     >
-      {kind === 'node' && (
-        <b translate="no" aria-hidden="true">
-          {selection.id}
-        </b>
-      )}
+      <b aria-hidden="true">{titleOf(selection, faultWords)}</b>
       {kind === 'node' && <ServerButtons id={selection.id} onDone={finish} />}
       {kind === 'node' && <LinkPicker id={selection.id} />}
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={finish} />}
@@ -158,7 +177,7 @@ function LinkPicker({ id }: { readonly id: NodeId }) {
 
   function selectLinkTo(other: NodeId): void {
     const [from = id, to = other] = ids.filter((end) => end === id || end === other);
-    raftarium.inspect({ kind: 'link', from, to });
+    raftarium.select({ kind: 'link', from, to });
   }
 
   return (

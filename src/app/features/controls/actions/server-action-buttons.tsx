@@ -8,6 +8,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
+import { allowsMembershipChanges } from '../../../../core/raft/capabilities.js';
 import { canSetTimer } from '../timers/can-set-timer.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { disableIfUnsupportedLive, type Action, type ActionName } from './action.js';
@@ -76,9 +77,11 @@ export function ServerActionButtons({ id, onDone }: Props) {
         }
         onDone={onDone}
       />
-      <ActionButton impossible={whyServerCannotBeRemoved(world, server)} onPress={remove}>
-        {names.remove}
-      </ActionButton>
+      {allowsMembershipChanges(world.capabilities) && (
+        <ActionButton impossible={whyServerCannotBeRemoved(world, server)} onPress={remove}>
+          {names.remove}
+        </ActionButton>
+      )}
       <SetTimerButton id={id} />
       <SendToServerButton to={id} onSent={onDone} />
       {rulesOf(world).compacts() && (

@@ -33,7 +33,7 @@ export function ClickableNetworkLinks(props: NetworkLinksProps) {
   /** Selects a link. If a lesson's step asks to cut it, performs that action instead. */
   function pressLink(from: string, to: string): void {
     if (awaited !== null && isToBeCut(from, to)) raftarium.dispatch(awaited.command);
-    else raftarium.inspect({ kind: 'link', from, to });
+    else raftarium.select({ kind: 'link', from, to });
   }
 
   function onKeyDown(event: KeyboardEvent<SVGGElement>, i: number): void {

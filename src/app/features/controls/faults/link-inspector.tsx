@@ -1,7 +1,9 @@
 import type { NodeId } from '../../../../core/raft/node.js';
+import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
 import { linkName, type LinkQuality } from '../../../../core/simulation/world.js';
+import { formatMsRange } from '../../../../i18n/format-ms.js';
 import { useApp, useAppState, useIsLive } from '../../../ui/app-context.js';
-import { LatencyAndLossFields } from '../setup/latency-loss-fields.js';
+import { NumberField, useClusterSetupWords } from '../setup/number-field.js';
 import { useFaultWords } from './words.js';
 import '../../../ui/inspector-headings.css';
 
@@ -12,7 +14,7 @@ interface LinkEnds {
 
 const NO_OVERRIDE: LinkQuality = { latency: null, loss: null };
 
-/** Shows whether a link carries messages in each direction, and its own latency and loss. */
+/** Shows whether a link carries messages in each direction, and its latency and loss. The latency is set in the link's menu. */
 export function LinkInspector({ from, to }: LinkEnds) {
   const { link: words, gone } = useFaultWords();
   const isLive = useIsLive();
@@ -49,21 +51,28 @@ function useIsCut(from: NodeId, to: NodeId): boolean {
 
 function DirectionSettings({ from, to }: LinkEnds) {
   const words = useFaultWords().link;
+  const setup = useClusterSetupWords();
   const { raftarium } = useApp();
   const settings = useAppState((state) => state.moment.world.settings);
   const override = useAppState((state) => state.moment.world.oddities.links[linkName(from, to)]);
   const setQuality = (quality: LinkQuality) =>
     raftarium.dispatch({ do: 'link', from, to, ...quality });
-  const { latency, loss } = settings;
-  const quality = { latency: override?.latency ?? latency, loss: override?.loss ?? loss };
+  const [minLoss, maxLoss] = SETTING_LIMITS.loss;
   return (
     <section aria-label={`${from} → ${to}`}>
       <h3 translate="no">
         {from} → {to}
       </h3>
-      <LatencyAndLossFields
-        quality={quality}
-        onChange={(changed) => setQuality({ ...NO_OVERRIDE, ...override, ...changed })}
+      <p className="spread">
+        {words.latency}
+        <span translate="no">{formatMsRange(override?.latency ?? settings.latency)} ms</span>
+      </p>
+      <NumberField
+        label={setup.loss}
+        unit={setup.percent}
+        value={Math.round((override?.loss ?? settings.loss) * 100)}
+        limit={[minLoss * 100, maxLoss * 100]}
+        onChange={(percent) => setQuality({ ...NO_OVERRIDE, ...override, loss: percent / 100 })}
       />
       {override !== undefined && (
         <button type="button" onClick={() => setQuality(NO_OVERRIDE)}>

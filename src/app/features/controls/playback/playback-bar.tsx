@@ -1,4 +1,5 @@
 import { Timeline } from '../../../diagrams/timeline/timeline.js';
+import { isClockHeld } from '../../../store/playback/clock-hold.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { BranchMenu } from '../branches/branch-menu.js';
 import { CurrentTime } from './current-time.js';
@@ -18,6 +19,8 @@ interface Props {
 export function PlaybackBar({ onBeforeAdvance }: Props) {
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
+  const isHeld = useAppState((state) => state.playing && isClockHeld(state));
+  const { held } = useWords().playback;
   const toggle = useTogglePlayback(onBeforeAdvance);
   const isInStep = onBeforeAdvance !== undefined;
   const atStart = useAppState(
@@ -33,6 +36,7 @@ export function PlaybackBar({ onBeforeAdvance }: Props) {
     <PlaybackBarContainer>
       <PlaybackButtons
         playing={playing}
+        isHeld={isHeld}
         isAtStart={atStart}
         toStart={() => raftarium.seekStart()}
         toggle={toggle}
@@ -45,6 +49,7 @@ export function PlaybackBar({ onBeforeAdvance }: Props) {
       <div className="transport-track">
         <UndoButtons />
         <RunTrack />
+        {isHeld && <span className="held-note">{held}</span>}
       </div>
     </PlaybackBarContainer>
   );

@@ -1,4 +1,4 @@
-import { ChevronFirst, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
+import { ChevronFirst, ChevronLeft, ChevronRight, Hourglass, Pause, Play } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
 import { useWords } from '../../../ui/app-context.js';
 import type { PlaybackTarget } from './playback-keys.js';
@@ -6,11 +6,21 @@ import type { PlaybackTarget } from './playback-keys.js';
 interface Props extends Pick<PlaybackTarget, 'toStart' | 'step'> {
   readonly toggle: (event: MouseEvent) => void;
   readonly playing: boolean;
+  /** True if the run is playing, but waits for the user. */
+  readonly isHeld?: boolean;
   readonly isAtStart?: boolean;
 }
 
-export function PlaybackButtons({ playing, isAtStart = false, toStart, toggle, step }: Props) {
+export function PlaybackButtons({
+  playing,
+  isHeld = false,
+  isAtStart = false,
+  toStart,
+  toggle,
+  step,
+}: Props) {
   const words = useWords().playback;
+  const playingIcon = isHeld ? <Hourglass /> : <Pause fill="currentColor" />;
   return (
     <div className="buttons line">
       <RoundButton
@@ -26,7 +36,7 @@ export function PlaybackButtons({ playing, isAtStart = false, toStart, toggle, s
         <ChevronLeft />
       </RoundButton>
       <RoundButton className="play" label={playing ? words.pause : words.play} onClick={toggle}>
-        {playing ? <Pause fill="currentColor" /> : <Play fill="currentColor" />}
+        {playing ? playingIcon : <Play fill="currentColor" />}
       </RoundButton>
       <RoundButton label={words.step} data-acts onClick={() => step(1)}>
         <ChevronRight />

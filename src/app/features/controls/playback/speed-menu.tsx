@@ -13,6 +13,7 @@ export function SpeedMenu() {
     <MenuButton
       label={words.speed}
       className="speed-button"
+      holdsClock={false}
       buttonLabel={`${words.speed} ${words.speedName(speed)}`}
       button={
         <>

@@ -9,42 +9,6 @@ export function useClusterSetupWords(): ClusterSetupWords {
   return useLocalizedCatalog(clusterSetupWords);
 }
 
-/** Two fields for a range in ms. */
-export function MinMaxFields({
-  from,
-  to,
-  value: [min, max],
-  limit,
-  onChange,
-}: {
-  readonly from: string;
-  readonly to: string;
-  readonly value: NumberRange;
-  readonly limit: NumberRange;
-  readonly onChange: (range: NumberRange) => void;
-}) {
-  const { ms } = useClusterSetupWords();
-  // Raising the minimum above the maximum also raises the maximum, and vice versa, so the range stays valid.
-  return (
-    <>
-      <NumberField
-        label={from}
-        unit={ms}
-        value={min}
-        limit={limit}
-        onChange={(value) => onChange([value, Math.max(value, max)])}
-      />
-      <NumberField
-        label={to}
-        unit={ms}
-        value={max}
-        limit={limit}
-        onChange={(value) => onChange([Math.min(value, min), value])}
-      />
-    </>
-  );
-}
-
 interface NumberInputProps {
   readonly id?: string;
   readonly label: string;

@@ -1,11 +1,7 @@
+import { allowsMembershipChanges } from '../../../../core/raft/capabilities.js';
 import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
 import { useClusterSetupWords } from './number-field.js';
-import {
-  allowsMembershipChanges,
-  serverIdsOf,
-  initialVotersOfDraft,
-  type SetupDraftProps,
-} from './setup-draft.js';
+import { serverIdsOf, initialVotersOfDraft, type SetupDraftProps } from './setup-draft.js';
 
 /** The number of servers, and which of them vote at first. */
 export function ServerCountAndVoterFields({ draft, onChange }: SetupDraftProps) {

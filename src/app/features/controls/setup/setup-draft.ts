@@ -9,9 +9,11 @@ import {
   capabilitiesValidator,
   settingsValidator,
 } from '../../../../core/history/run-validators.js';
-import { withCapabilities, type CapabilityName } from '../../../../core/raft/capabilities.js';
+import {
+  allowsMembershipChanges,
+  type CapabilityName,
+} from '../../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../../core/raft/node.js';
-import { FIGURE_2_RULES } from '../../../../core/raft/rules.js';
 import { initialMembersOf } from '../../../../core/simulation/initial-members.js';
 import {
   DEFAULT_ENTRIES_PER_REQUEST,
@@ -72,11 +74,6 @@ export function setupDraftOf(world: World): SetupDraft {
 
 export const serverIdsOf = ({ nodes }: SetupDraft): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
-
-export function allowsMembershipChanges(capabilities: readonly CapabilityName[]): boolean {
-  const rules = withCapabilities(FIGURE_2_RULES, capabilities);
-  return rules.changesVoters() !== null || rules.hasLearners();
-}
 
 /**
  * Returns the servers that start as voters, which are all except the draft's `outsiders`. If the cluster cannot add

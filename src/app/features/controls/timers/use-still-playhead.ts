@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import type { Playhead } from '../../../store/state/playhead.js';
+import { isClockHeld } from '../../../store/playback/clock-hold.js';
 import { useApp } from '../../../ui/app-context.js';
 import { skipUnchangedWrites } from '../../../ui/frame-loop.js';
 
@@ -10,11 +11,11 @@ export function useStillPlayhead(): Playhead | null {
   useLayoutEffect(() => {
     const write = skipUnchangedWrites<Playhead | null>(setPlayhead);
     function update(): void {
-      const { playing, isAnimatingStep } = raftarium.store.getState();
-      const isMoving = isAnimatingStep || (playing && !raftarium.isClockHeld());
+      const state = raftarium.store.getState();
+      const isMoving = state.isAnimatingStep || (state.playing && !isClockHeld(state));
       write(isMoving ? null : raftarium.playhead());
     }
-    // The store reports a command at once, but only the frames notice a menu.
+    // The store reports a command or a menu at once, but only the frames notice a move between two events.
     const unsubscribers = [raftarium.store.subscribe(update), frames.add(update)];
     return () => {
       for (const unsubscribe of unsubscribers) unsubscribe();

@@ -10,7 +10,7 @@ import {
   useIsRecorded,
 } from '../../../ui/app-context.js';
 import { MenuButton } from '../../../ui/menu.js';
-import { allowsMembershipChanges } from '../../controls/setup/setup-draft.js';
+import { allowsMembershipChanges } from '../../../../core/raft/capabilities.js';
 import { indexNeedingSnapshot, worldAfterSnapshot } from './snapshot-preview.js';
 import { SnapshotContents } from './state-machine-contents.js';
 
