@@ -331,6 +331,20 @@ export function logParseNotePhrase(note: LogParseNote) {
   });
 }
 
+/** Says what the answers assume because something was left out, and where the user can correct that. */
+export const assumptionPhrases = (question: LogQuestion, place: 'sheet' | 'text') => {
+  const { crashed = [] } = question;
+  return [
+    crashed.length === 0
+      ? phrase('assumes-all-run')
+      : phrase('assumes-others-run', {
+          servers: namesOf(question, crashed),
+          count: crashed.length,
+        }),
+    phrase(`correct-in-${place}`),
+  ];
+};
+
 /** Lists the names that the servers get in a simulated run (S1, S2, …), if the user entered logs with other names. */
 export const simulatedServerNamePhrases = ({ names }: LogQuestion) =>
   names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : [];
@@ -339,6 +353,7 @@ const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` 
 
 export type LogAnswerPhrase = PhrasesReturnedBy<{
   possibility: typeof possibilityPhrases;
+  assumptions: typeof assumptionPhrases;
   pair: typeof logPairPhrases;
   tenures: typeof tenurePhrases;
   vote: typeof logVotePhrase;

@@ -138,6 +138,10 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'It is unclear what “{written}” says about this server now. Change it to “leader”, “follower” or “crashed”, as in “S1 (leader): 1 1 2”.',
   'no-name':
     'It is not clear which server “{written}” belongs to. Start every log with a name and a colon, as in “S1: 1 1 2”.',
+  'unknown-title':
+    '“{written}” was not understood as the title of a column. Call the column of names “Server”.',
+  'log-as-number':
+    'In “{written}”, the log could be a length or a term. Write its terms in brackets, as in “log=[1,1,3]”.',
   'bad-name':
     'Give each server its own name of at most {maxNameLength} characters, such as “S1”, in place of “{written}”.',
   'entries-as-objects':
@@ -175,6 +179,15 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'columns-skipped': '{count|This column was|These columns were} left out: {columns}.',
+  'cells-skipped': 'Only the roles were read in {columns}.',
+  'roles-guessed': 'The roles in {columns} were taken to be those that the servers have now.',
+  'assumes-all-run':
+    'The answers assume that every server is running, and that each log starts at index 1.',
+  'assumes-others-run':
+    'The answers assume that only {servers} {count|is|are} down, and that each log starts at index 1.',
+  'correct-in-sheet': 'Mark a crash under “Terms and roles”, and write out any earlier entries.',
+  'correct-in-text':
+    'Mark a crash with a line such as “crashed: S1”, and write out any earlier entries.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',

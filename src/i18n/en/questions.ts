@@ -42,7 +42,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     answer:
       'Not in the same term, because each needs a majority, and a server votes only once per term. But a leader that is cut off may not know that a later term has begun: it can commit no new write, and steps down when it hears of that term.',
     keywords:
-      'split brain, multiple leaders, old leader isolated in a minority partition, stale leader, only one leader per term, election safety, at most one leader',
+      'split brain, multiple leaders, two candidates were both elected leader, old leader isolated in a minority partition, stale leader, only one leader per term, election safety, at most one leader',
   },
   committed: {
     question: 'When is an entry committed?',
@@ -102,7 +102,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     answer:
       'A candidate without a majority waits: if it hears from a winner or of a higher term, it becomes a follower. If its timer runs out first, as after a tie, it tries again in the next term.',
     keywords:
-      'split vote, tie, several candidates at the same time, nobody wins, candidate loses the election, candidate becomes a follower, not enough votes, same number of votes, election fails, candidate retries',
+      'split vote, tie, several candidates at the same time, nobody wins, no one is elected, candidate loses the election, candidate becomes a follower, not enough votes, same number of votes, election fails, candidate retries',
   },
   vote: {
     question: 'When does a server grant its vote?',

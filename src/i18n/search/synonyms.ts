@@ -16,7 +16,7 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   minority: '少数派',
   election: 'elect, reelect, select, 选举, 选主, 当选, 选出',
   vote: 'ballot, 投票, 选票, 得票',
-  tie: 'split vote, draw, election failure, election fail, 选举失败, 平票, 选票分裂, 瓜分',
+  tie: 'split vote, splitvote, draw, election failure, election fail, 选举失败, 平票, 选票分裂, 瓜分',
   term: 'epoch, 任期',
   heartbeat: 'heart beat, 心跳',
   timeout: 'time out, 超时, 逾时',
@@ -38,7 +38,7 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   partition:
     'netsplit, network split, cut off, isolate, disconnect, unreachable, 网络分区, 网路分区, 网路分割, 分区, 隔离, 断网',
   twoleaders:
-    'split brain, two leader, 2 leader, multiple leader, more than one leader, 脑裂, 两个领导者, 多个领导者, 双主, 两个leader',
+    'split brain, splitbrain, two leader, 2 leader, multiple leader, more than one leader, 脑裂, 两个领导者, 多个领导者, 双主, 两个leader',
   persist:
     'persistent, durable, durability, disk, disc, storage, save, stable storage, nonvolatile, non volatile, fsync, flush, 持久化, 磁盘, 磁碟, 落盘',
   old: `older, earlier, previous, prior, former, past, late, delayed, belated, stale, outdated, out of date, obsolete, behind, lag,

@@ -125,6 +125,9 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'unclear-label':
     '无法根据“{written}”确定这台服务器现在的状态。请把它改成“领导者”“跟随者”或“宕机”，例如“S1 (领导者): 1 1 2”。',
   'no-name': '无法确定“{written}”属于哪台服务器。请在每份日志前写上名称和冒号，例如“S1: 1 1 2”。',
+  'unknown-title': '无法识别列标题“{written}”。请把名称所在的列命名为“服务器”。',
+  'log-as-number':
+    '“{written}”中的日志可能是长度，也可能是任期。请把任期写在方括号里，例如“log=[1,1,3]”。',
   'bad-name':
     '请给每台服务器起不同的名称，最多 {maxNameLength} 个字符，例如用“S1”代替“{written}”。',
   'entries-as-objects':
@@ -158,6 +161,12 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'columns-skipped': '已略去的列：{columns}。',
+  'cells-skipped': '{columns}中只读取了角色。',
+  'roles-guessed': '{columns}中的角色已视为服务器当前的角色。',
+  'assumes-all-run': '答案假定所有服务器都在运行，并且每份日志都从索引 1 开始。',
+  'assumes-others-run': '答案假定只有 {servers} 宕机，并且每份日志都从索引 1 开始。',
+  'correct-in-sheet': '如有宕机，请在“任期与角色”中标出；如有更早的条目，请补写出来。',
+  'correct-in-text': '如有宕机，请加一行“crashed: S1”；如有更早的条目，请补写出来。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',

@@ -7,6 +7,7 @@ import {
   safetyNotePhrases,
   logElectionPhrases,
   logParseNotePhrase,
+  assumptionPhrases,
   logPairPhrases,
   logProblemPhrase,
   logVotePhrase,
@@ -20,6 +21,7 @@ import { answerLogQuestion } from '../../teaching/log-questions/solver/answer-lo
 import { entryRangesOf } from '../../teaching/log-questions/entry-ranges.js';
 import {
   isShownWithVerdict,
+  leavesSomethingOut,
   type LogParseNote,
   LOG_QUESTION_LIMITS,
   type LogAnswer,
@@ -74,14 +76,18 @@ export async function runLogsCommand(
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
-  const assumed = notes.map(sayNote);
+  const assumption = notes.some(leavesSomethingOut)
+    ? [say(...assumptionPhrases(question, 'text'))]
+    : [];
+  const assumed = [...notes.map(sayNote), ...assumption];
   // JSON has no place for notes beside the verdict.
   const isInReport = (note: LogParseNote): boolean =>
     !args.includes('--json') && isShownWithVerdict(note);
   for (const note of notes) if (!isInReport(note)) err(sayNote(note));
-  const leftOut = notes.filter(isInReport).map(sayNote);
+  const leftOut = [...notes.filter(isInReport).map(sayNote), ...assumption];
   const answer = answerLogQuestion(question);
   if (args.includes('--json')) {
+    for (const sentence of assumption) err(sentence);
     if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
     out(
       JSON.stringify({ ...toJsonReport(question, answer), ...(assumed.length > 0 && { assumed }) }),

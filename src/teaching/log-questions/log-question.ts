@@ -215,6 +215,8 @@ export interface LogInputProblem {
     | 'number-beside-list'
     | 'unclear-label'
     | 'no-name'
+    | 'unknown-title'
+    | 'log-as-number'
     | 'bad-name'
     | 'given-twice'
     | 'entries-as-objects'
@@ -229,6 +231,15 @@ export interface LogInputProblem {
   /** The part that was not understood. */
   readonly text?: string;
   readonly count?: number;
+}
+
+/** A table's columns were not understood, or only their roles were read, or they were guessed to hold roles. */
+export const COLUMN_NOTE_KINDS = ['columns-skipped', 'cells-skipped', 'roles-guessed'] as const;
+
+export interface ColumnNote {
+  readonly kind: (typeof COLUMN_NOTE_KINDS)[number];
+  /** The titles of the columns. */
+  readonly columns: readonly string[];
 }
 
 /** A choice that was made in reading a text, and that the user should know about. */
@@ -253,8 +264,7 @@ export type LogParseNote =
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
-  /** The titles of a table's columns that were not understood. */
-  | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
+  | ColumnNote
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** A label's words, such as `our leader`, were taken to state a role. */
@@ -289,5 +299,9 @@ export type ParsedLogs =
     }
   | { readonly problem: LogInputProblem };
 
-/** The verdict ignores columns that were left out, so their note stands beside it, apart from the other notes. */
-export const isShownWithVerdict = ({ kind }: LogParseNote): boolean => kind === 'columns-skipped';
+/** The notes about columns can change the verdict, so they stand beside it, apart from the other notes. */
+export const isShownWithVerdict = (note: LogParseNote): boolean => 'columns' in note;
+
+/** True if a part of the text may have been left out. It could have said that a server is down, or has a snapshot. */
+export const leavesSomethingOut = (note: LogParseNote): boolean =>
+  isShownWithVerdict(note) || note.kind === 'line-skipped' || note.kind === 'remark-skipped';

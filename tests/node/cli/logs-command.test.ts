@@ -29,8 +29,10 @@ describe('raftarium logs', () => {
   it('names the columns that it left out beside the verdict', async () => {
     const table = 'Server | Log | Status\nS1 | 1 2 | up to date\nS2 | 1 | behind\nS3 | 1 | behind';
     const note = 'This column was left out: “Status”.';
-    expect((await run(table)).out).toContain(`${note}\nThese logs can occur.`);
-    expect(await jsonOf(table)).toMatchObject({ assumed: [note] });
+    const assumption =
+      'The answers assume that every server is running, and that each log starts at index 1. Mark a crash with a line such as “crashed: S1”, and write out any earlier entries.';
+    expect((await run(table)).out).toContain(`${note}\n${assumption}\nThese logs can occur.`);
+    expect(await jsonOf(table)).toMatchObject({ assumed: [note, assumption] });
   });
 
   it('prints a run that leads from empty disks to the logs when given --json', async () => {

@@ -1,8 +1,9 @@
 /*
  * Reads the columns of a table, or the keys of `key=value` pairs, and rewrites each row as `S1 (leader, term 3): 1 1 2`.
- * A column is the log, the name, a role or the current term. Any other column is left out with a note.
+ * A column is the log, the name or the current term. In any other column, the cells with a role count, and the rest is
+ * left out with a note.
  */
-import type { LogParseNote } from '../log-question.js';
+import { COLUMN_NOTE_KINDS, type ColumnNote, type LogParseNote } from '../log-question.js';
 import { isBlank } from './log-entries.js';
 import {
   CRASHED_KEYWORD_PATTERN,
@@ -76,44 +77,57 @@ function findNameColumn(titles: readonly string[], columns: readonly string[][])
   return titled ?? columns.findIndex(mayBeNames);
 }
 
-/** Returns the columns whose cells are all roles, as long as they name only one leader. A title such as Role wins. */
-function findRoleColumns(titles: readonly string[], columns: readonly string[][]): number[] {
-  let leaders: readonly number[] = [];
-  return [...new Set([...findColumns('role', titles), ...columns.keys()])].filter((i) => {
-    const roles = columns[i]!.map((cell) => (isUnknown(cell) ? [] : rolesInCell(cell)));
-    const own = roles.flatMap((words, row) => (words?.includes('leader') ? row : []));
-    if (
-      roles.includes(null) ||
-      (!isTitleOf('role', titles[i] ?? '') && columns[i]!.every(isUnknown)) ||
-      new Set([...leaders, ...own]).size > 1
-    )
-      return false;
-    leaders = [...leaders, ...own];
-    return true;
-  });
+const statesRolesNow = (title = ''): boolean => isTitleOf('role', title) && !/\p{Ps}/u.test(title);
+
+/**
+ * Returns the roles in each cell, or null if the cell is not understood. Several leaders are left out, because the
+ * answers have only one. If a title such as Role gives two of them one term, they stay, and the table is refused.
+ */
+function readRoles(cells: readonly string[], isCertain: boolean, terms: readonly string[]) {
+  const roles = cells.map((cell) => (isUnknown(cell) ? [] : rolesInCell(cell)));
+  const ledTerms = terms.filter((_, row) => roles[row]?.includes('leader'));
+  const shareTerm = [...repeatedIn(ledTerms)].some((term) => term !== 'unknown');
+  return ledTerms.length < 2 || (isCertain && shareTerm) ? roles : roles.map(withoutLeader);
 }
 
-export function rewriteTable({ titles, logColumn, rows, otherLines }: ServerTable): {
-  lines: readonly Line[];
-  notes: readonly LogParseNote[];
-} {
+const withoutLeader = (roles: readonly string[] | null): readonly string[] | null =>
+  roles?.includes('leader') ? (roles.length > 1 ? ['crashed'] : null) : roles;
+
+/** With `guessesRoles`, roles count under any title. They may be those of another time, as under `Role in term 2`. */
+export function rewriteTable(
+  { titles, logColumn, rows, otherLines }: ServerTable,
+  guessesRoles: boolean,
+): { lines: readonly Line[]; notes: readonly LogParseNote[] } {
   const width = Math.max(titles.length, ...rows.map(({ cells }) => cells.length));
   const columns = Array.from({ length: width }, (_, i) => rows.map(({ cells }) => cells[i] ?? ''));
   const terms = findColumns('term', titles.with(logColumn, '')).filter(
     (i, _, all) =>
       all.length === 1 && columns[i]!.every((cell) => isUnknown(cell) || TERM_CELL.test(cell)),
   );
-  const without = (...used: number[]) =>
-    columns.map((cells, i) => (used.includes(i) ? cells.map(() => '') : cells));
-  const name = findNameColumn(titles, without(logColumn, ...terms));
-  const roles = findRoleColumns(titles, without(logColumn, name));
+  const name = findNameColumn(
+    titles,
+    columns.map((cells, i) => ([logColumn, ...terms].includes(i) ? cells.map(() => '') : cells)),
+  );
+  const hasOneTerm = otherLines.some(({ text }) => /^\D*(?:term|任期)\D*\d+\D*$/i.test(text));
+  const termOf = ({ cells }: TableRow): string =>
+    TERM_CELL.exec(cells[terms[0] ?? -1] ?? '')?.[1] ?? (hasOneTerm ? 'shared' : 'unknown');
+  const others = [...columns.keys()].filter((i) => ![logColumn, name, ...terms].includes(i));
+  const certain = others.filter((i) => statesRolesNow(titles[i]));
+  const roles = new Map<number, readonly (readonly string[] | null)[]>();
+  for (const i of new Set([...certain, ...(guessesRoles ? others : [])])) {
+    const own = readRoles(columns[i]!, certain.includes(i), rows.map(termOf));
+    const hasRival = [...roles.values()].some((known) =>
+      known.some((words, row) => words?.includes('leader') && !own[row]?.includes('leader')),
+    );
+    roles.set(i, hasRival ? own.map(withoutLeader) : own);
+  }
 
   const logs = rows.map(({ line, text, cells }, place): Line => {
     const label = name < 0 ? `S${place + 1}` : labelIn(cells[name] ?? '');
     if (!label) throw new LogParseError('no-name', { line, text });
     const state = [
       ...terms.map((i) => `term ${TERM_CELL.exec(cells[i] ?? '')?.[1] ?? 'unknown'}`),
-      ...roles.flatMap((i) => rolesInCell(cells[i] ?? '') ?? []),
+      ...[...roles.values()].flatMap((column) => column[place] ?? []),
     ].join(', ');
     const entries = (cells[logColumn] ?? '').replaceAll(/[;|]/g, ',');
     const log = entries.split('\t').every(isBlank) ? '-' : entries;
@@ -121,14 +135,22 @@ export function rewriteTable({ titles, logColumn, rows, otherLines }: ServerTabl
     const word = /^(?:leader|领导[者人]) \d+$/i.test(`${label} ${log.trim()}`) ? ' log' : '';
     return { line, text: `${label}${state && ` (${state})`}${word}: ${log}` };
   });
-  const used = new Set([logColumn, name, ...terms, ...roles]);
-  const skipped = columns.flatMap((cells, i) =>
-    used.has(i) || (!titles[i] && cells.every(isBlank))
-      ? []
-      : titles[i] || `#${i + 1} (${cells.find(Boolean)})`,
-  );
-  const notes: LogParseNote[] =
-    skipped.length === 0 ? [] : [{ kind: 'columns-skipped', columns: skipped }];
+  function noteKindOf(i: number): ColumnNote['kind'] | null {
+    const cells = roles.get(i) ?? [null];
+    if (!titles[i] && columns[i]!.every(isBlank)) return null;
+    if (!cells.some((words) => words?.length)) {
+      const isUnused = !certain.includes(i) && columns[i]!.every(isUnknown);
+      return isUnused || cells.includes(null) ? 'columns-skipped' : null;
+    }
+    if (!certain.includes(i)) return 'roles-guessed';
+    return cells.includes(null) ? 'cells-skipped' : null;
+  }
+  const notes = COLUMN_NOTE_KINDS.flatMap((kind): LogParseNote | [] => {
+    const named = others
+      .filter((i) => noteKindOf(i) === kind)
+      .map((i) => titles[i] || `#${i + 1} (${columns[i]!.find(Boolean)})`);
+    return named.length === 0 ? [] : { kind, columns: named };
+  });
   const hasUnusedNames = name < 0 && (titles[0] === '' || findColumns('name', titles).length > 0);
   return {
     lines: [...logs, ...otherLines].toSorted((a, b) => a.line - b.line),

@@ -3,6 +3,7 @@ import {
   CLOSE,
   OPEN,
   CRASHED_KEYWORD_PATTERN,
+  isFreeFormName,
   LEADER_KEYWORD_PATTERN,
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
@@ -13,6 +14,7 @@ import {
   type TermLog,
 } from '../log-question.js';
 import { TERM_SEQUENCE_REGEX, LogParseError, wordsOf, type Row } from './log-rows.js';
+import { isKnownTitle } from './log-titles.js';
 import { looseCommand } from '../typed-commands.js';
 
 export const isBlank = (cell: string): boolean => /^(?:[-–—−_.·∅]*|empty|none|空)$/i.test(cell);
@@ -29,7 +31,7 @@ export const ASSIGNMENT_COMMAND_REGEX = String.raw`(?<!\p{L})\p{L}\w{0,80} *(?:�
 /** Matches a bracket that ends an entry, unlike those in the commands `x->3` and `a[0]`. */
 const END_OF_ENTRY = String.raw`(?=${CLOSE}(?![\w=]))(?<![-=]| (?=>)|\p{L}${OPEN}\w*)`;
 /** Matches a command after a term, with any brackets: the `add` in `1(add)`, `1:add` and `(1, add)`. */
-const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\d\p{Ps}|${OPEN}\d+, ?)(?!t\d)\p{L}[^(),:\t]*?(?=[),\t]|${END_OF_ENTRY}|(?<! ) +t?\d+ ?:|$)`;
+const WORDS_AFTER_TERM = String.raw`(?<=\d ?[(:] ?|\d\p{Ps}|${OPEN}\d+, ?)(?!t\d|[^(),:\t]*\blog ?=)\p{L}[^(),:\t]*?(?=[),\t]|${END_OF_ENTRY}|(?<! ) +t?\d+ ?:|$)`;
 /** Matches Raft keywords, so that `term=2` and `1 (leader)` are not mistaken for commands. */
 export const RAFT_KEYWORD_REGEX = String.raw`\w{0,20}(?:term|index|commit|vote|leader|follower|crashed|down|任期|索引|领导者|跟随者|宕机|(?:logs?|日志) ?=)`;
 const COMMAND = new RegExp(
@@ -160,6 +162,8 @@ function termsOf(row: Row, cells: readonly string[]): TermLog {
   )
     return cells.map(parseTermCell);
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
+  if (invalid !== undefined && isKnownTitle(invalid) && isFreeFormName(row.name))
+    throw new LogParseError('unknown-title', row, row.name);
   if (invalid !== undefined)
     throw findStateAfterTerms(row) ?? new LogParseError('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new LogParseError('hole', row);

@@ -7,7 +7,7 @@ import {
 } from '../log-question.js';
 import { findTenuresProducingLogs } from '../solver/log-history.js';
 
-const canOccur = (question: LogQuestion): boolean =>
+export const canOccur = (question: LogQuestion): boolean =>
   !('kind' in findTenuresProducingLogs(question));
 
 function withoutGuess({ leader, ...question }: LogQuestion, guess: GuessedLeader): LogQuestion {

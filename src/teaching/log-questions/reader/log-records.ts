@@ -82,6 +82,11 @@ export function findRecords(lines: readonly Line[]): ServerTable | null {
       !values.has(LOG_KEY) || pairs.length > values.size || pairs.some(([key]) => isServer(key)),
   );
   if (unclear) throw new LogParseError('not-a-log', unclear);
+  // Programs often print only a log's length. A length of 1 in term 1 reads the same either way.
+  const logs = rows.map(({ values }) => values.get(LOG_KEY)!);
+  const length = logs.findIndex((log) => Number(log) > 1);
+  if (length >= 0 && logs.every((log) => /^\d\d?$/.test(log)))
+    throw new LogParseError('log-as-number', rows[length]!);
   const titles = [...new Set(rows.flatMap(({ values }) => [...values.keys()]))];
   return {
     titles,

@@ -24,7 +24,7 @@ import {
 import { notesForDoubtfulNumbers } from './log-doubtful-numbers.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
-import { checkGuessedLeader } from './log-guessed-leader.js';
+import { canOccur, checkGuessedLeader } from './log-guessed-leader.js';
 import { splitOffHeading } from './log-heading.js';
 import { withIndexRowsAsHeading } from './log-index-rows.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
@@ -56,7 +56,7 @@ const MAX_TEXT_LENGTH = 4000;
 /** Rows are compared with each other, so their number is limited too. */
 const MAX_ROWS = 200;
 const QUOTES_ONE_PART =
-  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|unclear-label/;
+  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|unclear-label|unknown-title/;
 
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
@@ -78,6 +78,9 @@ export function parseLogs(text: string): ParsedLogs {
   if ('question' in parsed) return { ...parsed, notes: parsed.notes.map(asTyped) };
   const { kind, line = 0, text: quoted = '' } = parsed.problem;
   const typed = typedLines[line - 1];
+  // A line without a digit, such as an axis, has no log that a name could be given to.
+  if (kind === 'no-name' && typed && /^[^\d]*\p{L}{2}\D*$/u.test(typed))
+    return { problem: { kind: 'not-a-log', line, text: typed } };
   if (!typed || typed.includes(quoted) || QUOTES_ONE_PART.test(kind)) return parsed;
   return { problem: { ...parsed.problem, text: typed } };
 }
@@ -110,10 +113,21 @@ function readText(text: string): ParsedLogs {
   });
 }
 
+/** Reads a table. Roles under an unknown title are dropped if the logs can occur only without them. */
 function readColumns(table: ServerTable, text: string): ParsedLogs {
-  const { lines, notes } = rewriteTable(table);
-  const parsed = readLines(lines, text);
-  return 'problem' in parsed ? parsed : { ...parsed, notes: [...notes, ...parsed.notes] };
+  function read(guessesRoles: boolean): ParsedLogs {
+    const { lines, notes } = rewriteTable(table, guessesRoles);
+    const parsed = readLines(lines, text);
+    return 'problem' in parsed ? parsed : { ...parsed, notes: [...notes, ...parsed.notes] };
+  }
+  const guessed = read(true);
+  if ('question' in guessed && guessed.notes.every(({ kind }) => kind !== 'roles-guessed'))
+    return guessed;
+  const plain = read(false);
+  if ('problem' in guessed) return plain;
+  return 'question' in plain && !canOccur(guessed.question) && canOccur(plain.question)
+    ? plain
+    : guessed;
 }
 
 function readLines(written: readonly Line[], text: string): ParsedLogs {

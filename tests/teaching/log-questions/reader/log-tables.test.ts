@@ -21,7 +21,6 @@ describe('A column', () => {
     ['Term (last entry)', ['2', '1', '1']],
     ['Term', ['3', 'stale', '2']],
     ['Note', ['was leader', 'crashed in term 2', '']],
-    ['Role', ['learner', 'leader', 'follower']],
     ['Could become', ['leader', 'leader', 'follower']],
     ['Committed log', ['1 1', '1 1', '1']],
     ['Term 1', ['2', '0', '0']],
@@ -38,8 +37,9 @@ describe('A column', () => {
   });
 
   it.each([
-    ['Type', ['L', 'F', 'F'], WITH_LEADER],
-    ['类型', ['领导者', '-', '宕机'], `${WITH_LEADER} | crashed: S3`],
+    ['Type', ['L', 'F', 'F'], `${WITH_LEADER}; roles-guessed`],
+    ['Role', ['leader', 'learner', 'follower'], `${WITH_LEADER}; cells-skipped`],
+    ['类型', ['领导者', '-', '宕机'], `${WITH_LEADER} | crashed: S3; roles-guessed`],
     ['Terms (current)', ['3', '3', '2'], WITH_TERMS],
     ['Term', ['3', '', '-'], `${LOGS} | currentTerm: 3 - -`],
     ['Term', ['3', '?', 'n/a'], `${LOGS} | currentTerm: 3 - -`],
@@ -213,8 +213,8 @@ describe('Pairs of keys and values', () => {
   });
 
   it('are not read as commands if a log has one entry', () => {
-    expect(summarizeReading('S1 term=3 log=2\nS2 term=3 log=1\nS3 term=2 log=1')).toBe(
-      '2 | 1 | 1 | currentTerm: 3 3 2',
+    expect(summarizeReading('S1 term=3 log=2,2\nS2 term=3 log=1\nS3 term=2 log=1')).toBe(
+      '2 2 | 1 | 1 | currentTerm: 3 3 2',
     );
   });
 

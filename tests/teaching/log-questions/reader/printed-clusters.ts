@@ -2,6 +2,7 @@
  * Prints known clusters as tables, `key=value` pairs and lists, and judges what a reader makes of them. It uses none of
  * the reader's code.
  */
+import { answerLogQuestion } from '../../../../src/teaching/log-questions/solver/answer-log-question.js';
 import { createRandom } from '../../../truth/runs.js';
 
 type Random = ReturnType<typeof createRandom>;
@@ -302,6 +303,8 @@ interface Refusal {
 /** The problems which say that it is uncertain which numbers are entries. */
 const UNCERTAIN_ENTRIES = new Set(['unclear-entries', 'number-beside-list', 'hole']);
 
+const GUESSED_ROLE_TITLE = /^(?:Type|Mode|Role \(now\)|类型)$/;
+
 export function judgeReading(
   { servers, hasRoles, hasTerms, extraTitles, isUncertain }: PrintedCluster,
   reading: Reading | Refusal,
@@ -312,13 +315,26 @@ export function judgeReading(
     return isRight ? 'refused rightly' : 'refused needlessly';
   }
   const { logs, names, leader, crashed = [], currentTerms } = reading.question;
+  // Roles under another title than Role, State or Status are dropped if they alone make the logs impossible.
+  const placeOf = (name: string, i: number): number => names?.indexOf(name) ?? i;
+  const printedLeader = servers.flatMap(({ name, role }, i) =>
+    role === 'leader' ? placeOf(name, i) : [],
+  )[0];
+  const dropsRoles =
+    printedLeader !== undefined &&
+    reading.notes.some(
+      ({ kind, columns = [] }) =>
+        kind === 'columns-skipped' && columns.some((title) => GUESSED_ROLE_TITLE.test(title)),
+    ) &&
+    answerLogQuestion(reading.question).possible &&
+    !answerLogQuestion({ ...reading.question, leader: printedLeader }).possible;
   const isRight = servers.every(({ name, log, role, term }, i) => {
-    const at = names?.indexOf(name) ?? i;
+    const at = placeOf(name, i);
     const readRole = at === leader ? 'leader' : crashed.includes(at) ? 'crashed' : 'follower';
     const readTerm = typeof currentTerms === 'object' ? currentTerms[at] : currentTerms;
     return (
       logs[at]?.join() === log.join() &&
-      readRole === (hasRoles ? role : 'follower') &&
+      readRole === (hasRoles && !dropsRoles ? role : 'follower') &&
       (readTerm ?? undefined) === (hasTerms ? term : undefined)
     );
   });

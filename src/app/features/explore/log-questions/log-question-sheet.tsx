@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import {
   electablePhrases,
   entryVerdictPhrases,
+  assumptionPhrases,
   logHeadlinePhrases,
   logParseNotePhrase,
   possibilityPhrases,
@@ -9,6 +10,7 @@ import {
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
 import {
   isShownWithVerdict,
+  leavesSomethingOut,
   type LogInputProblem,
   type LogParseNote,
 } from '../../../../teaching/log-questions/log-question.js';
@@ -76,7 +78,13 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       style={{ '--servers': question.logs.length }}
       aria-busy={latest?.question !== question}
     >
-      <SheetHeadline sheet={sheet} answered={answered} problem={problem} notes={input.notes} />
+      <SheetHeadline
+        sheet={sheet}
+        answered={answered}
+        problem={problem}
+        notes={input.notes}
+        hasSkippedLines={(input.skippedLines ?? []).length > 0}
+      />
       <LogEditor
         input={input}
         markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
@@ -120,11 +128,13 @@ function SheetHeadline({
   answered,
   problem,
   notes,
+  hasSkippedLines,
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
   readonly problem: LogInputProblem | null;
   readonly notes: readonly LogParseNote[];
+  readonly hasSkippedLines: boolean;
 }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
@@ -134,7 +144,11 @@ function SheetHeadline({
   const hidesAnswers = sheet.hidden.length > 0;
   const title = hidesAnswers ? words.task(sheet.question.logs.length) : verdict;
   const why = hidesAnswers ? words.taskHint : say(...phrases.slice(1));
-  const leftOut = say(...notes.filter(isShownWithVerdict).map(logParseNotePhrase));
+  const assumes = answered !== null && (hasSkippedLines || notes.some(leavesSomethingOut));
+  const leftOut = say(
+    ...notes.filter(isShownWithVerdict).map(logParseNotePhrase),
+    ...(assumes ? assumptionPhrases(answered.question, 'sheet') : []),
+  );
   useEffect(
     () => announcer.announceNow(`${title} ${why} ${leftOut}`.trim(), 'logs'),
     [announcer, title, why, leftOut],

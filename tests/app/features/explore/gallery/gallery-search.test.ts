@@ -54,6 +54,15 @@ const COMMON = [
 ] as const;
 
 describe('The search', () => {
+  it.each([
+    ['Two candidates were both elected leader', 'question/two-leaders'],
+    ['splitbrain', 'question/two-leaders'],
+    ['What if no one is elected?', 'question/tie'],
+    ['splitvote', 'scenario/split-after-crash'],
+  ])('answers “%s” with %s', (query, answer) => {
+    expect(runDescriptions(query)).toContain(answer);
+  });
+
   it.each(['split vote', 'Split Vote', '选票分裂'])(
     'finds the split vote among five servers first for “%s”',
     (query) => {
