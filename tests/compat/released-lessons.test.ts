@@ -3,10 +3,10 @@ import { createElement } from 'react';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
+import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
 import {
   loadLessonProgress,
   progressKeyOf,
-  questionsOf,
 } from '../../src/app/features/course/progress/progress-storage.js';
 import {
   loadCourseLessons,

@@ -4,10 +4,9 @@ import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js'
 import { activeLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
 import { builtInLessonOf } from '../../src/app/features/course/progress/built-in-lesson.js';
+import { lessonIdOf, questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
 import {
-  lessonIdOf,
   loadLessonProgress,
-  questionsOf,
   saveFreeTextAnswer,
   saveLessonAnswer,
 } from '../../src/app/features/course/progress/progress-storage.js';

@@ -5,8 +5,8 @@ import { openLessonStep } from '../../src/app/features/course/lesson/lesson-runn
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
 import { findEarlierIntroduction } from '../../src/app/features/course/progress/earlier-introduction.js';
+import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
 import {
-  questionsOf,
   saveCurrentStep,
   saveLessonAnswer,
 } from '../../src/app/features/course/progress/progress-storage.js';

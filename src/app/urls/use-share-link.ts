@@ -11,6 +11,8 @@ import { createRunLink } from './create-run-link.js';
 interface ShareLink {
   /** The link to share. It is undefined until it is ready, and null if the run cannot be shared as a link. */
   readonly link: string | null | undefined;
+  /** True if the link would be too long with the note, and so has none. */
+  readonly omitsNote: boolean;
   /**
    * Creates a link to the current moment. During playback, the `link` field changes only when this function is called.
    */
@@ -19,10 +21,13 @@ interface ShareLink {
 
 export function useShareLink(note: string): ShareLink {
   const { raftarium } = useApp();
-  const [link, setLink] = useState<string | null>();
-  const [trackLatest] = useState(() => ignoreStaleResults<string | null>(setLink));
+  const [shared, setShared] = useState<Pick<ShareLink, 'link' | 'omitsNote'>>({
+    link: undefined,
+    omitsNote: false,
+  });
+  const [trackLatest] = useState(() => ignoreStaleResults<typeof shared>(setShared));
   const latestLink = useCallback(
-    () => trackLatest(createShareLink(raftarium, note)),
+    async () => (await trackLatest(createLinkForNote(raftarium, note))).link ?? null,
     [trackLatest, raftarium, note],
   );
   useEffect(() => {
@@ -31,7 +36,19 @@ export function useShareLink(note: string): ShareLink {
       if (!playing && (before.playing || moment !== before.moment)) void latestLink();
     });
   }, [latestLink, raftarium]);
-  return { link, latestLink };
+  return { ...shared, latestLink };
+}
+
+/** Creates a link with a note. A note never costs the user their link, so it is left out if it does not fit. */
+export async function createLinkForNote(
+  raftarium: Raftarium,
+  note: string,
+): Promise<Pick<ShareLink, 'link' | 'omitsNote'>> {
+  const [link, withoutNote] = await Promise.all([
+    createShareLink(raftarium, note),
+    note.trim() === '' ? null : createShareLink(raftarium),
+  ]);
+  return { link: link ?? withoutNote, omitsNote: link === null && withoutNote !== null };
 }
 
 /**

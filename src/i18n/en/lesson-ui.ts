@@ -181,7 +181,11 @@ export const enLessonUi = {
       `Line ${at} is damaged, but matches ${who}’s intact result in line ${intactAt}, which was read instead.`,
     withFirstQuestion: (title: string, question: string) => `${title} (“${question}”)`,
     handedIn: (count: number) => `${count} handed in`,
-    average: (right: string, of: number) => `average score ${right} of ${of}`,
+    /** `count` is the number of results in this average, if the table has several averages. */
+    average: (right: string, of: number, count: number | null = null) =>
+      `average score ${right} of ${of}${count === null ? '' : ` (${count} ${count === 1 ? 'result' : 'results'})`}`,
+    differentTotals:
+      'These results count different numbers of questions, so they are averaged separately. This happens if the lesson was edited without a new version, or if the page was updated and no longer counts a question with “scored: false”.',
     versionName: (version: string) => `version ${version}`,
     columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes', 'Questions answered'],
     answered: (count: number, of: number) => `${count} of ${of}`,

@@ -37,6 +37,9 @@ export const enShare = {
   byHand: 'This page cannot use the clipboard. The text is selected, so you can copy it yourself.',
   copied: 'Copied. The link opens this run at this point.',
   note: 'The link contains the whole run, and opens it at this moment.',
+  noLessonLink: 'This lesson is too long for a link. Save it as a file.',
+  noteOmitted:
+    'With your note, the link would be too long, so it has no note. Send the note beside it.',
   noLink: 'This run is too long for a link. Save it as a file.',
   frame: 'Code to embed this run',
   copyFrame: 'Copy code',

@@ -159,7 +159,10 @@ export const zhLessonUi: LessonWords = {
       `第 ${at} 行已损坏，但与第 ${intactAt} 行（${who}）的完整结果相符，已改用后者。`,
     withFirstQuestion: (title, question) => `${title}（“${question}”）`,
     handedIn: (count) => `已上交 ${count} 份`,
-    average: (right, of) => `共 ${of} 题，平均答对 ${right} 题`,
+    average: (right, of, count = null) =>
+      `共 ${of} 题，平均答对 ${right} 题${count === null ? '' : `（${count} 份）`}`,
+    differentTotals:
+      '这些结果的计分题数不同，所以分别计算平均分。原因可能是课程修改后没有更换版本，也可能是页面更新后不再给带有“scored: false”的题目计分。',
     versionName: (version) => `版本 ${version}`,
     columns: ['姓名', '口令', '结果', '日期', '分钟', '已答题数'],
     answered: (count, of) => `${of} 题中的 ${count} 题`,

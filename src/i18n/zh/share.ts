@@ -28,6 +28,8 @@ export const zhShare: ShareWords = {
   byHand: '页面无法使用剪贴板。文字已选中，请手动复制。',
   copied: '已复制。打开链接就会看到这次运行的这一刻。',
   note: '链接包含整次运行，打开时停在当前这一刻。',
+  noLessonLink: '这门课程太长，无法生成链接。请保存为文件。',
+  noteOmitted: '加上留言后链接会太长，所以链接里没有留言。请把留言和链接一起发送。',
   noLink: '这次运行太长，放不进链接。请保存为文件。',
   frame: '嵌入代码',
   copyFrame: '复制代码',

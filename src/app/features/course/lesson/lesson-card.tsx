@@ -13,7 +13,7 @@ import { useActiveStep } from './use-active-step.js';
 import { followNewText } from './follow-new-text.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { lessonIdOf } from '../progress/progress-storage.js';
+import { lessonIdOf } from '../progress/lesson-id.js';
 import './lesson.css';
 
 interface Props {

@@ -10,7 +10,8 @@ import { estimateLessonMinutes } from './lesson-duration.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
-import { loadLessonProgress, lessonIdOf } from '../progress/progress-storage.js';
+import { lessonIdOf } from '../progress/lesson-id.js';
+import { loadLessonProgress } from '../progress/progress-storage.js';
 import {
   loadBuiltInLessons,
   findEndOfCourseTest,

@@ -9,7 +9,7 @@ import { ignoreDoubleClick } from './ignore-double-click.js';
 import { openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
-import { lessonIdOf } from '../progress/progress-storage.js';
+import { lessonIdOf } from '../progress/lesson-id.js';
 import { findNextLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 

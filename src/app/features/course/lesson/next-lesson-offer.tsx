@@ -5,7 +5,7 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { lessonIdOf } from '../progress/progress-storage.js';
+import { lessonIdOf } from '../progress/lesson-id.js';
 import { findNextLesson, loadCourseLessons } from '../progress/syllabus.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 

@@ -5,7 +5,7 @@ import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
-import { lessonIdOf, questionsOf } from './progress-storage.js';
+import { lessonIdOf, questionsOf } from './lesson-id.js';
 
 /** The checksums of each built-in lesson in its current and its released wordings, which old links still contain. */
 const CHECKSUMS_BY_LESSON = new Map<string, readonly string[]>(Object.entries(knownChecksums));
@@ -30,7 +30,7 @@ const checksumCache = new WeakMap<RunDescription, string>();
 
 /**
  * Returns the ID of a lesson if it is the built-in lesson or test with that ID, with its title and questions unchanged.
- * Any other lesson is a teacher's, even if it keeps the ID and so shares the built-in lesson's progress.
+ * Any other lesson is a teacher's, even if it keeps the ID.
  */
 export function builtInLessonOf(runDescription: RunDescription): string | null {
   const id = lessonIdOf(runDescription);

@@ -1,11 +1,7 @@
 import { tryValidate } from '../../../../core/history/validation.js';
 import { resultChecksum } from '../../../../formats/lesson-result.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
-import {
-  listLessonQuestions,
-  type MultipleChoiceQuestion,
-} from '../../../../teaching/scenarios/lesson-questions.js';
+import type { MultipleChoiceQuestion } from '../../../../teaching/scenarios/lesson-questions.js';
 import {
   isBuiltInLesson,
   versionKeyCoversLesson,
@@ -21,6 +17,9 @@ import {
   type EarlierAttempt,
   type OpenedVersion,
 } from './earlier-attempt.js';
+import { builtInLessonOf } from './built-in-lesson.js';
+import { lessonIdOf, questionsOf } from './lesson-id.js';
+import { progressForCopy } from './copied-progress.js';
 import { adaptToStepOrder, questionStepsOf } from './reordered-progress.js';
 import { isSameWording } from './same-wording.js';
 import { stepIdentitiesOf, stepIdentitiesValidator } from './step-identity.js';
@@ -71,17 +70,9 @@ function isValidProgress(value: unknown): value is StoredProgress | LegacyProgre
   );
 }
 
-/** The stable name of a lesson or, if it has none, its title in its first language. */
-export function lessonIdOf({ title, lesson }: RunDescription): string {
-  if (lesson?.name != null) return lesson.name;
-  const name = stableLessonName(textInFirstLanguage(title ?? ''));
-  // Built-in lessons in old links have a translated title and no name. A plain title such as "Figure 8" is a teacher's.
-  return typeof title === 'string' && isBuiltInLesson(name) ? `${title} (custom)` : name;
-}
-
-/** Returns the lesson if it has progress of its own. A copy of a built-in lesson has none while it keeps the ID. */
+/** Returns the lesson if it is a teacher's. */
 const customLessonOf = (runDescription: RunDescription): Lesson | undefined =>
-  isBuiltInLesson(lessonIdOf(runDescription)) ? undefined : runDescription.lesson;
+  builtInLessonOf(runDescription) === null ? runDescription.lesson : undefined;
 
 /** The key under which progress is saved. Each edition of a teacher's lesson has its own key. */
 export function progressKeyOf(runDescription: RunDescription): string {
@@ -124,6 +115,10 @@ function loadCustomProgress(runDescription: RunDescription, lesson: Lesson): Sto
   const own = editions.find((one) => one === saved);
   const progress = carryOverProgress(steps, own, editions);
   if (progress !== undefined) return progress;
+  if (isBuiltInLesson(name)) {
+    const shared = findVersionProgress(loadAllProgress(), runDescription, runDescription.version);
+    return shared === undefined ? emptyProgress() : progressForCopy(shared, runDescription, lesson);
+  }
   // Earlier releases saved progress under the name alone. Only the first lesson that it fits may take it.
   const old = all.get(name);
   if (old === undefined || editions.some(({ inherited }) => inherited !== undefined))
@@ -158,7 +153,7 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
   );
   if (progress !== undefined && progress.step < opened.steps) return progress;
   if (progress !== undefined) {
-    // The progress is shared with a longer copy of the lesson, or this is a shorter one.
+    // An earlier release saved the progress of a longer copy under the same key.
     return { ...progress, step: stepToContinueAt(progress.answers, opened) };
   }
   const done = Object.entries(all).some(
@@ -213,10 +208,6 @@ const inCurrentFormat = (
         stored,
         findLegacyLesson(lessonIdOf(runDescription)) ?? currentLayout(runDescription),
       );
-
-/** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
-export const questionsOf = ({ lesson }: RunDescription): readonly MultipleChoiceQuestion[] =>
-  lesson === undefined ? [] : listLessonQuestions(lesson);
 
 const currentLayout = (runDescription: RunDescription): LegacyLessonLayout => ({
   steps: runDescription.lesson === undefined ? 0 : countLessonSteps(runDescription.lesson),

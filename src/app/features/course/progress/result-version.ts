@@ -6,7 +6,7 @@ import {
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf, questionChecksumOf } from './built-in-lesson.js';
-import { lessonIdOf, questionsOf } from './progress-storage.js';
+import { lessonIdOf, questionsOf } from './lesson-id.js';
 
 /**
  * Returns the version that a lesson's results state. It is the label that the author gave the lesson. In a teacher's

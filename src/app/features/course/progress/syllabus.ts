@@ -12,7 +12,8 @@ import {
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { builtInLessonOf } from './built-in-lesson.js';
 import { readIntroductionStatus } from './introduction-status.js';
-import { lessonIdOf, loadAllProgress, loadLessonProgress } from './progress-storage.js';
+import { lessonIdOf } from './lesson-id.js';
+import { loadAllProgress, loadLessonProgress } from './progress-storage.js';
 
 /** Loads a built-in lesson. Its pictures follow the current rules, whichever version its file states. */
 export async function loadLessonFile(

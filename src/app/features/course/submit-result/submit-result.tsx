@@ -17,11 +17,10 @@ import { useApp, useAppState } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { CopyResultForm } from './copy-result-form.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
+import { questionsOf, lessonIdOf } from '../progress/lesson-id.js';
 import {
-  questionsOf,
   questionsWithSavedAnswers,
   isProgressSaved,
-  lessonIdOf,
   loadLessonProgress,
 } from '../progress/progress-storage.js';
 import { resultVersionOf } from '../progress/result-version.js';

@@ -141,7 +141,7 @@ const OTHER_STATE =
   /^[^\p{L}\d]*(?:next|match|commit|lastApplied|votedFor|total)(?!.*(?:log|[|;]))/iu;
 /** Matches what any log has: a number of its own, a list, a name with a colon, or a word for an empty log. */
 const SIGN_OF_LOG =
-  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<!\w)-(?!\w)|empty|none|nothing|空/iu;
+  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<![\w-])--?(?![\w>-])|empty|none|nothing|空/iu;
 const SERVER_NUMBER = /(?<=\b[a-su-z]|(?:server|node|follower) ?)\d/gi;
 
 /** True if a line has a sign of a log, or is the only one about some server, as `S3 is like S2` may be. */

@@ -43,12 +43,12 @@ export function ShareLinkTab({
     return state.comparison && words.comparison;
   });
   const isLive = useIsLive() && ofOverlay === null;
-  const { link, latestLink } = useShareLink(note);
+  const { link, omitsNote, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   const explanations = ofOverlay ?? ofRun;
   if (link === undefined) return null;
   const noteField = onNote !== null && <NoteField note={note} onNote={onNote} />;
-  // The note may be what makes the link too long, so the user must be able to delete it.
+  // A file or a picture can still carry the note.
   if (link === null)
     return (
       <>
@@ -68,6 +68,7 @@ export function ShareLinkTab({
         {isLive ? liveWords.note : copyNote}
       </p>
       {noteField}
+      {omitsNote && <OmittedNoteWarning />}
       <CopyableTextField
         label={isLive ? liveWords.link : (ofOverlay ?? words).link}
         value={link}
@@ -117,7 +118,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
   const { title } = useWords();
   const preferences = useAppState((state) => state.preferences);
   const [isForSlide = false, setForSlide] = usePersistedDraft(checkboxDraftKey('share.slide'));
-  const { link, latestLink } = useShareLink(note);
+  const { link, omitsNote, latestLink } = useShareLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
@@ -133,6 +134,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
       <p className="note" role="status">
         {copied === codeFor(link) ? words.copiedFrame : frameNote}
       </p>
+      {omitsNote && <OmittedNoteWarning />}
       <label className="check">
         <input
           type="checkbox"
@@ -156,7 +158,17 @@ export function EmbedTab({ note }: { readonly note: string }) {
 
 function NoLinkNote() {
   const words = useLocalizedCatalog(shareWords);
-  return <p className="note">{useIsRecorded() ? words.ofFile : words.noLink}</p>;
+  const isLesson = useAppState(({ runDescription }) => runDescription?.lesson !== undefined);
+  const tooLong = isLesson ? words.noLessonLink : words.noLink;
+  return <p className="note">{useIsRecorded() ? words.ofFile : tooLong}</p>;
+}
+
+function OmittedNoteWarning() {
+  return (
+    <p className="note" role="alert">
+      {useLocalizedCatalog(shareWords).noteOmitted}
+    </p>
+  );
 }
 
 /** The texts that say what the link opens: a question about logs, a recording, a lesson, or this moment of a run. */

@@ -19,7 +19,7 @@ import {
 } from '../../../../teaching/scenarios/localized-text.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
-import { lessonIdOf } from '../../course/progress/progress-storage.js';
+import { lessonIdOf } from '../../course/progress/lesson-id.js';
 import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
 import { afterStepAdded, afterStepMoved } from './lesson-editing-chapters.js';
 import { withDistinctIds } from './lesson-editing-ids.js';

@@ -13,7 +13,7 @@ import { normalizeName } from '../../../../teaching/log-questions/exercises/exer
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
 import type { SubmittedResultLine } from '../../../../formats/find-result-lines.js';
 import { stableLessonName } from '../../course/progress/legacy-progress.js';
-import { lessonIdOf } from '../../course/progress/progress-storage.js';
+import { lessonIdOf } from '../../course/progress/lesson-id.js';
 import { resultVersionOf } from '../../course/progress/result-version.js';
 
 /**

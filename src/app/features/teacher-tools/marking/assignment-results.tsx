@@ -1,4 +1,3 @@
-import { mean } from 'd3';
 import { Check, X } from 'lucide-react';
 import { useState } from 'react';
 import { scoreLessonResult, type LessonResult } from '../../../../formats/lesson-result.js';
@@ -10,7 +9,7 @@ import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
 import { stableLessonName } from '../../course/progress/legacy-progress.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
-import { countWrongAnswers } from './class-summary.js';
+import { averageByTotal, countWrongAnswers } from './class-summary.js';
 import { SaveCsvButton } from './save-csv-button.js';
 import type { ResultRow } from './use-result-rows.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
@@ -32,16 +31,17 @@ export function AssignmentResults({
   readonly rows: readonly ResultRow[];
 }): Markup {
   const words = useLessonWords().check;
-  const scores = rows.map(({ result }) => scoreLessonResult(result));
-  const questions = Math.max(...scores.map((score) => score.questions));
-  const average = mean(scores, ({ right }) => right) ?? 0;
+  const averages = averageByTotal(rows.map(({ result }) => result));
+  const hasSeveralTotals = averages.length > 1;
   const wrongAnswers = countWrongAnswers(rows.flatMap(({ answers }) => answers));
   const versions = [
     ...new Set(rows.flatMap(({ result }) => shownVersionOf(result) ?? [])),
   ].toSorted();
   const facts = [
     words.handedIn(rows.length),
-    questions > 0 && words.average(average.toFixed(1), questions),
+    ...averages.map(({ average, questions, count }) =>
+      words.average(average.toFixed(1), questions, hasSeveralTotals ? count : null),
+    ),
     ...versions.map(words.versionName),
   ];
   // Show the column for code words only if a result has one. Only earlier releases asked students for a code word.
@@ -50,9 +50,10 @@ export function AssignmentResults({
     <section className="stack">
       <h2 className="section-title">{heading}</h2>
       <div className="row">
-        <p>{facts.filter((fact) => fact !== false).join(' · ')}</p>
+        <p>{facts.join(' · ')}</p>
         <SaveCsvButton rows={rows} label={words.save} name={heading} />
       </div>
+      {hasSeveralTotals && <p className="note">{words.differentTotals}</p>}
       {rows.some(({ countWithName }) => countWithName > 1) && (
         <p className="note">{words.sameNameAdvice}</p>
       )}

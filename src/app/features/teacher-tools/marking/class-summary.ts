@@ -1,6 +1,6 @@
-import { greatest, group, rollups } from 'd3';
+import { greatest, group, mean, rollups } from 'd3';
 import type { SubmittedResultLine } from '../../../../formats/find-result-lines.js';
-import type { LessonResult } from '../../../../formats/lesson-result.js';
+import { scoreLessonResult, type LessonResult } from '../../../../formats/lesson-result.js';
 import {
   assignmentKeyOf,
   type CheckedSubmission,
@@ -25,6 +25,19 @@ export function groupByAssignment<
     .map(([key, members]) => ({ key, heading: members[0]?.heading ?? '', rows: members }))
     .toSorted((a, b) => collator.compare(a.heading, b.heading));
 }
+
+/** Averages the marks that have the same total, the highest total first. A result without questions has no mark. */
+export const averageByTotal = (
+  results: readonly LessonResult[],
+): readonly { readonly questions: number; readonly average: number; readonly count: number }[] =>
+  [...group(results.map(scoreLessonResult), ({ questions }) => questions)]
+    .filter(([questions]) => questions > 0)
+    .map(([questions, scores]) => ({
+      questions,
+      average: mean(scores, ({ right }) => right) ?? 0,
+      count: scores.length,
+    }))
+    .toSorted((a, b) => b.questions - a.questions);
 
 /**
  * Counts wrong answers, the most frequent first. Several mistaken rules of thumb (`topics`) may explain the same

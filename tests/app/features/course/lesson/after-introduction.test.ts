@@ -12,8 +12,10 @@ import { NextLessonButton } from '../../../../../src/app/features/course/lesson/
 import { NextLessonOffer } from '../../../../../src/app/features/course/lesson/next-lesson-offer.js';
 import {
   lessonIdOf,
-  loadLessonProgress,
   questionsOf,
+} from '../../../../../src/app/features/course/progress/lesson-id.js';
+import {
+  loadLessonProgress,
   saveCurrentStep,
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';

@@ -8,8 +8,8 @@ import {
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { updateRunDescription } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { resumeLesson } from '../../../../../src/app/features/course/lesson/resume-lesson.js';
+import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
 import {
-  lessonIdOf,
   loadLessonProgress,
   questionsWithSavedAnswers,
   resetLessonProgress,

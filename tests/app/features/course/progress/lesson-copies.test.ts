@@ -10,6 +10,7 @@ import {
 } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
 import {
   loadLessonProgress,
+  resetLessonProgress,
   saveCurrentStep,
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
@@ -39,7 +40,11 @@ import {
   scenarioToJson,
   type ScenarioDocument,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
-import { documentOf } from '../../../../compat/stored-samples.js';
+import { questionsOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
+import { averageByTotal } from '../../../../../src/app/features/teacher-tools/marking/class-summary.js';
+import { createLinkForNote } from '../../../../../src/app/urls/use-share-link.js';
+import { openLessonByName } from '../../../../../src/app/features/course/lesson/resume-lesson.js';
+import { documentOf, stubBrowserStorage } from '../../../../compat/stored-samples.js';
 import { BrowserTab } from '../../../../support/browser-tab.js';
 import { renderInPage } from '../../../../support/render-in-page.js';
 
@@ -144,6 +149,14 @@ describe('The link to the introduction', () => {
     expect(await createRunLink({ ...copyOf(INTRODUCTION), says: 'Look.' })).toBeNull();
   });
 
+  it('stays when the sender types a note, which it then leaves out', async () => {
+    await openLessonByName(tab.page, '30-minutes');
+    expect(await createLinkForNote(tab.page, 'Due Friday')).toEqual({
+      link: 'https://raftarium.example/#lesson=30-minutes',
+      omitsNote: true,
+    });
+  });
+
   it('contains a copy that is short enough', async () => {
     const short = copyOf(INTRODUCTION, (file) => (file.next = []));
     expect(await createRunLink(short)).toContain('#run=');
@@ -169,7 +182,7 @@ describe('A copy of the introduction', () => {
     expect(resultOf(lessonOf(INTRODUCTION, change))).not.toHaveProperty('version');
   });
 
-  it('counts an added question, and shares the answers to the others', () => {
+  it('counts an added question, and takes over the answers to the others', () => {
     const builtIn = lessonOf(INTRODUCTION);
     const right = builtIn
       .lesson!.parts.at(-1)!
@@ -192,20 +205,43 @@ describe('A copy of the introduction', () => {
     expect(own).toEqual(builtIn);
   });
 
-  it('keeps the learner’s place up to its own last step, and no further', () => {
-    const short = lessonOf(INTRODUCTION, (file) => (file.next = file.next.slice(0, 1)));
-    const last = countLessonSteps(short.lesson!) - 1;
-    const opened = [last, last + 1].map((step) => {
-      saveCurrentStep(lessonOf(INTRODUCTION), step);
-      return loadLessonProgress(short).step;
-    });
-    expect(opened).toEqual([last, 0]);
-  });
-
-  it('opens at a step that it has, if the learner was further in the built-in lesson', () => {
+  it('opens at its last step, if the learner was further in the built-in lesson', () => {
     saveCurrentStep(lessonOf(INTRODUCTION), 20);
     const short = lessonOf(INTRODUCTION, (file) => (file.next = file.next.slice(0, 1)));
-    expect(loadLessonProgress(short).step).toBe(0);
+    expect(loadLessonProgress(short).step).toBe(countLessonSteps(short.lesson!) - 1);
+  });
+
+  describe('with a replaced question', () => {
+    const copy = () =>
+      lessonOf(INTRODUCTION, (file) => {
+        file.title = 'CS 425: week 1';
+        lastSteps(file).at(-1)!.ask = 'How many of seven servers are a majority?';
+      });
+    beforeEach(() =>
+      stubBrowserStorage(readFileSync('tests/compat/stored-352f42d0/browser-storage.json', 'utf8')),
+    );
+
+    it('asks that question of a student who finished the built-in lesson, and keeps the other answers', () => {
+      const { answers, ...progress } = loadLessonProgress(copy());
+      expect(progress).toMatchObject({ step: 38, done: false });
+      expect([30 in answers, Object.keys(answers).length]).toEqual([false, 30]);
+    });
+
+    it('leaves the built-in lesson’s progress alone when the student answers or starts over', () => {
+      const before = loadLessonProgress(lessonOf(INTRODUCTION));
+      saveLessonAnswer(copy(), 38, 1);
+      resetLessonProgress(copy());
+      expect(loadLessonProgress(copy()).answers).toEqual({});
+      expect(loadLessonProgress(lessonOf(INTRODUCTION))).toEqual(before);
+    });
+  });
+
+  it('keeps the answer that an earlier release saved for an added question', () => {
+    const copy = lessonOf(INTRODUCTION, addQuestion);
+    const { id } = questionsOf(copy).at(-1)!;
+    const saved = { '30-minutes': { step: 39, began: 1, done: false, answers: { 0: 0, [id]: 1 } } };
+    localStorage.setItem('raftarium.lessons', JSON.stringify(saved));
+    expect(loadLessonProgress(copy)).toMatchObject({ step: 39, answers: { 0: 0, [id]: 1 } });
   });
 });
 
@@ -262,4 +298,16 @@ it.each<[string, Partial<LessonResult>, boolean]>([
   };
   const html = renderInPage(tab.page, createElement(SubmitResultForm, { result }));
   expect(/<details[^>]* open/.test(html)).toBe(isOpen);
+});
+
+it('Marks with different totals are averaged separately', () => {
+  const result = (firstAnswers: number[]): LessonResult => ({
+    ...resultOf(lessonOf('lessons/leader')),
+    firstAnswers,
+    correctAnswers: firstAnswers.map(() => 0),
+  });
+  expect(averageByTotal([result([0, 0]), result([1, 0, 0]), result([1, 1, 0])])).toEqual([
+    { questions: 3, average: 1.5, count: 2 },
+    { questions: 2, average: 2, count: 1 },
+  ]);
 });

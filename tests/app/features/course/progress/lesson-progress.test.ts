@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { questionChecksumOf } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import {
@@ -55,6 +56,26 @@ function reworked(runDescription: RunDescription): RunDescription {
 
 const english = (wording: LocalizedText) => (typeof wording === 'string' ? wording : wording.en!);
 
+/** The changed lessons of this file stand in for other releases' wordings, which the page knows by their checksums. */
+function listStandIns(): readonly RunDescription[] {
+  const withoutVersion = ({ version: _, ...rest }: RunDescription): RunDescription => rest;
+  const firstVersions = [
+    readLesson('lessons/majority'),
+    withoutVersion(readLesson('lessons/leader')),
+    readLesson('tests/test-a'),
+  ];
+  const rewrites = ['fourth-server', 'only-once'].map(rewritten);
+  return [
+    reorderedFiveLogs(),
+    ...firstVersions,
+    ...firstVersions.map(reworked),
+    ...rewrites,
+    ...rewrites.map(withoutVersion),
+  ];
+}
+
+let standIns: readonly (readonly [name: string, checksum: string])[] | undefined;
+
 /** The progress known to a new page with this storage. */
 async function loadPageWith(storage: string) {
   vi.resetModules();
@@ -63,6 +84,11 @@ async function loadPageWith(storage: string) {
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, value: string) => void items.set(key, value),
   });
+  standIns ??= listStandIns().map((one) => [one.lesson!.name!, questionChecksumOf(one)]);
+  const known: Record<string, string[]> = (
+    await import('../../../../../src/teaching/scenarios/question-checksums.json')
+  ).default;
+  for (const [name, checksum] of standIns) known[name]!.push(checksum);
   const progress =
     await import('../../../../../src/app/features/course/progress/progress-storage.js');
   const checking =

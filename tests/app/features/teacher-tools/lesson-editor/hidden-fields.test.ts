@@ -3,7 +3,7 @@ import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { openLessonStep } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { findCustomLessonProblems } from '../../../../../src/app/features/course/lesson/open-lesson.js';
-import { lessonIdOf } from '../../../../../src/app/features/course/progress/progress-storage.js';
+import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
 import { withDistinctIds } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
 import { stepsWithStartMoments } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-parts.js';
 import { removeStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-removal.js';

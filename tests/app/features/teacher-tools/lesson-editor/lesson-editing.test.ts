@@ -12,7 +12,7 @@ import {
   scenarioToJson,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { openRunDocument, toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
-import { lessonIdOf } from '../../../../../src/app/features/course/progress/progress-storage.js';
+import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import {
   addStepAtPlayhead,

@@ -1,0 +1,79 @@
+/*
+ * Up to release 352f42d0, a teacher's copy of a built-in lesson saved its answers under that lesson's key, without their
+ * questions. So an answer there may belong to the built-in question or to the teacher's.
+ */
+import { resultChecksum } from '../../../../formats/lesson-result.js';
+import { listLessonQuestions } from '../../../../teaching/scenarios/lesson-questions.js';
+import { lessonVersionKey } from '../../../../teaching/scenarios/lesson-versions.js';
+import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
+import releasedQuestions from '../../../../teaching/scenarios/released-questions.json';
+import {
+  stepsOfLesson,
+  type Lesson,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
+import { lessonIdOf } from './lesson-id.js';
+import { countLessonSteps } from './step-lookup.js';
+import type { StoredProgress } from './stored-progress.js';
+
+/** For each version of a built-in lesson, the checksums of the wordings that each question has had in those releases. */
+const RELEASED: Readonly<Record<string, Readonly<Record<string, string>>>> = releasedQuestions;
+
+interface AskedQuestion {
+  readonly step: number;
+  /** The id of a multiple-choice question, or null for a written one. */
+  readonly id: number | null;
+  /** Its place in `RELEASED`. */
+  readonly key: string;
+  readonly checksum: string;
+}
+
+export function listAskedQuestions(lesson: Lesson): readonly AskedQuestion[] {
+  const choices = listLessonQuestions(lesson);
+  return stepsOfLesson(lesson).flatMap(({ ask = '', figure, points }, step) => {
+    const question = choices.find((one) => one.step === step);
+    if (question === undefined && points === undefined) return [];
+    const answers = question?.answers.map(({ id, say }) => [id, textInFirstLanguage(say)]);
+    const checksum = resultChecksum(JSON.stringify([textInFirstLanguage(ask), figure, answers]));
+    const key = question === undefined ? `step ${step}` : `${question.id}`;
+    return { step, id: question?.id ?? null, key, checksum: checksum.slice(0, 4) };
+  });
+}
+
+/**
+ * Takes from a built-in lesson's progress the answers to the questions that a copy has left unchanged, or has added. The
+ * learner continues at the first question that they may not have seen.
+ */
+export function progressForCopy(
+  { step, began, done, restarts, ...saved }: StoredProgress,
+  runDescription: RunDescription,
+  lesson: Lesson,
+): StoredProgress {
+  const key = lessonVersionKey(lessonIdOf(runDescription), runDescription.version);
+  const wordings = RELEASED[key];
+  const questions = listAskedQuestions(lesson);
+  const same = questions.filter(
+    (one) =>
+      wordings !== undefined && (wordings[one.key]?.split(' ').includes(one.checksum) ?? true),
+  );
+  const keep = <Value>(record: Readonly<Record<number, Value>> = {}, field: 'id' | 'step') =>
+    Object.fromEntries(
+      Object.entries(record).filter(([at]) => same.some((one) => one[field] === Number(at))),
+    );
+  const answers = keep(saved.answers, 'id');
+  const open = questions.find((one) =>
+    one.id === null
+      ? !same.includes(one)
+      : !(one.id in answers) && (done || one.id in saved.answers),
+  );
+  return {
+    step: Math.min(step, open?.step ?? countLessonSteps(lesson) - 1),
+    began,
+    isSeparate: true,
+    done: done && open === undefined,
+    answers,
+    wrote: keep(saved.wrote, 'step'),
+    compared: keep(saved.compared, 'step'),
+    ...(restarts !== undefined && { restarts }),
+  };
+}

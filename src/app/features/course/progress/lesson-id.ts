@@ -1,0 +1,20 @@
+import {
+  listLessonQuestions,
+  type MultipleChoiceQuestion,
+} from '../../../../teaching/scenarios/lesson-questions.js';
+import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { stableLessonName } from './legacy-progress.js';
+
+/** The stable name of a lesson or, if it has none, its title in its first language. */
+export function lessonIdOf({ title, lesson }: RunDescription): string {
+  if (lesson?.name != null) return lesson.name;
+  const name = stableLessonName(textInFirstLanguage(title ?? ''));
+  // Built-in lessons in old links have a translated title and no name. A plain title such as "Figure 8" is a teacher's.
+  return typeof title === 'string' && isBuiltInLesson(name) ? `${title} (custom)` : name;
+}
+
+/** Returns a lesson's multiple-choice questions, or an empty list if the run is not a lesson. */
+export const questionsOf = ({ lesson }: RunDescription): readonly MultipleChoiceQuestion[] =>
+  lesson === undefined ? [] : listLessonQuestions(lesson);
