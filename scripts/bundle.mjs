@@ -2,6 +2,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
+import { licencesPlugin } from './licences.mjs';
 
 /** The entry point of the `raftarium` command. */
 export const CLI_ENTRY = 'src/node/cli/main.ts';
@@ -32,6 +33,7 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
     logLevel: 'warn',
     ssr: includeLibraries ? { noExternal: true } : {},
     plugins: [
+      includeLibraries && licencesPlugin('programs'),
       {
         name: 'list-modules',
         buildEnd() {
@@ -43,6 +45,7 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
       ssr: true,
       outDir,
       emptyOutDir: false,
+      ssrEmitAssets: true,
       copyPublicDir: false,
       rolldownOptions: {
         input: entries,

@@ -21,16 +21,40 @@ const USED_FEATURES = ['kern', 'liga', 'rvrn', 'tnum'];
 
 const SUBSET_OPTIONS = { variationAxes: { wght: USED_WEIGHTS }, keepFeatures: USED_FEATURES };
 
+/**
+ * A subset is a modified version, which may not use a reserved font name, such as Source. Each new name is as long as the
+ * old one, so it can replace that name in place.
+ */
+const NEW_NAMES = { 'Source Serif 4': 'Raftarium Text', SourceSerif4: 'RaftariumTxt' };
+
+const toUtf16 = (name: string): string => Buffer.from(name, 'utf16le').swap16().toString('latin1');
+
+async function subsetAndRename(font: Buffer): Promise<Buffer> {
+  const plain = await subsetFont(font, USED_CHARACTERS, {
+    ...SUBSET_OPTIONS,
+    targetFormat: 'sfnt',
+  });
+  const renamed = Object.entries(NEW_NAMES).reduce(
+    (bytes, [old, name]) => bytes.replaceAll(toUtf16(old), toUtf16(name)),
+    plain.toString('latin1'),
+  );
+  // Subsetting again corrects the checksums, and compresses the font.
+  return subsetFont(Buffer.from(renamed, 'latin1'), USED_CHARACTERS, {
+    keepFeatures: USED_FEATURES,
+    targetFormat: 'woff2',
+  });
+}
+
 const CACHE_FOLDER = 'node_modules/.cache/fonts';
 
 /** Returns the subset of a font. The result is cached on disk, because subsetting takes a third of a build's time. */
 async function subsetFontCached(font: Buffer): Promise<Buffer> {
   const hash = createHash('sha256')
     .update(font)
-    .update(JSON.stringify([USED_CHARACTERS, SUBSET_OPTIONS]));
+    .update(JSON.stringify([USED_CHARACTERS, SUBSET_OPTIONS, NEW_NAMES]));
   const path = `${CACHE_FOLDER}/${hash.digest('hex')}`;
   if (existsSync(path)) return readFileSync(path);
-  const small = await subsetFont(font, USED_CHARACTERS, SUBSET_OPTIONS);
+  const small = await subsetAndRename(font);
   mkdirSync(CACHE_FOLDER, { recursive: true });
   // Write atomically, because another build may read the file at any time.
   writeFileSync(`${path}.${pid}`, small);

@@ -1,12 +1,36 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContext, Page } from '@playwright/test';
+import { enHelp } from '../../src/i18n/en/help.js';
 import { words } from '../support/words.js';
 import { ReleaseServer } from './support/release-server.js';
 import { expect, test } from './support/fixtures.js';
 
 test.use({ serviceWorkers: 'allow', contextOptions: { reducedMotion: 'reduce' } });
+
+/** Follows the link in Help, and lists the packages that the page's sources import, but that its text does not name. */
+async function packagesWithoutLicence(page: Page): Promise<readonly string[]> {
+  const imported = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /^(?!node|api).*\.(?:tsx?|css)$/.test(file))
+    .flatMap(
+      (file) =>
+        readFileSync(`src/${file}`, 'utf8').match(
+          /(?<=(?:\bfrom |\bimport\(|\burl\()')(?:@[\w-]+\/)?[\w-]+(?=[/'])/g,
+        ) ?? [],
+    );
+  expect(imported).toEqual(expect.arrayContaining(['mediabunny', '@fontsource-variable/inter']));
+  await page.keyboard.press('?');
+  const opened = page.context().waitForEvent('page');
+  await page.getByRole('link', { name: enHelp.help.licences }).click();
+  const tab = await opened;
+  const text = await tab.locator('pre').innerText();
+  await tab.close();
+  // The package d3 only re-exports its parts, such as d3-array.
+  return [...new Set(imported)].filter(
+    (name) => !text.includes(name === 'd3' ? '\nd3-' : `\n${name} `),
+  );
+}
 
 test('After one visit, scenario URLs, Break it and the other language work offline', async ({
   app,
@@ -52,6 +76,16 @@ test('The single-file build takes over when index.html is opened from disk', asy
   await expect(page.locator('.server-button')).toHaveCount(7);
   // Such a page cannot start the plot's worker.
   await expect((await app.openSetup()).locator('.trial-plot .dot')).toHaveCount(100);
+  await page.keyboard.press('Escape');
+  expect(await packagesWithoutLicence(page)).toEqual([]);
+});
+
+test('Help links to the licence of every package and font that the page imports', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  expect(await packagesWithoutLicence(page)).toEqual([]);
 });
 
 test('On a host without folder indexes, the page can be reloaded online and offline', async ({

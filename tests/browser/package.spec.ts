@@ -56,6 +56,21 @@ test('The package is small and installs no dependencies', () => {
   );
 });
 
+test('The package carries the licence of every package in its programs, and those of its page', () => {
+  const root = join(folder, 'node_modules/raftarium/package');
+  const read = (file: string) => readFileSync(join(root, file), 'utf8');
+  const programs = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
+    (file) => file.endsWith('.js') && !file.startsWith('page'),
+  );
+  // The bundler starts each module with a comment that has its path.
+  const bundled = programs.flatMap(
+    (file) => read(file).match(/(?<=#region node_modules\/)(?:@[^/]+\/)?[^/]+/g) ?? [],
+  );
+  expect(bundled).toContain('hono');
+  expect(bundled.filter((name) => !read('licences.txt').includes(`\n${name} `))).toEqual([]);
+  expect(read('page/licences.txt')).toContain('SIL OPEN FONT LICENSE');
+});
+
 test('Each example in docs/reference/api.md prints the output shown below it', () => {
   const docs = readFileSync('docs/reference/api.md', 'utf8');
   const examples = [...docs.matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g)];

@@ -63,6 +63,7 @@ export const enHelp = {
       ['Esc', 'close a menu, clear the selection or leave the screen; presenter mode stays on'],
       ['?', 'open this help'],
     ] as readonly (readonly [string, string])[],
+    licences: 'Licences of Raftarium, its fonts and its packages',
     paper:
       'Rule numbers refer to Figure 2 of the extended Raft paper (Ongaro and Ousterhout, 2014).',
   },

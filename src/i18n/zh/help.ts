@@ -63,6 +63,7 @@ export const zhHelp: HelpWords = {
       ['Esc', '关闭菜单或取消选择；再按则退出（演示模式除外）'],
       ['?', '打开本帮助'],
     ],
+    licences: 'Raftarium 及其字体和软件包的许可证',
     paper: '规则编号出自 Raft 论文扩展版（Ongaro 和 Ousterhout，2014）的图 2。',
   },
 

@@ -1,6 +1,7 @@
 import { helpWords } from '../../../../i18n/catalogs/help.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { SymbolLegend } from './legend.js';
+import { LicencesLink } from './licences-link.js';
 import '../../../ui/kbd.css';
 import '../../../ui/check.css';
 import './help-sheet.css';
@@ -23,6 +24,9 @@ export function HelpSheet() {
         <p>{words.help.covers}</p>
         <p>{words.help.realSystems}</p>
         <p>{words.help.paper}</p>
+        <p>
+          <LicencesLink>{words.help.licences}</LicencesLink>
+        </p>
       </section>
     </div>
   );
