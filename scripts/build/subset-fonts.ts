@@ -39,10 +39,8 @@ async function subsetAndRename(font: Buffer): Promise<Buffer> {
     plain.toString('latin1'),
   );
   // Subsetting again corrects the checksums, and compresses the font.
-  return subsetFont(Buffer.from(renamed, 'latin1'), USED_CHARACTERS, {
-    keepFeatures: USED_FEATURES,
-    targetFormat: 'woff2',
-  });
+  const options = { keepFeatures: USED_FEATURES, targetFormat: 'woff2' } as const;
+  return subsetFont(Buffer.from(renamed, 'latin1'), USED_CHARACTERS, options);
 }
 
 const CACHE_FOLDER = 'node_modules/.cache/fonts';

@@ -130,6 +130,12 @@ it('The introduction that a release saved in a tab is still the built-in lesson'
   expect(builtInLessonOf(runDescription!)).toBe('30-minutes');
 });
 
+const copyWithNewQuestion = () =>
+  lessonOf(INTRODUCTION, (file) => {
+    file.title = 'CS 425: week 1';
+    lastSteps(file).at(-1)!.ask = 'How many of seven servers are a majority?';
+  });
+
 describe('The link to the introduction', () => {
   it('is its address in any of its runs, also after it was saved and opened again', async () => {
     const description = lessonOf(INTRODUCTION);
@@ -212,26 +218,21 @@ describe('A copy of the introduction', () => {
   });
 
   describe('with a replaced question', () => {
-    const copy = () =>
-      lessonOf(INTRODUCTION, (file) => {
-        file.title = 'CS 425: week 1';
-        lastSteps(file).at(-1)!.ask = 'How many of seven servers are a majority?';
-      });
     beforeEach(() =>
       stubBrowserStorage(readFileSync('tests/compat/stored-352f42d0/browser-storage.json', 'utf8')),
     );
 
     it('asks that question of a student who finished the built-in lesson, and keeps the other answers', () => {
-      const { answers, ...progress } = loadLessonProgress(copy());
+      const { answers, ...progress } = loadLessonProgress(copyWithNewQuestion());
       expect(progress).toMatchObject({ step: 38, done: false });
       expect([30 in answers, Object.keys(answers).length]).toEqual([false, 30]);
     });
 
     it('leaves the built-in lesson’s progress alone when the student answers or starts over', () => {
       const before = loadLessonProgress(lessonOf(INTRODUCTION));
-      saveLessonAnswer(copy(), 38, 1);
-      resetLessonProgress(copy());
-      expect(loadLessonProgress(copy()).answers).toEqual({});
+      saveLessonAnswer(copyWithNewQuestion(), 38, 1);
+      resetLessonProgress(copyWithNewQuestion());
+      expect(loadLessonProgress(copyWithNewQuestion()).answers).toEqual({});
       expect(loadLessonProgress(lessonOf(INTRODUCTION))).toEqual(before);
     });
   });
@@ -300,13 +301,16 @@ it.each<[string, Partial<LessonResult>, boolean]>([
   expect(/<details[^>]* open/.test(html)).toBe(isOpen);
 });
 
+const resultWith = (firstAnswers: number[]): LessonResult => ({
+  ...resultOf(lessonOf('lessons/leader')),
+  firstAnswers,
+  correctAnswers: firstAnswers.map(() => 0),
+});
+
 it('Marks with different totals are averaged separately', () => {
-  const result = (firstAnswers: number[]): LessonResult => ({
-    ...resultOf(lessonOf('lessons/leader')),
-    firstAnswers,
-    correctAnswers: firstAnswers.map(() => 0),
-  });
-  expect(averageByTotal([result([0, 0]), result([1, 0, 0]), result([1, 1, 0])])).toEqual([
+  expect(
+    averageByTotal([resultWith([0, 0]), resultWith([1, 0, 0]), resultWith([1, 1, 0])]),
+  ).toEqual([
     { questions: 3, average: 1.5, count: 2 },
     { questions: 2, average: 2, count: 1 },
   ]);

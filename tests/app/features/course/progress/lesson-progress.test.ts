@@ -56,9 +56,13 @@ function reworked(runDescription: RunDescription): RunDescription {
 
 const english = (wording: LocalizedText) => (typeof wording === 'string' ? wording : wording.en!);
 
+function withoutVersion(description: RunDescription): RunDescription {
+  const { version: _, ...rest } = description;
+  return rest;
+}
+
 /** The changed lessons of this file stand in for other releases' wordings, which the page knows by their checksums. */
 function listStandIns(): readonly RunDescription[] {
-  const withoutVersion = ({ version: _, ...rest }: RunDescription): RunDescription => rest;
   const firstVersions = [
     readLesson('lessons/majority'),
     withoutVersion(readLesson('lessons/leader')),
