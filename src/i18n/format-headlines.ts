@@ -12,6 +12,7 @@ import { brokenLeasePhrases, violationHeadlinePhrases } from './describe/violati
 import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
+import type { demonstrationEndPhrases } from './describe/demonstration-end.js';
 import { electionPhrases } from './describe/elections.js';
 import type { serverStateChangePhrases } from './describe/event-changes.js';
 import { eventPhrases, withForcedTimer } from './describe/event-phrases.js';
@@ -23,8 +24,12 @@ import type {
   entryByIndexPhrase,
   qualifiedCommandPhrase,
 } from './describe/phrase-parts.js';
-import type { sideEffectPhrases } from './describe/side-effects.js';
-import type { shortStatePhrases, unacceptedRequestPhrase } from './describe/state-after-action.js';
+import type { newsPhrases } from './describe/side-effects.js';
+import type {
+  oldLeaderPhrases,
+  shortStatePhrases,
+  unacceptedRequestPhrase,
+} from './describe/state-after-action.js';
 import type * as episodeNotes from './describe/episode-notes.js';
 import type { openQuestionPhrases, openQuestionReasons } from './describe/open-questions.js';
 import { requestOutcomePhrases } from './describe/request-outcomes.js';
@@ -89,9 +94,10 @@ export type OpenQuestionPhrase = PhrasesReturnedBy<{
 export type ActionPhrase = PhrasesReturnedBy<{
   action: typeof actionPhrase;
   state: typeof shortStatePhrases;
+  oldLeader: typeof oldLeaderPhrases;
   request: typeof unacceptedRequestPhrase;
 }>;
-export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof sideEffectPhrases }>;
+export type SideEffectPhrase = PhrasesReturnedBy<{ effect: typeof newsPhrases }>;
 export type EpisodeNotePhrase = PhrasesReturnedBy<typeof episodeNotes>;
 export type TimerResultPhrase = PhrasesReturnedBy<{ result: typeof timerResultPhrases }>;
 export type SpanPhrase = PhrasesReturnedBy<
@@ -114,6 +120,7 @@ export type HeadlinePhrase =
   | ReturnType<typeof entryByIndexPhrase>
   | ReturnType<typeof commandAtIndexPhrase | typeof qualifiedCommandPhrase>
   | EpisodeNotePhrase
+  | PhrasesReturnedBy<{ end: typeof demonstrationEndPhrases }>
   | OutcomePhrase
   | ViolationPhrase;
 

@@ -1,5 +1,6 @@
 import type { enActionHeadlines } from './en/headlines/actions.js';
 import type { enBriefHeadlines } from './en/headlines/brief.js';
+import type { enElectionCauseHeadlines } from './en/headlines/election-causes.js';
 import type { enEpisodeNoteHeadlines } from './en/headlines/episode-notes.js';
 import type { enEventHeadlines } from './en/headlines/events.js';
 import type { enFactHeadlines } from './en/headlines/facts.js';
@@ -19,6 +20,7 @@ import type { Phrase } from './phrases.js';
 export type HeadlineKey =
   | keyof typeof enActionHeadlines
   | keyof typeof enBriefHeadlines
+  | keyof typeof enElectionCauseHeadlines
   | keyof typeof enEpisodeNoteHeadlines
   | keyof typeof enEventHeadlines
   | keyof typeof enFactHeadlines

@@ -46,6 +46,7 @@ const LINES_BY_RULE = {
   'learners-do-not-count': ['counts-learners'],
   'learners-only-copy': ['counts-learners'],
   'old-term-rule': ['stale'],
+  'elections-raise-term': ['newer-request', 'newer-reply', 'election-term'],
   'new-term-rule': ['newer-request', 'newer-reply', 'newer-pre-vote'],
   'reply-of-older-term': ['vote-reply', 'append-reply'],
   'heartbeats-prevent-election': ['append-resets-timer', 'heartbeat-interval'],

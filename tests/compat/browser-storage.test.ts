@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { savePresenterMode } from '../../src/app/features/presenting/presenter/presenter-mode-storage.js';
 import { keepPresenterWindowForReload } from '../../src/app/features/presenting/presenter/presenter-window-lifecycle.js';
@@ -69,7 +70,11 @@ function lessonNamed(name: string): RunDescription {
     { say: 'No', reply: 'No.' },
   ];
   const steps = [{ ask: 'Is it?', answers, until: { at: 400 } }, { say: 'The end.' }];
-  const read = parseScenario({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
+  return describedBy({ raftarium: 2, seed: 1, lesson: name, title: name, steps });
+}
+
+function describedBy(file: unknown): RunDescription {
+  const read = parseScenario(file);
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value.runDescription!;
 }
@@ -115,7 +120,8 @@ describe('localStorage', () => {
 
   it('holds the progress in a lesson with the released fields', () => {
     const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-    const runDescription = lessonNamed('leases');
+    const file = readFileSync('src/teaching/scenarios/lessons/leases.json', 'utf8');
+    const runDescription = describedBy(JSON.parse(file));
     saveFreeTextAnswer(runDescription, 0, 'First try.');
     resetLessonProgress(runDescription);
     openLessonStep(raftarium, runDescription, 0);

@@ -19,6 +19,8 @@ import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
 import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
+import { enDemonstrationEndHeadlines } from '../../src/i18n/en/headlines/demonstration-ends.js';
+import { enElectionCauseHeadlines } from '../../src/i18n/en/headlines/election-causes.js';
 import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
@@ -45,6 +47,8 @@ describe('The headline texts', () => {
       enBugNames,
       enDeviationHeadlines,
       enPanicHeadlines,
+      enElectionCauseHeadlines,
+      enDemonstrationEndHeadlines,
       enSpanHeadlines,
       enTimerResultHeadlines,
     ].flatMap(Object.keys);

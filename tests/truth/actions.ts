@@ -131,6 +131,13 @@ export const actionClaims: readonly Claim[] = [
         (log) => log.last()?.command === lastRequest(scene),
       ),
   ),
+  claim(
+    'went-to-old-leader',
+    ({ is }, { node, leader }) =>
+      [node, leader].every((id) => is(id).leadership !== null) &&
+      is(leader).currentTerm > is(node).currentTerm &&
+      is(node).log.last()?.term === is(node).currentTerm,
+  ),
   claim('no-leader-took', (scene, { count }) =>
     lastCommands(scene, count).every(({ before }) => !leaderIn(before)),
   ),

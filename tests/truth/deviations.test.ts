@@ -61,8 +61,12 @@ describe.each(Object.keys(BUG_EDITS) as BugName[])(
       const page = open(origin);
       const unreadMs = new Map<number, number>();
       play(page, () => {
-        const [text, { playing, moment }] = [textOf(page), page.store.getState()];
-        if (!text.includes('Bug:') || (!playing && unreadMs.size > 0)) return;
+        const [text, state] = [textOf(page), page.store.getState()];
+        const { playing, moment, highlight, isAnimatingHighlight } = state;
+        const isHeld = playing
+          ? isAnimatingHighlight && highlight?.latest.isDecisive
+          : unreadMs.size === 0;
+        if (!text.includes('Bug:') || !isHeld) return;
         const left = unreadMs.get(moment.world.events) ?? text.split(' ').length * MS_PER_WORD;
         unreadMs.set(moment.world.events, playing ? Math.max(0, left - FRAME_MS) : 0);
       });

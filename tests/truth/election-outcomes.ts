@@ -1,4 +1,4 @@
-import { lateWinPhrasesAt } from '../../src/app/diagrams/headline/episode-phrases.js';
+import { lateWinPhrasesAt } from '../../src/app/store/playback/episode-phrases.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import type { World } from '../../src/core/simulation/world.js';

@@ -112,6 +112,11 @@ export const episodeNoteClaims: readonly Claim[] = [
     );
   }),
   claim(
+    'was-elected-in',
+    (scene, { node, term }) =>
+      leads(scene, node, term) || scene.history.leadersOf(term).includes(node),
+  ),
+  claim(
     'no-op-committed',
     (scene, { leader }) =>
       leads(scene, leader) &&

@@ -1,13 +1,18 @@
+import { startsElection } from '../../src/core/history/news.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import type { OpenQuestionPhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
+import { worldsAhead } from './election-causes.js';
 import { canCommit, entriesOf, isConnected, leads } from './outcomes.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
 const claim = createPhraseClaimer<OpenQuestionPhrase>();
+
+/** A time in ms by which any election that an action causes has come. */
+const LONG_MS = 10_000;
 
 export const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
 
@@ -21,11 +26,23 @@ export const reachesMajority = (scene: Scene, id: NodeId) =>
 const isElectionOpen = (scene: Scene) => {
   const term = Math.max(...scene.after.servers.map(({ node }) => node.currentTerm));
   const stays = (id: NodeId) => leads(scene, id, term) && canCommit(scene, id);
+  const isStillLeaderLater = (id: NodeId) => {
+    for (const { servers } of worldsAhead(scene, LONG_MS))
+      if (
+        servers.some(({ node }) =>
+          node.id === id
+            ? node.leadership === null
+            : node.leadership !== null && node.currentTerm > term,
+        )
+      )
+        return false;
+    return true;
+  };
   // A bug can give a term two leaders.
   const leaders = idsIn(scene).filter((id) => leads(scene, id, term));
   return (
     idsIn(scene).some((id) => reachesMajority(scene, id)) &&
-    (leaders.length === 0 || !leaders.every(stays))
+    (leaders.length === 0 || !leaders.every(stays) || !leaders.every(isStillLeaderLater))
   );
 };
 
@@ -63,7 +80,19 @@ export const openingClaims: readonly Claim[] = [
     ({ is }, { leader, node, term }) =>
       is(node).currentTerm === term && term > is(leader).currentTerm,
   ),
-  claim('elections-failed', ({ history }) => history.changes.attemptsSinceWin > 3),
+  claim('elections-failed', (scene, { nodes }) => {
+    const { attemptsSinceWin } = scene.history.changes;
+    const coming: NodeId[] = [];
+    for (const { event } of worldsAhead(scene, LONG_MS)) {
+      if (event.facts.some(({ kind }) => kind === 'became-leader')) break;
+      coming.push(...event.facts.flatMap((fact) => (startsElection(fact) ? fact.node : [])));
+      if (coming.length > 3 && nodes.every((id) => coming.includes(id)))
+        return attemptsSinceWin > 1;
+    }
+    const hasTried = (id: NodeId) =>
+      coming.includes(id) || scene.history.changes.has('timed out', id);
+    return attemptsSinceWin > 1 && attemptsSinceWin + coming.length > 3 && nodes.every(hasTried);
+  }),
   claim('faults-are-on', ({ after }) => after.weather !== null),
   claim('do-entries-survive', ({ after }) => after.weather !== null),
   claim('was-elected', (scene, { leader }) => leads(scene, leader)),

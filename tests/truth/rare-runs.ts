@@ -294,6 +294,13 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
   'slow heartbeats': leftAlone({ heartbeatInterval: 400 }),
   'tight heartbeats': leftAlone({ heartbeatInterval: 290 }),
   'slow votes': leftAlone({ latency: [300, 400] }),
+  'slow clock': {
+    seed: 1,
+    agenda: [
+      { at: 1, command: { do: 'time-out', node: 'S1' } },
+      { at: 100, command: { do: 'clock', node: 'S1', rate: 0.25 } },
+    ],
+  },
   'fast clock': {
     seed: 1,
     settings: { latency: [40, 40] },

@@ -16,6 +16,8 @@ export class ServerChanges {
   /** The election timers that have run out since the last win, with the term that each server then tried to win. */
   timeoutsSinceWin: { readonly id: NodeId; readonly term: number; readonly isForced: boolean }[] =
     [];
+  /** Every event in which a server became a candidate of a new term, the oldest first. */
+  readonly elections: { readonly id: NodeId; readonly before: World; readonly after: World }[] = [];
   /** The events that were commands, the oldest first. */
   readonly commands: { readonly before: World; readonly after: World }[] = [];
   /** The last read that was served without the log. Its fact has claims of its own. */
@@ -46,6 +48,9 @@ export class ServerChanges {
       const [led, leads] = [was?.node.leadership != null, node.leadership !== null];
       const changes = this.#changes.get(id) ?? new Set();
       this.#changes.set(id, changes);
+      const asks = node.candidacy !== null || leads;
+      if (asks && node.currentTerm > (was?.node.currentTerm ?? 0))
+        this.elections.push({ id, before, after });
       if (leads && !led) {
         changes.clear();
         this.attemptsSinceWin = 0;

@@ -140,6 +140,7 @@ export const sideEffectClaims: readonly Claim[] = [
       idsIn(scene).some((id) => canCatchUp(scene, id)),
   ),
   claim('campaigns-in-vain', (scene, { node }) => !sendsToMajority(scene, node)),
+  claim('keeps-campaigning', (scene, { node }) => scene.is(node).candidacy !== null),
   claim('campaigns-unanswered', (scene, { node }) => losesReplies(scene, node)),
   claim('has-given-up', ({ history }, { command }) =>
     history.changes.answers.some(

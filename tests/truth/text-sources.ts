@@ -4,7 +4,7 @@ import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { findRequestResult } from '../../src/teaching/episodes/request-result.js';
 import { findLatestAction } from '../../src/teaching/episodes/latest-action.js';
 import { findRecentReads } from '../../src/teaching/episodes/recent-reads.js';
-import { episodePhrases } from '../../src/app/diagrams/headline/episode-phrases.js';
+import { episodePhrases } from '../../src/app/store/playback/episode-phrases.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
@@ -59,6 +59,7 @@ import { episodeNoteClaims } from './episode-notes.js';
 import { openingClaims } from './openings.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
 import { electionOutcomeClaims, electionOutcomeTexts } from './election-outcomes.js';
+import { electionCauseClaims } from './election-causes.js';
 import { outcomeClaims } from './outcomes.js';
 import { headlinePhrasesOf, overviewClaims, overviewsOf } from './overviews.js';
 import { predictionClaims } from './predictions.js';
@@ -150,7 +151,7 @@ export const TEXT_SOURCES: readonly TextSource[] = [
   },
   {
     name: 'outcomes',
-    claims: outcomeClaims,
+    claims: [...outcomeClaims, ...electionCauseClaims],
     texts: enHeadlines,
     textsOf({ moment }) {
       const outcome = moment && findClusterResult(moment);

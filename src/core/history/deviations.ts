@@ -61,7 +61,7 @@ export function withDeviation(known: Deviations, before: World, after: World): D
  * Returns a key for detecting repeated deviations. It omits what changes with every heartbeat: the time, and the peer
  * of a skipped action.
  */
-const repetitionKey = ({ bug, actual }: Difference): string =>
+export const repetitionKey = ({ bug, actual }: Difference): string =>
   JSON.stringify({
     ...actual,
     bug,

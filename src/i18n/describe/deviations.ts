@@ -1,3 +1,4 @@
+import type { BugName } from '../../core/edits/bugs.js';
 import type { ServerBehaviour, DeviationFact } from '../../core/simulation/deviation-fact.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { entryRangePhrase } from './phrase-parts.js';
@@ -34,5 +35,7 @@ export function deviationPhrases({ node, bug, actual, correct }: DeviationFact) 
   const would = { would: conductPhrase(correct, node, 0) };
   return bug === null
     ? [title, phrase('unedited-would', would)]
-    : [title, phrase('correct-would', would), phrase('bug-is', { bug: phrase(bug) })];
+    : [title, phrase('correct-would', would), bugPhrase(bug)];
 }
+
+export const bugPhrase = (bug: BugName) => phrase('bug-is', { bug: phrase(bug) });

@@ -46,3 +46,7 @@ export function clientDisagreementPhrases(disagreement: ClientDisagreement | nul
 }
 
 export const noOpCommittedPhrase = (leader: string) => phrase('no-op-committed', { leader });
+
+/** Recalls a win. The sentence stays true after the winner has lost its place. */
+export const earlierWinPhrase = (win: { readonly node: string; readonly term: number }) =>
+  phrase('was-elected-in', win);

@@ -1,6 +1,7 @@
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import type { OpenQuestion } from '../../teaching/episodes/open-question.js';
 import { phrase } from '../phrases.js';
+import { cycleReasonPhrases, cycleTitlePhrase } from './election-causes.js';
 import { withReadCommand, withShortCommand } from './phrase-parts.js';
 
 /**
@@ -21,7 +22,9 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
     case 'handover':
       return [phrase('can-take-over', opening)];
     case 'failing-elections':
-      return [phrase('elections-failed')];
+      return [phrase('elections-failed', { ...opening, count: opening.nodes.length })];
+    case 'leader-cycle':
+      return [cycleTitlePhrase(opening)];
     case 'random-faults':
       return [phrase('faults-are-on'), phrase('do-entries-survive')];
     case 'write':
@@ -49,6 +52,8 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
   }
 }
 
-/** Returns the reason for the headline's question. Only the question about an outdated leader needs a reason. */
-export const openQuestionReasons = (opening: OpenQuestion) =>
-  opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];
+/** Returns the reasons for the headline's question. Most questions need none. */
+export function openQuestionReasons(opening: OpenQuestion) {
+  if (opening.kind === 'leader-cycle') return cycleReasonPhrases(opening);
+  return opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];
+}

@@ -2,6 +2,7 @@ import type { CurrentSplit } from '../../teaching/explain/current-split.js';
 import type { CurrentLoss } from '../../teaching/episodes/lost-election.js';
 import type { ClusterResult, IndexedEntry } from '../../teaching/episodes/cluster-result.js';
 import { phrase } from '../phrases.js';
+import { takeoverCausePhrases } from './election-causes.js';
 import { lossReasonPhrases, splitPhrases } from './election-outcomes.js';
 import { withShortCommand } from './phrase-parts.js';
 import { firstEntryPlaceholderValues } from './side-effects.js';
@@ -50,9 +51,9 @@ function pendingPhrases({ kind, leader, pending, isCorrect }: ClusterResult) {
   return [phrase(isJustNamed ? short : 'next-marks-it', values), phrase('entry-inherited', values)];
 }
 
-const disruptionPhrases = ({ disruption, leader }: ResultOf<'took-over'>) =>
+const causePhrases = ({ disruption, cause, leader }: ResultOf<'took-over'>) =>
   disruption === null
-    ? []
+    ? takeoverCausePhrases(cause)
     : [
         phrase('forced-election', { ...disruption, leader }),
         phrase('pre-vote-prevents', disruption),
@@ -62,9 +63,7 @@ const deposedPhrases = ({ deposed, term }: ClusterResult) =>
   deposed === null ? [] : [phrase('still-thinks-it-leads', { deposed, term })];
 
 const absentPhrases = (outcome: ClusterResult) =>
-  outcome.absent.length === 0 || !outcome.isCorrect
-    ? []
-    : [phrase('majority-remains', withCounts(outcome))];
+  outcome.carriesOn && outcome.isCorrect ? [phrase('majority-remains', withCounts(outcome))] : [];
 
 function takeoverTitle(outcome: ResultOf<'took-over'>) {
   const { leader, term, count, pending, previousLeader } = outcome;
@@ -88,7 +87,7 @@ export const outcomePhrases = {
       takeoverTitle(outcome),
       ...pendingPhrases(outcome),
       ...droppedPhrases(outcome),
-      ...disruptionPhrases(outcome),
+      ...causePhrases(outcome),
       ...leftoverPhrases(outcome),
       ...deposedPhrases(outcome),
       ...(isGuaranteed ? [phrase('majority-voted', outcome)] : []),
@@ -146,6 +145,7 @@ export const outcomePhrases = {
         : []),
       ...(ahead.length > 0 ? [phrase('applied-more', { ...outcome, count: ahead.length })] : []),
       ...(hasCaughtUp && isCorrect ? [phrase('leader-resends', outcome)] : []),
+      ...(outcome.isUnchallenged && isCorrect ? [phrase('heartbeats-suffice', outcome)] : []),
       ...(haveSameLog
         ? [phrase(outcome.hasNonMembers ? 'members-have-same-log' : 'have-same-log', outcome)]
         : []),

@@ -79,3 +79,11 @@ export function sideEffectPhrases(effect: SideEffect) {
       return [phrase('has-caught-up', { ...effect, count: effect.nodes.length })];
   }
 }
+
+/** Describes a side effect that has the title. A candidate without a majority repeats itself, so this says why. */
+export const newsPhrases = (effect: SideEffect) => [
+  ...sideEffectPhrases(effect),
+  ...(effect.kind === 'no-majority' && effect.isCandidate
+    ? [phrase('keeps-campaigning', effect)]
+    : []),
+];

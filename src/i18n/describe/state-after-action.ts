@@ -40,6 +40,16 @@ export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) 
   }
 }
 
+/** Says that a request went to a leader that has been replaced, and that does not know it. */
+export function oldLeaderPhrases(episode: ClosedEpisode, { request, repeats }: LatestAction) {
+  const outcome = episode.phase === 'decided' ? episode.outcome : null;
+  if (outcome?.kind !== 'still-leads' || request?.takenBy !== outcome.deposed) return [];
+  const { leader, deposed: node } = outcome;
+  return node === null
+    ? []
+    : [phrase('went-to-old-leader', { node, leader, count: repeats.length })];
+}
+
 /** Says what a missing majority means for the write that was just sent, if a leader has stored it. */
 const storedWritePhrases = ({ request, repeats }: LatestAction) =>
   request?.isStuck === true && request.takenBy !== null

@@ -16,6 +16,8 @@ import { enActionHeadlines } from './headlines/actions.js';
 import { enSideEffectHeadlines } from './headlines/side-effects.js';
 import { enTimerResultHeadlines } from './headlines/timer-results.js';
 import { enEpisodeNoteHeadlines } from './headlines/episode-notes.js';
+import { enElectionCauseHeadlines } from './headlines/election-causes.js';
+import { enDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSpanHeadlines } from './headlines/spans.js';
@@ -35,6 +37,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enSideEffectHeadlines,
   ...enEpisodeNoteHeadlines,
   ...enTimerResultHeadlines,
+  ...enElectionCauseHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,
@@ -42,6 +45,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enMembershipHeadlines,
   ...enBugAndRealNodeHeadlines,
   ...enDeviationHeadlines,
+  ...enDemonstrationEndHeadlines,
   ...enPanicHeadlines,
   ...enViolationHeadlines,
   ...enCapabilityNames,

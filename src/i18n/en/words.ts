@@ -221,6 +221,12 @@ export const en = {
       unlogged: (duration: string) => `Skipped ${duration} in which no step is recorded.`,
       atRest: 'Nothing will change until you act.',
     },
+    /** The buttons that open the cure for a cycle of elections. */
+    cures: {
+      'pre-vote': 'See how pre-vote helps',
+      'split-vote': 'See how a tie ends',
+      'slow-network': 'See how longer timeouts help',
+    },
     rivals: (able: string | null, count: number) =>
       `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>

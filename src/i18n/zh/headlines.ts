@@ -16,6 +16,8 @@ import { zhActionHeadlines } from './headlines/actions.js';
 import { zhSideEffectHeadlines } from './headlines/side-effects.js';
 import { zhTimerResultHeadlines } from './headlines/timer-results.js';
 import { zhEpisodeNoteHeadlines } from './headlines/episode-notes.js';
+import { zhElectionCauseHeadlines } from './headlines/election-causes.js';
+import { zhDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSpanHeadlines } from './headlines/spans.js';
@@ -32,6 +34,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhSideEffectHeadlines,
   ...zhEpisodeNoteHeadlines,
   ...zhTimerResultHeadlines,
+  ...zhElectionCauseHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,
@@ -39,6 +42,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhMembershipHeadlines,
   ...zhBugAndRealNodeHeadlines,
   ...zhDeviationHeadlines,
+  ...zhDemonstrationEndHeadlines,
   ...zhPanicHeadlines,
   ...zhViolationHeadlines,
   ...zhCapabilityNames,

@@ -212,6 +212,11 @@ export const zh: Words = {
       unlogged: (duration) => `跳过了 ${duration}，其间没有记录任何步骤`,
       atRest: '在你操作之前，集群不会再有变化。',
     },
+    cures: {
+      'pre-vote': '看看预投票的作用',
+      'split-vote': '看看平票如何结束',
+      'slow-network': '看看加长超时的作用',
+    },
     rivals: (able, count) =>
       `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,

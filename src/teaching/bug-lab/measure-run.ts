@@ -42,19 +42,19 @@ const EVENTS_PER_SLICE = 128;
 
 /** Like `measureRun`, but yields regularly so that the page stays responsive. */
 export function* measureRunInSlices(origin: Origin): Generator<undefined, RunMetrics> {
-  const collector = new MetricsCollector();
-  let world = createWorld(origin);
-  while (nextEventAt(world) <= MEASURED_PERIOD_MS) {
-    const before = world;
-    world = advanceWorldOneEvent(world);
-    collector.recordEvent(before, world);
-    if (world.events % EVENTS_PER_SLICE === 0) yield;
+  const run = new MeasuredRun(origin);
+  while (nextEventAt(run.world) <= MEASURED_PERIOD_MS) {
+    run.playEvent();
+    if (run.world.events % EVENTS_PER_SLICE === 0) yield;
   }
-  collector.recordTimeUntil(world, MEASURED_PERIOD_MS);
-  return collector.metrics();
+  return run.metricsAt(MEASURED_PERIOD_MS);
 }
 
-class MetricsCollector {
+/** A run that is played event by event, and measured as it goes. */
+export class MeasuredRun {
+  world: World;
+  /** The time in ms up to which the durations are counted. */
+  #countedUntil = 0;
   #hasHadLeader = false;
   #elections = 0;
   #successors = 0;
@@ -67,8 +67,14 @@ class MetricsCollector {
   /** The candidates that each voter voted for, by voter and term. */
   readonly #votes = new Map<string, Set<string>>();
 
-  recordEvent(before: World, after: World): void {
-    this.recordTimeUntil(before, after.time);
+  constructor(origin: Origin) {
+    this.world = createWorld(origin);
+  }
+
+  playEvent(): void {
+    const [before, after] = [this.world, advanceWorldOneEvent(this.world)];
+    this.#recordTimeUntil(after.time);
+    this.world = after;
     const { event } = after;
     for (const fact of event.facts) this.#recordFact(fact);
     const exchange = findExchangeOfEvent(before, after);
@@ -77,9 +83,10 @@ class MetricsCollector {
   }
 
   /** Accounts for the time during which the world stayed the same. */
-  recordTimeUntil(world: World, until: number): void {
-    const ms = until - world.time;
-    const leaders = findAllLeaders(world);
+  #recordTimeUntil(until: number): void {
+    const ms = until - this.#countedUntil;
+    this.#countedUntil = until;
+    const leaders = findAllLeaders(this.world);
     const isStale = ({ id, node }: RaftServer) =>
       (this.#highestReplyTerm.get(id) ?? 0) > node.currentTerm;
     if (leaders.length === 0) this.#leaderlessMs += ms;
@@ -121,7 +128,9 @@ class MetricsCollector {
     this.#votes.set(ballot, (this.#votes.get(ballot) ?? new Set()).add(candidate));
   }
 
-  metrics(): RunMetrics {
+  /** Returns the metrics at a time in ms, which must lie between the last event and the next one. */
+  metricsAt(time: number): RunMetrics {
+    this.#recordTimeUntil(time);
     return {
       elections: this.#elections,
       successors: this.#successors,

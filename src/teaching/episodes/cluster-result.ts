@@ -1,3 +1,4 @@
+import { restoresContactWith } from '../../core/history/fault-facts.js';
 import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
@@ -28,6 +29,8 @@ import {
   nodesConnectedTo,
 } from '../../core/simulation/reachable-nodes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
+import { electionFactsAfter, willBeDeposed } from './election-forecast.js';
+import { findTakeoverCause, type TimeoutCause } from './timeout-cause.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
 export interface IndexedEntry extends Entry {
@@ -64,6 +67,8 @@ export interface WorkingCluster {
   /** The members that the leader can exchange messages with, including itself, and the other members. */
   readonly present: readonly NodeId[];
   readonly absent: readonly NodeId[];
+  /** True if some members are absent, and the leader will stay without them. */
+  readonly carriesOn: boolean;
   /** A server that still leads an earlier term, because it has not heard of the current leader. */
   readonly deposed: NodeId | null;
   readonly dropped: DroppedWrites | null;
@@ -89,6 +94,7 @@ export type ClusterResult = WorkingCluster &
         /** True if correct rules and intact disks guarantee that any winner has these entries. */
         readonly isGuaranteed: boolean;
         readonly disruption: DisruptiveServerStepDown | null;
+        readonly cause: TimeoutCause | null;
       }
     /** The run began with this leader, and these servers lack some of its entries. */
     | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
@@ -107,6 +113,8 @@ export type ClusterResult = WorkingCluster &
         readonly caughtUp: readonly NodeId[];
         /** Some servers are not members, so their logs may differ. */
         readonly hasNonMembers: boolean;
+        /** True if the action might have delayed heartbeats, but no follower will time out. */
+        readonly isUnchallenged: boolean;
         /** The last committed command, if the leader has not marked it as committed. */
         readonly unmarked: IndexedEntry | null;
       }
@@ -135,13 +143,13 @@ export function findClusterResult(moment: Moment): ClusterResult | null {
   const cluster = describeCluster(moment, node, cause.event);
   // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
   const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
-  const seen = seesAll ? cluster : { ...cluster, absent: [] };
+  const seen = seesAll ? cluster : { ...cluster, absent: [], carriesOn: false };
   if (world.stream !== null) return { ...seen, kind: 'committing' };
   if (cause.fact.kind === 'became-leader')
     return previousLeaderOf(moment, node) === null && seen.pending === null
       ? null
       : takeover(moment, node, seen);
-  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster) : null;
+  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster, cause) : null;
 }
 
 /** Describes a leader that has logs to repair, although nothing has happened to the cluster. */
@@ -185,11 +193,17 @@ function describeCluster(moment: Moment, node: RaftNode, event: number): Working
   const deposed = findAllLeaders(world).find(
     (server) => server.status === 'up' && server.node.currentTerm < term,
   );
+  const absent = members.filter((id) => !connected.includes(id));
+  const start = findLastFact(
+    moment,
+    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
+  );
   return {
     leader,
     term,
     present: members.filter((id) => connected.includes(id)),
-    absent: members.filter((id) => !connected.includes(id)),
+    absent,
+    carriesOn: absent.length > 0 && !(start !== null && willBeDeposed(moment, start, node)),
     deposed: deposed?.id ?? null,
     dropped: findDroppedWrites(moment, node),
     leftovers: findLeftoverEntries(moment),
@@ -270,10 +284,12 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Clus
   const { commitIndex } = node;
   const inherited = countInheritedEntries(moment, node);
   const count = Math.min(inherited, countCommittedEntries(moment));
+  const previous = previousLeaderOf(moment, node);
   return {
     ...cluster,
     kind: 'took-over',
-    previousLeader: previousLeaderOf(moment, node)?.node ?? null,
+    previousLeader: previous?.node ?? null,
+    cause: previous && findTakeoverCause(moment, previous.node, previous.term),
     count,
     isUnaware: commitIndex < count,
     isGuaranteed: isCorrectFixedMemberCluster(moment),
@@ -309,6 +325,7 @@ function continuedLeadership(
   moment: Moment,
   leader: RaftNode,
   cluster: WorkingCluster,
+  action: TimedFact,
 ): ClusterResult | null {
   const { log, commitIndex, currentTerm } = leader;
   const presentWhere = (holds: (node: RaftNode) => boolean) =>
@@ -328,6 +345,13 @@ function continuedLeadership(
     ahead: presentWhere((node) => node.commitIndex > commitIndex),
     caughtUp: presentWhere((node) => repaired.includes(node.id) && hasWholeLog(node.log, leader)),
     hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
+    isUnchallenged:
+      !moment.isObserved &&
+      cluster.present.length > 1 &&
+      cluster.absent.length === 0 &&
+      presentWhere(({ candidacy }) => candidacy !== null).length === 0 &&
+      !cluster.present.some((id) => restoresContactWith(action.fact, id)) &&
+      electionFactsAfter(moment, action).length === 0,
     unmarked: committed > commitIndex ? { ...log.at(committed), index: committed } : null,
   };
 }

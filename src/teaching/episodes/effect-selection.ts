@@ -6,27 +6,32 @@ import { areCommitsSafe } from '../explain/entry-status.js';
 import { findLastFact, isAction } from '../explain/recent-facts.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
 import { conclusionOf, type ClosedEpisode, type Episode } from './episode-types.js';
-import type { LatestAction } from './latest-action.js';
 import type { RequestResult } from './request-result.js';
 import type { SideEffect } from './side-effects.js';
 
-/** Returns the newest outcome that followed the action. A candidate's repeated failure is none. */
+/**
+ * Returns the newest outcome that followed an event. A candidate's repeated failure is none. Nor is an old leader's
+ * step-down, if the episode already tells who took over.
+ */
 export function findNewestOutcome(
   { outcomes, world }: Moment,
-  action: LatestAction | null,
+  since: { readonly event: number } | null,
+  episode?: Episode,
 ): RunOutcome | null {
-  for (const outcome of outcomesSince(outcomes, action?.event ?? 0))
-    if (outcome.event <= world.events && !(outcome.kind === 'lost-election' && outcome.isRepeat))
-      return outcome;
+  const hasTakeover = episode?.phase === 'decided' && episode.outcome.kind === 'took-over';
+  const isNews = (outcome: RunOutcome): boolean =>
+    outcome.kind === 'lost-election'
+      ? !outcome.isRepeat
+      : !(outcome.kind === 'step-down' && hasTakeover);
+  for (const outcome of outcomesSince(outcomes, since?.event ?? 0))
+    if (outcome.event <= world.events && isNews(outcome)) return outcome;
   return null;
 }
 
-export function findLateWin(moment: Moment, effects: readonly SideEffect[]): WonElection | null {
-  // A win stays in the headline after a random fault.
-  const isWinInHeadline = effects.some(({ kind }) => kind === 'won');
+export function findLateWin(moment: Moment): WonElection | null {
   const win = findLastFact(
     moment,
-    (fact, timed) => fact.kind === 'became-leader' || (isAction(timed) && !isWinInHeadline),
+    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
   );
   if (win?.fact.kind !== 'became-leader') return null;
   const outcome = [...outcomesSince(moment.outcomes, win.event - 1)].findLast(

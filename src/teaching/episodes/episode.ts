@@ -4,6 +4,7 @@
  * the outcome. If nothing can progress, it describes the cluster's situation. A second line shows a side effect of the
  * latest action. Episodes are not stored, but derived from the world and its recent facts.
  */
+import type { BugName } from '../../core/edits/bugs.js';
 import type { Moment } from '../../core/history/moment.js';
 import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
@@ -25,6 +26,7 @@ import {
   type SettingCausingElections,
 } from './election-cause.js';
 import {
+  describesOutcome,
   findLateWin,
   findNewestOutcome,
   findNews,
@@ -33,10 +35,15 @@ import {
 import { conclusionOf, type ClosedEpisode, type Episode } from './episode-types.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type CurrentLoss } from './lost-election.js';
-import { canAnyServerLead, findOpenQuestion, type OpenQuestion } from './open-question.js';
+import { canAnyServerLead, findOpenQuestion, isCycle, type OpenQuestion } from './open-question.js';
 import { findClusterResult } from './cluster-result.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { findNoOpCommitter, findRequestResult } from './request-result.js';
+import {
+  findActiveDeviatingBug,
+  findRecentDeviation,
+  type RecentDeviation,
+} from './recent-deviation.js';
 import { findSideEffects, type SideEffect } from './side-effects.js';
 import { findRecentReads, type RecentRead } from './recent-reads.js';
 import { findTimerResult, type TimerResult } from './timer-result.js';
@@ -67,6 +74,12 @@ export interface EpisodeReport {
   readonly electionCause: ElectionCause | null;
   readonly timerResult: TimerResult | null;
   readonly disagreement: ClientDisagreement | null;
+  /** A step that correct Raft would not have taken, if it is the latest news. It replaces the whole headline. */
+  readonly deviation: RecentDeviation | null;
+  /** A bug that has made a server deviate, if the headline names a cycle. */
+  readonly cycleBug: BugName | null;
+  /** The state of a cluster with random faults, whose episode never ends. */
+  readonly amidFaults: ClosedEpisode | null;
   readonly initialDisks: InitialDisks;
   readonly storedEntries: StoredEntries;
 }
@@ -82,12 +95,12 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   const opening = earlier ?? shownOpening(moment);
   const episode: Episode =
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
-  const action = findLatestAction(earlier === null ? moment : before);
-  // Keep earlier side effects after a random fault. Such faults are too frequent to clear the headline's second line
-  // each time.
-  const since = action === null || action.isAutomatic ? null : (action.repeats[0] ?? action);
+  const shown = earlier === null ? moment : before;
+  const action = findLatestAction(shown);
+  const since = action && (action.repeats[0] ?? action);
   const effects = [...findSideEffects(before, since)];
-  const newest = findNewestOutcome(before, action);
+  const newest = findNewestOutcome(before, action, episode);
+  const deviation = isCycle(opening) ? null : findRecentDeviation(moment, action);
   // `searching` is the only effect described in the present tense, so drop it once its node no longer leads.
   const sideEffects = findUnstatedEffects(moment, effects, episode).filter(
     ({ kind, node }) => kind !== 'searching' || findServer(moment.world, node)?.node.leadership,
@@ -97,15 +110,27 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     (episode.phase === 'waiting' && !isCausedByNonMembers(episode.situation));
   const noOpCommitter = isWorking ? findNoOpCommitter(moment) : null;
   const isRepairByNoOp = noOpCommitter !== null && newest?.kind === 'log-repair';
-  const news = isRepairByNoOp ? null : findNews(effects, newest, episode);
+  // A deviation has replaced the episode's title, which must not come back for a lesser outcome.
+  const latest = deviation && findNewestOutcome(before, deviation);
+  const successors =
+    deviation && episode.phase === 'open'
+      ? [...outcomesSince(before.outcomes, deviation.event)]
+      : [latest];
+  const news =
+    effects.find((effect) => latest && successors.some((one) => describesOutcome(effect, one))) ??
+    (isRepairByNoOp ? null : findNews(effects, newest, episode));
   return {
     episode,
     action,
-    sideEffects: sideEffects.filter((one) => one.kind !== news?.kind),
+    sideEffects: latest && news ? [] : sideEffects.filter((one) => one.kind !== news?.kind),
     news,
-    lateWin: findLateWin(before, sideEffects),
-    reads: findUnstatedReads(earlier === null ? moment : before, action, episode),
+    lateWin: findLateWin(before),
+    reads:
+      news === null ? findUnstatedReads(shown, action, episode) : findRecentReads(shown, action),
     noOpCommitter,
+    deviation: latest === null ? deviation : null,
+    cycleBug: isCycle(opening) ? findActiveDeviatingBug(moment) : null,
+    amidFaults: opening?.kind === 'random-faults' ? findClosedEpisode(before) : null,
     initialDisks: moment.initialDisks,
     storedEntries: moment.safety.stored,
     settingsCause: findSettingCausingElections(before),
@@ -153,16 +178,13 @@ function findRefusedCandidate(moment: Moment): CurrentLoss | null {
 
 /**
  * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a blocked
- * request or a lost election, because that result must be shown at once.
+ * request or a lost election, because that result must be shown at once, unless it is one of many.
  */
 function shownOpening(moment: Moment): OpenQuestion | null {
   const isAnswered =
     findRefusedCandidate(moment) !== null || findRequestResult(moment)?.kind === 'blocked';
-  const opening = isAnswered ? null : findOpenQuestion(moment);
-  // If no setting explains a series of failed elections, each split vote is still told.
-  const isBadLuck =
-    opening?.kind === 'failing-elections' && findSettingCausingElections(moment) === null;
-  return isBadLuck && findCurrentSplit(moment) ? null : opening;
+  const opening = findOpenQuestion(moment);
+  return isAnswered && !isCycle(opening) && opening?.kind !== 'random-faults' ? null : opening;
 }
 
 /**

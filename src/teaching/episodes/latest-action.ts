@@ -8,6 +8,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { forecastMsOf } from './election-forecast.js';
 import { isReplicating } from '../explain/leader-log.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 
@@ -82,7 +83,11 @@ function findUnexpectedTimeout(
   const { electionTimeout, latency } = world.settings;
   const electionMs = electionTimeout[1] + latency[1];
   let timeout: TimedFact | null = null;
-  let electionEndsAt = (action?.at ?? 0) + electionMs;
+  const isForecast = action !== null && action.fact.kind !== 'client-asked';
+  const first = later.find(({ fact }) => isViableElectionStart(world, fact));
+  const isExpected =
+    isForecast && first !== undefined && first.at <= action.at + forecastMsOf(world);
+  let electionEndsAt = Math.max((action?.at ?? 0) + electionMs, isExpected ? first.at + 1 : 0);
   let term = Infinity;
   const startsLaterTerm = (fact: Fact): boolean =>
     fact.kind === 'election-started' &&

@@ -16,13 +16,19 @@ import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
+import { willBeDeposed } from './election-forecast.js';
+import { findFailingElections, type FailingElections } from './failing-elections.js';
+import { findLeaderCycle, type LeaderCycle } from './leader-cycle.js';
+import { isChallenge } from './timeout-cause.js';
 import { isViableElectionStart } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
-import { findLastFact, recentFacts, type WorldWithFacts } from '../explain/recent-facts.js';
+import { findLastFact, isAction, type WorldWithFacts } from '../explain/recent-facts.js';
 
 /** The question that the headline asks while an election, a write or the like is undecided. */
 export type OpenQuestion =
-  | { readonly kind: 'election' | 'failing-elections' | 'random-faults' }
+  | { readonly kind: 'election' | 'random-faults' }
+  | FailingElections
+  | LeaderCycle
   /** Nobody is a candidate, but `node` has a higher term than the leader. */
   | {
       readonly kind: 'outdated-leader';
@@ -54,12 +60,14 @@ const BLOCKING_SITUATIONS: ReadonlySet<ClusterSituation['kind']> = new Set([
 const FORCED_BY_NON_MEMBERS: ReadonlySet<OpenQuestion['kind']> = new Set([
   'election',
   'failing-elections',
+  'leader-cycle',
   'no-op',
   'outdated-leader',
 ]);
 
-/** After this many attempts by one server, the page stops asking who wins. */
-const MAX_ATTEMPTS = 3;
+/** True if the headline names something that repeats itself, instead of each repetition. */
+export const isCycle = (opening: OpenQuestion | null): opening is LeaderCycle | FailingElections =>
+  opening?.kind === 'leader-cycle' || opening?.kind === 'failing-elections';
 
 export const canAnyServerLead = (world: World): boolean =>
   world.servers.some(({ id, node }) => canLead(node) && isConnectedToMajority(world, id));
@@ -72,12 +80,15 @@ export function findOpenQuestion(run: Moment): OpenQuestion | null {
   const { world } = run;
   if (world.weather !== null) return { kind: 'random-faults' };
   const situation = classifySituation(world);
-  if (BLOCKING_SITUATIONS.has(situation.kind) || !canAnyServerLead(world)) return null;
   const leader = findLeader(world)?.node;
+  const isDeposalComing = (): boolean => leader !== undefined && isAboutToBeDeposed(run, leader);
+  if (!canAnyServerLead(world)) return null;
+  if (BLOCKING_SITUATIONS.has(situation.kind) && !isDeposalComing()) return null;
   const opening =
-    leader !== undefined && canKeepLeading(world, leader)
+    findLeaderCycle(run) ??
+    (leader !== undefined && canKeepLeading(world, leader) && !isDeposalComing()
       ? (requestOpening(run, leader) ?? repairOpening(run, leader))
-      : undecidedElection(run, situation);
+      : undecidedElection(run, situation));
   return opening !== null &&
     isCausedByNonMembers(situation) &&
     FORCED_BY_NON_MEMBERS.has(opening.kind)
@@ -85,23 +96,44 @@ export function findOpenQuestion(run: Moment): OpenQuestion | null {
     : opening;
 }
 
-function undecidedElection(run: Moment, situation: ClusterSituation): OpenQuestion | null {
-  const attempts = new Map<NodeId, number>();
-  for (const { fact } of recentFacts(run)) {
-    if (fact.kind === 'transfer-started' && attempts.size === 0)
-      return { kind: 'handover', leader: fact.node, to: fact.to };
-    if (fact.kind === 'became-leader' || fact.kind === 'transfer-given-up') break;
-    if (isFaultOrRepair(fact)) break;
-    if (isViableElectionStart(run.world, fact))
-      attempts.set(fact.node, (attempts.get(fact.node) ?? 0) + 1);
-  }
-  if (situation.kind === 'handing-over')
-    return { kind: 'handover', leader: situation.node, to: situation.to };
-  if (Math.max(...attempts.values()) > MAX_ATTEMPTS) return { kind: 'failing-elections' };
-  return findCurrentSplit(run) ? null : (outdatedLeaderOpening(run.world) ?? { kind: 'election' });
+/**
+ * True if the latest action or timeout will cost a leader its place. A request or a win comes with a question or a
+ * result of its own, which stays until somebody times out.
+ */
+function isAboutToBeDeposed(run: Moment, leader: RaftNode): boolean {
+  const last = findLastFact(
+    run,
+    (fact, timed) =>
+      isAction(timed) ||
+      fact.kind === 'became-leader' ||
+      (isChallenge(run.world, fact) && fact.term > leader.currentTerm),
+  );
+  if (last === null || ['became-leader', 'client-asked'].includes(last.fact.kind)) return false;
+  return willBeDeposed(run, last, leader);
 }
 
-function outdatedLeaderOpening(world: World): OpenQuestion | null {
+function undecidedElection(run: Moment, situation: ClusterSituation): OpenQuestion | null {
+  const last = findLastFact(
+    run,
+    (fact) =>
+      ['transfer-started', 'transfer-given-up', 'became-leader'].includes(fact.kind) ||
+      isFaultOrRepair(fact) ||
+      isViableElectionStart(run.world, fact),
+  )?.fact;
+  if (last?.kind === 'transfer-started')
+    return { kind: 'handover', leader: last.node, to: last.to };
+  if (situation.kind === 'handing-over')
+    return { kind: 'handover', leader: situation.node, to: situation.to };
+  const failing = findFailingElections(run);
+  if (failing !== null || findCurrentSplit(run)) return failing;
+  return outdatedLeaderOpening(run) ?? { kind: 'election' };
+}
+
+/** Asks about a leader that is behind, unless an election has been going on since the latest action. */
+function outdatedLeaderOpening(run: WorldWithFacts): OpenQuestion | null {
+  const { world } = run;
+  const last = findLastFact(run, (fact, timed) => isAction(timed) || fact.kind === 'vote-granted');
+  if (last?.fact.kind === 'vote-granted') return null;
   const leader = findLeader(world)?.node;
   if (leader === undefined || world.servers.some(({ node }) => node.candidacy !== null))
     return null;

@@ -40,7 +40,11 @@ export type SideEffect = { readonly node: NodeId } & (
   | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
   /** A candidate cannot win while its majority is missing. */
-  | { readonly kind: 'no-majority'; readonly reason: MissingMajority }
+  | {
+      readonly kind: 'no-majority';
+      readonly reason: MissingMajority;
+      readonly isCandidate: boolean;
+    }
   | { readonly kind: 'caught-up'; readonly nodes: readonly NodeId[] }
 );
 
@@ -91,7 +95,8 @@ function candidatesWithoutMajority(moment: Moment, event: number): readonly Side
       server?.status === 'up' &&
       !isConnectedToMajority(world, node) &&
       missingMajorityOf(world, server.node) === reason;
-    return stillHolds ? { kind: 'no-majority', node, reason } : [];
+    const isCandidate = server?.node.candidacy != null;
+    return stillHolds ? { kind: 'no-majority', node, reason, isCandidate } : [];
   });
 }
 

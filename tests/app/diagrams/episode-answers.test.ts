@@ -40,8 +40,11 @@ function stepTo(page: Raftarium, target: 'committed' | 'election-started'): stri
   return textOf(page);
 }
 
-/** These two openings describe a state that has no end. */
-type Question = Exclude<OpenQuestion['kind'], 'failing-elections' | 'random-faults'>;
+/** These openings describe a state that may have no end. */
+type Question = Exclude<
+  OpenQuestion['kind'],
+  'failing-elections' | 'leader-cycle' | 'random-faults'
+>;
 
 /** For each kind of question: runs, each with a pattern for the question and the headline that follows it. */
 const DIALOGUES: Record<Question, readonly (readonly [() => Raftarium, RegExp])[]> = {

@@ -117,7 +117,9 @@ describe('The headline of a playing run', () => {
   it('stops asking who wins if votes never arrive in time', { tags: 'slow' }, () => {
     const slow = { do: 'link', from: 'S1', to: 'S2', latency: [500, 500], loss: null } as const;
     const actions = [slow, ...EPISODE_RUNS.election.actions];
-    expect(titlesOf({ actions }, 120_000).at(-1)).toMatch(opening('elections-failed'));
+    expect(titlesOf({ actions }, 120_000).at(-1)).toBe(
+      'S2 keeps starting elections that nobody wins.',
+    );
   });
 
   it(

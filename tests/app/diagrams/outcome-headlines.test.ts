@@ -116,10 +116,10 @@ describe('The headline about a candidate that is cut off', () => {
     expect(stepping([...moves, heal], 7)).toMatch(regained);
   });
 
-  it('puts its election in the title, above an older commit', () => {
+  it('puts its election in the title, and does not repeat an older commit', () => {
     const { title, why } = playing([isolate('S2'), write(5), 9100]);
     expect(title).toMatch(sideEffectPattern('campaigns-in-vain', { node: 'S2' }));
-    expect(why).toMatch(outcomePattern('write-committed', { leader: 'S1' }));
+    expect(why).not.toMatch(outcomePattern('write-committed', { leader: 'S1' }));
   });
 });
 
@@ -152,12 +152,15 @@ describe('The headline about a leader that was replaced while cut off', () => {
   });
 });
 
+it('The headline explains heartbeats after the first win', () => {
+  expect(playing([100], 5).why).toMatch(situationPattern('heartbeats'));
+});
+
 it.each<[string, Move[]]>([
-  ['the first win', [100]],
   ['a takeover', [crash('S1'), timeOut('S2'), 150]],
   ['a takeover with a committed write', [write(1), 200, crash('S1'), timeOut('S2'), 150]],
-])('The headline explains heartbeats after %s', (_, moves) => {
-  expect(playing(moves, 5).why).toMatch(situationPattern('heartbeats'));
+])('The headline gives the cause of %s', (_, moves) => {
+  expect(playing(moves, 5).why).toMatch(outcomePattern('after-forced-timeout', { node: 'S2' }));
 });
 
 async function slidesOf(...run: Parameters<typeof openMovesAsItem>): Promise<string> {

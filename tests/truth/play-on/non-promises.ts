@@ -59,6 +59,12 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'led-until-committed',
   ],
   'is played on by timer-results.test.ts': ['heartbeat-comes-first', 'message-comes-first'],
+  'is played on by free-play.test.ts': [
+    'each-is-cut-off',
+    'again-by-cut-link',
+    'again-by-lost-messages',
+  ],
+  'is played on by demonstrations.test.ts': ['harm-committed'],
   'is played on by rounds.test.ts': ['cannot-win', 'cannot-win-for-now'],
   'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
   'has the text of a sentence that is checked': ['lost-no-majority'],

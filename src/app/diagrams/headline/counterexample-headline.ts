@@ -1,6 +1,9 @@
 import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
+import { demonstrationEndPhrases } from '../../../i18n/describe/demonstration-end.js';
+import { formatHeadline } from '../../../i18n/phrases.js';
+import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
 import type { HeadlineContent } from './episode-headline.js';
@@ -27,3 +30,9 @@ export function counterexampleHeadline(
   );
   return { title: texts.ofEdits(rules.length), why: texts.editsSay(rules) + texts.howToGoOn };
 }
+
+/** Names the harm that a bug has done, what correct Raft does in the same run, and the bug. */
+export const demonstrationEndHeadline = (
+  end: DemonstrationEnd,
+  { facts }: Words,
+): HeadlineContent => formatHeadline(facts, demonstrationEndPhrases(end));

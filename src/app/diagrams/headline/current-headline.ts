@@ -6,10 +6,15 @@ import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
-import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
+import {
+  currentCycle,
+  currentEpisode,
+  currentGreetingStep,
+} from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.js';
-import { counterexampleHeadline } from './counterexample-headline.js';
+import { counterexampleHeadline, demonstrationEndHeadline } from './counterexample-headline.js';
+import { editedRuleEffectHeadline } from './deviation-headline.js';
 import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { findingHeadline } from './finding-headline.js';
 import { headlineForMoment } from './headline-content.js';
@@ -44,7 +49,7 @@ export function chooseHeadline(
 }
 
 function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): HeadlineContent {
-  const { moment, playing, cellsShowCommands } = state;
+  const { moment, playing } = state;
   switch (remark.kind) {
     case 'greeting':
       return greetingHeadline(currentGreetingStep(state)!, playing, words);
@@ -54,10 +59,16 @@ function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): 
       return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
     case 'counterexample':
       return counterexampleHeadline(moment.world, words);
+    case 'demonstration-end':
+      return demonstrationEndHeadline(remark.end, words);
     case 'make-leader':
       return leaderAttemptHeadline(remark.status, state, words);
     case 'deviation':
-      return headlineForMoment(moment, words, moment.world.event.facts, cellsShowCommands);
+      return editedRuleEffectHeadline(
+        remark.step.deviation,
+        remark.step.facts,
+        withoutBrokenRules(words, moment.deviations.lines),
+      );
     case 'edited-stop':
       return typedTextOfStop(remark.stop, words.language);
     case 'hint':
@@ -115,7 +126,7 @@ function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeader
   if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
   const rivals = skipped === null ? findRivalLeaders(moment) : null;
   if (rivals !== null && headlineSourceOf(state).events.kind === 'episode')
-    return areRivalsNews(moment, rivals.able) ? rivals : null;
+    return areRivalsNews(moment, rivals.able) && currentCycle(state) === null ? rivals : null;
   const before = span?.events[0]?.before;
   const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
   return isKnown ? null : rivals;

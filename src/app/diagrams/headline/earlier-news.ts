@@ -5,7 +5,7 @@ import type { Phrase } from '../../../i18n/phrases.js';
 import { describesOutcome } from '../../../teaching/episodes/effect-selection.js';
 import { conclusionOf } from '../../../teaching/episodes/episode-types.js';
 import { findConcludingEvent, type EpisodeReport } from '../../../teaching/episodes/episode.js';
-import { episodePhrases, outcomeOrSituationPhrases } from './episode-phrases.js';
+import { episodePhrases, outcomeOrSituationPhrases } from '../../store/playback/episode-phrases.js';
 
 /** Lists the phrases with which a playing run's explanation recalls earlier headlines. Those have their own stops. */
 export function earlierNewsPhrases(report: EpisodeReport, moment: Moment): readonly Phrase[] {

@@ -2,6 +2,8 @@
  * Decides what the headline is about, without any words. The text, the subject, the strip, pictures, the lecturer's
  * window, announcements and embeds all read this one answer.
  */
+import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
+import type { RecentDeviation } from '../../../teaching/episodes/recent-deviation.js';
 import type { RecordingFinding } from '../../../teaching/scenarios/run-description.js';
 import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
@@ -9,13 +11,18 @@ import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentStop, explainsEvents } from '../../store/playback/scenario-stops.js';
 import { editedStopToKeep, stopToHintAt } from '../../store/playback/stop-hint.js';
-import { pausesToExplainEditedRule } from '../../store/playback/visible-highlight.js';
+import { currentEpisode } from '../../store/state/current-episode.js';
+import { explainsEditedRules } from '../../store/playback/visible-highlight.js';
 import { visibleSenderNote } from '../../store/actions/view-actions.js';
 import {
   followsLessonStep,
   hidesRunHeadlines,
   isTeachersStepPlaying,
 } from '../../store/modes/lesson-view.js';
+import {
+  isAtDemonstrationEnd,
+  reachedDemonstrationEnd,
+} from '../../store/playback/reached-demonstration-end.js';
 import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
 import { isAtCounterexampleStart } from './counterexample-headline.js';
 import { currentFinding } from './finding-headline.js';
@@ -41,7 +48,9 @@ export type HeadlineEvents =
   | { readonly kind: 'span'; readonly span: SpanSummary };
 
 export type HeadlineRemark =
-  | { readonly kind: 'greeting' | 'logged' | 'counterexample' | 'deviation' }
+  | { readonly kind: 'greeting' | 'logged' | 'counterexample' }
+  | { readonly kind: 'demonstration-end'; readonly end: DemonstrationEnd }
+  | { readonly kind: 'deviation'; readonly step: RecentDeviation }
   | { readonly kind: 'finding'; readonly finding: RecordingFinding }
   | { readonly kind: 'make-leader'; readonly status: LeaderAttemptStatus }
   | { readonly kind: 'edited-stop' | 'hint'; readonly stop: StoryStop };
@@ -88,15 +97,26 @@ function chooseRemark(state: AppState, events: HeadlineEvents): HeadlineRemark |
   if (finding !== null) return { kind: 'finding', finding };
   if (latestLoggedFact(state.moment) !== null) return { kind: 'logged' };
   if (isAtCounterexampleStart(state)) return { kind: 'counterexample' };
+  const end = state.playing ? null : reachedDemonstrationEnd(state, state.moment);
+  if (end?.event === state.moment.world.events) return { kind: 'demonstration-end', end };
   const status = findLeaderAttemptStatus(state);
   if (status !== null) return { kind: 'make-leader', status };
   if (events.kind !== 'episode') return null;
-  if (state.isAnimatingHighlight && pausesToExplainEditedRule(state, state.highlight?.latest))
-    return { kind: 'deviation' };
+  const step = explainsEditedRules(state) && !state.isAtStop ? deviationToTell(state) : null;
+  if (step !== null) return { kind: 'deviation', step };
   const edited = editedStopToKeep(state);
   if (edited !== null) return { kind: 'edited-stop', stop: edited };
   const next = stopToHintAt(state);
   return next && { kind: 'hint', stop: next };
+}
+
+/** A repeated deviation is no news, unless playback pauses at it because it leads to a violation. */
+function deviationToTell(state: AppState): RecentDeviation | null {
+  const { moment, highlight, isAnimatingHighlight } = state;
+  const { world, deviations } = moment;
+  return isAnimatingHighlight && highlight?.latest.isDecisive && deviations.current?.isRepeat
+    ? { event: world.events, deviation: deviations.current, facts: world.event.facts }
+    : currentEpisode(state).deviation;
 }
 
 /** The conditions are checked in order of priority. */
@@ -120,7 +140,8 @@ function chooseKind(state: AppState) {
   if (causalChain?.entry?.events === moment.world.events) return 'entry';
   if (moment.safety.violations.length > 0) return stop?.explains ? 'stop' : 'broken';
   if (tool?.name === 'members') return 'members';
-  if (!state.playing && isUnscriptedPanic(state, moment)) return 'broken';
+  const showsHarm = isUnscriptedPanic(state, moment) || isAtDemonstrationEnd(state, moment);
+  if (!state.playing && showsHarm) return 'broken';
   if (followsLessonStep(state) && !isInvestigating)
     return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
   if (slide === 'title') return 'description';

@@ -31,7 +31,11 @@ import { listRefusersWithRunningTimers } from '../../../teaching/spans/running-t
 import type { SpanChange } from '../../../teaching/spans/span-changes.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { HeadlineContent } from './episode-headline.js';
-import { eventContextPhrases, lateWinPhrasesAt, timerRacePhrasesAt } from './episode-phrases.js';
+import {
+  eventContextPhrases,
+  lateWinPhrasesAt,
+  timerRacePhrasesAt,
+} from '../../store/playback/episode-phrases.js';
 import { headlineForMoment, replyPhrases } from './headline-content.js';
 import { isShortTitle, withShortTitle } from './short-title.js';
 import { includesEvent, isSameEvent } from '../../../teaching/annotations/same-event.js';

@@ -17,6 +17,7 @@ import {
 import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
 import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
+import { CycleCureButton, offeredCureOf } from './cycle-cure-button.js';
 import { DropMessagesButton } from './drop-messages-button.js';
 import { ExtraShareContext } from '../../diagrams/headline/headline-contexts.js';
 import { extraShareOf } from './extra-share.js';
@@ -61,10 +62,12 @@ export function HeadlineBar() {
   const offersToWatch = useAppState(
     (state) => !state.playing && state.tool === null && isSharedEnd(state, state.moment),
   );
+  const cure = useAppState((state) => (sender === null ? offeredCureOf(state) : null));
   const offersLesson =
     useAppState((state) => state.embedding === 'none' && currentPageMode(state) === null) &&
     kind === 'run' &&
     sender === null &&
+    cure === null &&
     !offersToWatch;
   return (
     <section
@@ -78,6 +81,7 @@ export function HeadlineBar() {
       </ExtraShareContext>
       <FastForwardNote />
       {((kind === 'greeting' && !isPresenting) || offersLesson) && <FirstLessonOffer />}
+      {cure !== null && !offersToWatch && <CycleCureButton cure={cure} />}
       {sender !== null && <DropMessagesButton sender={sender} />}
       {offersToWatch && sender === null && <WatchFromStartButton />}
       <Suspense>{followsScenario && sender === null && <ScenarioButtons />}</Suspense>

@@ -1,4 +1,5 @@
 import { Run } from '../../../core/history/run.js';
+import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
@@ -119,13 +120,13 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     },
 
     /** Opens a run that shows the effect of changed rules. One counterexample takes the place of another. */
-    showCounterexample(origin: Origin): void {
+    showCounterexample(origin: Origin, end: DemonstrationEnd | null = null): void {
       if (refuseIfLive()) return;
       const returnTo =
         findMode(get().modeStack, 'counterexample')?.returnTo ?? captureRun(controller);
       show(startOf(origin), {
         ...PREPARED_VIEW,
-        modeStack: [{ mode: 'counterexample', returnTo }],
+        modeStack: [{ mode: 'counterexample', returnTo, end }],
       });
     },
 

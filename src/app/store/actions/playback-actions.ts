@@ -23,12 +23,15 @@ import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/red
 import { startTimeSlice } from '../util/time-slicing.js';
 import { adjacentSpeed } from '../state/playback-speeds.js';
 import { pendingMakeLeaderAttempt } from './leader-attempt.js';
+import { HeadlineTimer } from '../playback/headline-timer.js';
+import { isAtDemonstrationEnd } from '../playback/reached-demonstration-end.js';
 import { isSharedEnd } from '../playback/shared-end.js';
 import { isUnscriptedPanic } from '../playback/unscripted-panic.js';
 
 const PAUSING_REASONS = new Set<PlayedEvent['interruptedBy']>([
   'violation',
   'panic',
+  'demonstration-end',
   'question',
   'election-result',
   'shared-end',
@@ -42,6 +45,9 @@ export function createPlaybackActions(
   const { getState: get, setState: set } = controller.store;
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
+  const headlineTimer = new HeadlineTimer((moment) => controller.peek(moment));
+  const waitsForReader = (before: Moment): boolean =>
+    !stops.isPlayedByProgram && headlineTimer.holdsAfter(get(), before);
 
   /** Plays the run. This closes menus, and ends manual control. */
   function play(): void {
@@ -75,8 +81,9 @@ export function createPlaybackActions(
   function findPauseForPeople(
     moment: Moment,
     attempt: MakeLeaderAttempt | null,
-  ): 'panic' | 'election-result' | 'shared-end' | null {
+  ): 'panic' | 'demonstration-end' | 'election-result' | 'shared-end' | null {
     if (isUnscriptedPanic(get(), moment)) return 'panic';
+    if (isAtDemonstrationEnd(get(), moment)) return 'demonstration-end';
     if (moment.world.events === attempt?.resultEvent) return 'election-result';
     return get().sharedEnd?.pauses && isSharedEnd(get(), moment) ? 'shared-end' : null;
   }
@@ -93,6 +100,7 @@ export function createPlaybackActions(
   ): PlayedEvent {
     const { moments } = controller;
     if (isLastMomentBefore(stop, before)) return { moment: before, interruptedBy: 'scenario-stop' };
+    if (waitsForReader(before)) return { moment: before, interruptedBy: 'unread-headline' };
     const question = questionAt(before);
     if (question === 'before') return { moment: before, interruptedBy: 'question' };
     const attempt = stops.pausesAtElectionResult ? pendingMakeLeaderAttempt(controller) : null;
@@ -141,6 +149,7 @@ export function createPlaybackActions(
       const from = get().isAtStop
         ? pacer.leaveStop(get(), controller.playhead)
         : controller.playhead;
+      headlineTimer.count(get(), from, realMs);
       const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
       const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
       const isOutOfTime = startTimeSlice();
@@ -151,7 +160,10 @@ export function createPlaybackActions(
         pacer.speedsAt(get(), from.time),
         moments,
         (before) => playEvent(before, stop, questionAt, isOutOfTime),
-        (before) => isLastMomentBefore(stop, before) || questionAt(before) === 'before',
+        (before) =>
+          isLastMomentBefore(stop, before) ||
+          waitsForReader(before) ||
+          questionAt(before) === 'before',
         get().tool?.endsWith,
       );
       controller.playhead = playhead;

@@ -27,7 +27,6 @@ import {
   type Playhead,
 } from '../state/playhead.js';
 import { planIdleCrossings, travelTimeMs } from './idle-crossings.js';
-import { outcomeReadingMs } from './conclusion.js';
 import { readingTimeMs } from './stop-reading-time.js';
 import { momentAtStop } from './scenario-stops.js';
 import { hintBeforeStop } from './stop-hint.js';
@@ -63,7 +62,6 @@ export class PlaybackPacer {
   readonly #highlightFinder: HighlightFinder;
   readonly #comingStop: (state: AppState) => StoryStop | null;
   readonly #foldsOf: (state: AppState) => readonly Fold[];
-  readonly #waitsForOutcomes: () => boolean;
   readonly #stretches = new WeakMap<StoryStop, Stretch>();
 
   constructor(
@@ -71,13 +69,11 @@ export class PlaybackPacer {
     highlightFinder: HighlightFinder,
     comingStop: (state: AppState) => StoryStop | null,
     foldsOf: (state: AppState) => readonly Fold[],
-    waitsForOutcomes: () => boolean,
   ) {
     this.#branch = branch;
     this.#highlightFinder = highlightFinder;
     this.#comingStop = comingStop;
     this.#foldsOf = foldsOf;
-    this.#waitsForOutcomes = waitsForOutcomes;
   }
 
   /** Returns the playback speeds and animation durations that apply at the playhead's `time`, in ms. */
@@ -98,16 +94,7 @@ export class PlaybackPacer {
       highlight !== null && time - highlight.latest.after.time < ANNOTATION_LIFETIME_MS.annotation;
     const skipsGaps = preferences.skipQuiet && (!isHighlightFresh || !pausesForAnimations(state));
     const gapSpeed = skipsGaps ? gapSpeedFor(speed) : speed;
-    const outcomeMs = (moment: Moment) =>
-      this.#waitsForOutcomes() ? outcomeReadingMs(state, moment) : 0;
-    return {
-      speed,
-      gapSpeed,
-      highlightMs,
-      outcomeMs,
-      axis,
-      crossing,
-    };
+    return { speed, gapSpeed, highlightMs, axis, crossing };
   }
 
   /** Plans the way through the next wait or fold. A fold ends with the recorded run, because the present plays normally. */

@@ -84,7 +84,6 @@ export class PlayheadController {
     this.#highlightFinder,
     (state) => this.stopPolicy.comingStop(state),
     (state) => (this.stopPolicy.isPlayedByProgram || state.followsLive ? [] : foldsOf(state)),
-    () => !this.stopPolicy.isPlayedByProgram,
   );
   readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];

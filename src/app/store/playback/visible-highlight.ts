@@ -35,14 +35,11 @@ const isFromEarlierStep = ({ tool }: AppState, { fact, after }: AnnotatedEvent):
   after.events <= (lessonToolOf(tool)?.worldAtStepStart?.().events ?? -1);
 
 /**
- * Returns whether playback pauses to explain how an edited rule changed an event. A scenario explains this at its stops
- * instead.
+ * Returns whether playback explains how an edited rule changed an event. A scenario explains this at its stops instead,
+ * and fast playback leaves no time for it.
  */
-export const pausesToExplainEditedRule = (
-  state: AppState,
-  event: AnnotatedEvent | undefined,
-): boolean =>
-  event?.isDecisive === true && nextStop(state) === null && state.tool?.name !== 'lesson';
+export const explainsEditedRules = (state: AppState): boolean =>
+  pausesForAnimations(state) && nextStop(state) === null && state.tool?.name !== 'lesson';
 
 /**
  * Returns the real duration in ms of a highlight animation that takes `fullMs` at the default speed. It is halved if a
@@ -50,7 +47,7 @@ export const pausesToExplainEditedRule = (
  */
 export function animationPauseMs(state: AppState, event: AnnotatedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
-  if (fullMs > 0 && pausesToExplainEditedRule(state, event))
+  if (fullMs > 0 && event.isDecisive && explainsEditedRules(state))
     return DEVIATION_MS * animationTimeScaleAt(state.speed);
   const hidesLogs = partsHiddenByLesson(state).includes('log');
   const followsCheck = currentLessonStep(state)?.picture?.marks?.includes('check');

@@ -12,6 +12,7 @@ import type { NodePerspectiveGetter } from '../../../teaching/explain/knowledge/
 import type { CausalChain } from '../../../teaching/explain/causes/causal-chain.js';
 import type { CapabilityName } from '../../../core/raft/capabilities.js';
 import type { NodeId } from '../../../core/raft/node.js';
+import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { QuestionName } from '../../../teaching/scenarios/learner-questions.js';
 import type { LessonGoalName, ScenarioName } from '../../../teaching/scenarios/scenario-names.js';
@@ -300,7 +301,11 @@ export type StackedMode =
       readonly isClassItem?: true;
     }
   /** The run shows the effect of changed rules. */
-  | { readonly mode: 'counterexample'; readonly returnTo: SuspendedRun }
+  | {
+      readonly mode: 'counterexample';
+      readonly returnTo: SuspendedRun;
+      readonly end: DemonstrationEnd | null;
+    }
   /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
   | {
       readonly mode: 'demonstration';

@@ -16,7 +16,7 @@ export interface Playhead {
    * The field is absent once the animation ends.
    */
   readonly highlightProgress?: number;
-  /** The remaining real ms for which playback waits after a stop or an outcome, so that the headline can be read. */
+  /** The remaining real ms for which playback waits after a stop, so that the headline can be read. */
   readonly readingMs?: number;
   /** If the next event was chosen by hand, how far the playhead has moved through that event's slot, from 0 to 1. */
   readonly slotProgress?: number;
@@ -72,8 +72,6 @@ export interface PlaybackSpeeds {
   readonly gapSpeed: number;
   /** The real time in ms for which the clock stands still at a moment's event. */
   readonly highlightMs: (moment: Moment) => number;
-  /** The real time in ms for which it then waits, so that the headline about the event's outcome can be read. */
-  readonly outcomeMs?: (moment: Moment) => number;
   /** Playback moves through the slots of this axis at `speed`. */
   readonly axis: RunAxis;
   /** The recorded fold that playback is crossing or will reach next. */
@@ -103,6 +101,8 @@ type InterruptionReason =
   | 'shared-end'
   | 'violation'
   | 'panic'
+  | 'demonstration-end'
+  | 'unread-headline'
   | 'time-slice';
 
 /**
@@ -128,7 +128,7 @@ export function advancePlayhead(
   stopsAfter: (moment: Moment) => boolean = () => false,
   endsWith: (moment: Moment) => boolean = () => false,
 ): Playhead & PlayedEvent {
-  const { speed, highlightMs, outcomeMs, axis } = speeds;
+  const { speed, highlightMs, axis } = speeds;
   let { moment, time, highlightProgress, slotProgress = 0 } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
   if (from.readingMs !== undefined && remainingMs <= 0)
@@ -140,8 +140,7 @@ export function advancePlayhead(
       if (remainingMs < leftMs)
         return { moment, time, highlightProgress: highlightProgress + remainingMs / durationMs };
       if (endsWith(moment)) return { moment, time, interruptedBy: 'question' };
-      remainingMs -= leftMs + (outcomeMs?.(moment) ?? 0);
-      if (remainingMs < 0) return { moment, time, readingMs: -remainingMs };
+      remainingMs -= leftMs;
       highlightProgress = undefined;
     }
     if (remainingMs <= 0) return { moment, time, ...(slotProgress > 0 && { slotProgress }) };

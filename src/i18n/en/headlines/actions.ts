@@ -33,6 +33,7 @@ export const enActionHeadlines = {
   'is-stuck': '{count|It is|They are} stuck at {leader}.',
   'stored-without-majority':
     '{leader} stored {count|it|them}, but cannot commit without a majority.',
+  'went-to-old-leader': '{count|It|They} went to {node}, but {leader} leads a later term.',
   'no-leader-took': 'No leader was there to take {count|it|them}.',
   'was-forwarded': '{node} forwarded {count|it|them} to {leader}.',
   'waits-at': '{count|It is|They are} waiting at {node}.',

@@ -14,6 +14,7 @@ export const enEpisodeNoteHeadlines = {
   'timed-out-first': '{node} timed out before it heard from {leader}.',
   'random-timeouts': 'New random timeouts end a split vote: {node} timed out first.',
 
+  'was-elected-in': '{node} was elected in term {term}.',
   'no-op-committed': '{leader} has committed its no-op.',
 
   'client-unaware': 'The client stopped waiting, and does not know that {command} succeeded.',

@@ -6,7 +6,7 @@ export const enOpeningHeadlines = {
   'can-stay-leader': 'Can {leader} stay leader?',
   'has-higher-term': '{node} is already in term {term}, which is higher than {leader}’s.',
   'can-take-over': 'Can {to} take over?',
-  'elections-failed': 'Several elections in a row have had no winner.',
+  'elections-failed': '{nodes} {count|keeps|keep} starting elections that nobody wins.',
   'faults-are-on': 'Random faults are on.',
   'do-entries-survive': 'Do the committed entries survive?',
 

@@ -74,6 +74,8 @@ export const enOutcomeHeadlines = {
   'still-leads': '{leader} still leads.',
   'applied-more': '{ahead} {count|has|have} already applied more entries than {leader}.',
   'longer-logs': '{longer} still {count|has a longer log|have longer logs} than {leader}.',
+  'heartbeats-suffice':
+    '{leader}’s heartbeats still reach every follower before its election timer runs out.',
   'have-same-log': 'All servers have the same log.',
   'members-have-same-log': 'All members have the same log.',
   'have-stored-missing': '{caughtUp} {count|has|have} caught up with {leader}.',

@@ -21,6 +21,7 @@ export const enSideEffectHeadlines = {
     '{count} uncommitted entries are lost: a later leader committed an entry without them.',
   'campaigns-in-vain': '{node} cannot win while it cannot reach a majority.',
   'campaigns-unanswered': '{node} cannot win while too few replies get back to it.',
+  'keeps-campaigning': '{node} hears no leader, so it keeps timing out and asking for votes.',
   'searches-backwards': '{node} is searching backwards for a log match.',
   'has-caught-up': '{nodes} {count|has|have} caught up.',
   'has-given-up': 'The client gave up on {command}.',

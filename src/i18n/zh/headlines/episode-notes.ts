@@ -11,6 +11,7 @@ export const zhEpisodeNoteHeadlines = {
   'timed-out-first': '{node} 还没收到 {leader} 的消息就超时了。',
   'random-timeouts': '随机超时打破选票分裂：{node} 先超时。',
 
+  'was-elected-in': '{node} 在任期 {term} 当选。',
   'no-op-committed': '{leader} 已提交空操作',
 
   'client-unaware': '客户端已不再等待，不知道 {command} 已经成功。',

@@ -6,7 +6,7 @@ export const zhOpeningHeadlines = {
   'can-stay-leader': '{leader} 还能继续当领导者吗？',
   'has-higher-term': '{node} 已进入任期 {term}，高于 {leader} 的任期。',
   'can-take-over': '{to} 能接任吗？',
-  'elections-failed': '接连几次选举都没有选出领导者。',
+  'elections-failed': '{nodes} 不断发起选举，但没有服务器当选。',
   'faults-are-on': '随机故障已开启。',
   'do-entries-survive': '已提交的条目会丢失吗？',
 

@@ -69,6 +69,7 @@ export const zhOutcomeHeadlines = {
   'still-leads': '{leader} 仍是领导者',
   'applied-more': '{ahead} 已应用的条目比 {leader} 多。',
   'longer-logs': '{longer} 的日志还比 {leader} 的长。',
+  'heartbeats-suffice': '每个跟随者仍能在选举超时之前收到 {leader} 的心跳。',
   'have-same-log': '所有服务器的日志都相同。',
   'members-have-same-log': '所有成员的日志都相同。',
   'have-stored-missing': '{caughtUp} 已跟上 {leader}',

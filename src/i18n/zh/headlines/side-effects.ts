@@ -20,6 +20,7 @@ export const zhSideEffectHeadlines = {
   'older-writes-lost': '{count} 个未提交的条目丢失了：后来的领导者没有它们，却已提交了条目。',
   'campaigns-in-vain': '{node} 联系不上多数派，暂时无法当选。',
   'campaigns-unanswered': '{node} 收到的应答太少，暂时无法当选。',
+  'keeps-campaigning': '{node} 收不到领导者的消息，所以不断超时并请求投票。',
   'searches-backwards': '{node} 正在回退查找匹配。',
   'has-caught-up': '{nodes} 已跟上。',
   'has-given-up': '客户端已放弃等待 {command}。',

@@ -49,18 +49,16 @@ describe('The conclusion about a stale candidate', () => {
   const REFUSED = outcomePattern('lost-log-behind', { candidate: 'S2', voters: 'S1 and S4' });
 
   /** S1 and S4 refuse S2, S3 votes for it, and S5 is down. */
-  function pageAtLoss(): Raftarium {
+  function pageAtLoss(...moves: Move[]): Raftarium {
     const behind = [crash('S2'), crash('S3'), write(1), 30, crash('S5')];
-    const page = pageAfter(...behind, restart('S2'), restart('S3'), timeOut('S2'));
+    const page = pageAfter(...behind, restart('S2'), restart('S3'), ...moves, timeOut('S2'));
     playUntil(page, () => REFUSED.test(textOn(page)));
     return page;
   }
 
-  it('makes playback wait, so that it can be read', () => {
-    const page = pageAtLoss();
-    playUntil(page, () => !page.store.getState().isAnimatingHighlight);
-    const { time } = page.playhead();
-    expect(playUntil(page, () => page.playhead().time > time)).toBeGreaterThan(3000);
+  it('makes the next election wait, so that it can be read', () => {
+    const page = pageAtLoss({ do: 'set-timer', node: 'S4', ms: 30 });
+    expect(playUntil(page, () => !REFUSED.test(textOn(page)))).toBeGreaterThan(3000);
   });
 
   it('keeps the refusals marked on the logs', () => {

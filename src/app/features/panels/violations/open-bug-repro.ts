@@ -1,3 +1,4 @@
+import { findDemonstrationEnd } from '../../../../teaching/bug-lab/demonstration-end.js';
 import { runSetupOfRepro } from '../../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../../teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
@@ -7,7 +8,7 @@ import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
   raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, BUG_EDITS[bug]);
-  raftarium.showCounterexample(runSetupOfRepro(bug, BUG_REPROS[bug]));
+  raftarium.showCounterexample(runSetupOfRepro(bug, BUG_REPROS[bug]), findDemonstrationEnd(bug));
   playFromStart(raftarium);
 }
 

@@ -10,7 +10,7 @@ import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
 import { RerunWithoutBugButton } from './rerun-button.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { PanicHeadline } from './panic-headline.js';
+import { HarmHeadline } from './harm-headline.js';
 import { violationNoticeOf } from './violation-notice.js';
 
 interface Props {
@@ -21,7 +21,7 @@ interface Props {
 /**
  * Reports a violated safety property. At the violating event, the headline explains the violation. At later events, a
  * notice appears beside the normal headline. The "Why?" button shows the steps that led to the violation. If no
- * property is violated, the run is broken because a bug has crashed a server.
+ * property is violated, the run is broken because a bug has crashed a server or held up the cluster.
  */
 export function ViolationHeadline({ ChallengeGoalButton }: Props) {
   const words = useWords();
@@ -47,7 +47,7 @@ export function ViolationHeadline({ ChallengeGoalButton }: Props) {
     if (current !== undefined) announcer.announceNow(name ?? '');
   }, [announcer, current, name]);
   if (first === undefined || notice === undefined)
-    return <PanicHeadline event={moment.world.events} />;
+    return <HarmHeadline event={moment.world.events} />;
   const { violation, text } = notice;
   const rerunButton = <RerunWithoutBugButton event={first.event} />;
   const section = words.sections(PAPER_SECTION_BY_PROPERTY[violation.property]);

@@ -3,6 +3,7 @@ import { isNextEventPast } from '../../../../core/history/run-point.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { pausesForAnimations } from '../../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../../store/playback/highlight-finder.js';
+import { HeadlineTimer } from '../../../store/playback/headline-timer.js';
 import { PlaybackPacer } from '../../../store/playback/playback-pacer.js';
 import {
   advancePlayhead,
@@ -99,13 +100,8 @@ function* playFrames(
     peek,
   };
   const highlightFinder = new HighlightFinder(past);
-  const pacer = new PlaybackPacer(
-    { ...past, nextAt },
-    highlightFinder,
-    nextStop,
-    () => folds,
-    () => true,
-  );
+  const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop, () => folds);
+  const headlineTimer = new HeadlineTimer(peek);
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
@@ -138,8 +134,10 @@ function* playFrames(
     yield frameAt(playhead, speed, axis);
     const stop = nextStop(state);
     const stopAt = stop?.at ?? Infinity;
+    headlineTimer.count(state, playhead, frameMs);
     const stopsAfter = (moment: Moment): boolean =>
-      stop !== null && isNextEventPast(stop, moment.world, nextAt(moment));
+      (stop !== null && isNextEventPast(stop, moment.world, nextAt(moment))) ||
+      headlineTimer.holdsAfter(state, moment);
     const playEvent = (before: Moment): PlayedEvent => {
       if (stopsAfter(before)) return { moment: before, interruptedBy: 'scenario-stop' };
       const moment = peek(before);

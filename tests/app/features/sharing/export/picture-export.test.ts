@@ -133,7 +133,8 @@ test('A slow clip pauses for the highlight animation of a commit', () => {
     { subject: 'stage', language: 'en' },
   );
   const still = frames.filter(({ highlightEvent }) => highlightEvent !== undefined);
-  expect(still).toHaveLength(2 * 20);
+  // Two seconds, of which the first frame may be shared with the wait before.
+  expect([2 * 20 - 1, 2 * 20]).toContain(still.length);
   expect(new Set(still.map(({ time }) => time))).toEqual(new Set([332]));
   expect(still.at(-1)?.highlightProgress).toBeGreaterThan(0.95);
 });

@@ -24,12 +24,15 @@ import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
 import { actionPhrase } from '../../../i18n/describe/actions.js';
 import {
   clientDisagreementPhrases,
+  earlierWinPhrase,
   electionCausePhrase,
   noOpCommittedPhrase,
 } from '../../../i18n/describe/episode-notes.js';
+import { bugPhrase } from '../../../i18n/describe/deviations.js';
 import { openQuestionPhrases, openQuestionReasons } from '../../../i18n/describe/open-questions.js';
-import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
+import { newsPhrases, sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import {
+  oldLeaderPhrases,
   shortStatePhrases,
   unacceptedRequestPhrase,
 } from '../../../i18n/describe/state-after-action.js';
@@ -65,11 +68,14 @@ export function outcomeOrSituationPhrases(episode: ClosedEpisode): HeadlinePhras
  * speed, questions and individual random faults are omitted.
  */
 export function episodePhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
-  const { title, why } = withNews(clusterPhrases(report, isFast), report);
-  return { title, why: [...why, ...latestReadPhrases(report.reads, title)] };
+  const { title, why } = isLeaderCycle(report.episode)
+    ? statePhrases(report.episode)
+    : withNews(clusterPhrases(report, isFast), report);
+  const bug = report.cycleBug === null ? [] : [bugPhrase(report.cycleBug)];
+  return { title, why: [...bug, ...why, ...latestReadPhrases(report.reads, title)] };
 }
 
-/** Makes the newest outcome the title. The older title moves below it, followed by the reasons that must last. */
+/** Makes the newest outcome the title. Of the older headline, only the reasons that must last remain. */
 function withNews(
   older: HeadlinePhrases,
   { news, episode, lateWin, timerResult }: EpisodeReport,
@@ -79,37 +85,79 @@ function withNews(
   const why =
     causes.length === 0 ? older.why : [...causes, ...older.why.filter((one) => !isAboutWin(one))];
   if (news === null) return { ...older, why };
-  const phrases: readonly Phrase[] = sideEffectPhrases(news);
-  return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...older.title, ...why] };
+  const phrases: readonly Phrase[] = newsPhrases(news);
+  return { title: phrases.slice(0, 1), why: [...phrases.slice(1), ...why] };
 }
 
 const isVoteCount = hasKeyIn(['majority-voted']);
-const isAboutWin = hasKeyIn(['majority-voted', 'heartbeats']);
+const isTakeoverCause = hasKeyIn([
+  'after-handover',
+  'after-forced-timeout',
+  'after-silence',
+  'after-fast-clock',
+  'after-slow-clock',
+  'after-late-heartbeat',
+]);
+const isAboutWin = (one: Phrase): boolean =>
+  isVoteCount(one) || isTakeoverCause(one) || one.text === 'heartbeats';
 
 /** True for the reason why nobody replaces a stuck leader, or for how a split vote ends. It accompanies that news. */
 const isOutlook = hasKeyIn(['heartbeats-prevent-election', 'timeouts-break-tie']);
 
+const isAboutOldLeader = hasKeyIn(['still-thinks-it-leads']);
+
 const namesMissingWrites = hasKeyIn(['entry-left-behind', 'entries-left-behind']);
 
 /**
- * Returns the first reason, and how a split vote will end. A win is also told with the writes that the winner lacks,
- * and then with its votes and its heartbeats if there is room.
+ * Returns the first reason, and how a split vote will end. A win is also told with the writes that the winner lacks, or
+ * else with its cause and with an old leader that has not heard of it.
  */
 function mainReasonsOf(why: readonly Phrase[], episode: Episode): readonly Phrase[] {
   const conclusion = episode.phase === 'open' ? null : conclusionOf(episode);
   if (conclusion?.kind === 'took-over' && why.slice(1).some(namesMissingWrites))
     return why.filter((one, i) => i === 0 || namesMissingWrites(one));
-  const main = why.filter((one, i) => i === 0 || isVoteCount(one) || isOutlook(one));
-  return main.slice(0, 1).some(isVoteCount) ? [...main, phrase('heartbeats', conclusion)] : main;
+  const second = why.find(isAboutOldLeader) ?? why.find(isVoteCount);
+  const isFirstWin = conclusion?.kind === 'steady' && second !== undefined;
+  return why.filter(
+    (one, i) =>
+      i === 0 ||
+      one === second ||
+      isTakeoverCause(one) ||
+      isOutlook(one) ||
+      (isFirstWin && one.text === 'heartbeats'),
+  );
+}
+
+/** Gives the title to the latest random fault, or to a win that has followed it. */
+function randomFaultPhrases(
+  report: EpisodeReport,
+  state: ClosedEpisode,
+  isFast: boolean,
+): HeadlinePhrases {
+  const { episode, action, sideEffects } = report;
+  if (isFast || action === null) return statePhrases(episode);
+  const { title, why } = outcomeOrSituationPhrases(state);
+  const win = action.since.map(({ fact }) => fact).findLast(({ kind }) => kind === 'became-leader');
+  if (win?.kind === 'became-leader') {
+    const others = { ...report, sideEffects: sideEffects.filter(({ kind }) => kind !== 'won') };
+    return {
+      title: [earlierWinPhrase(win)],
+      why: secondLinePhrases(others, mainReasonsOf(why, state)),
+    };
+  }
+  if (action.fact.kind === 'weather-set') return statePhrases(episode);
+  // The candidates of an election change faster than they can be read.
+  const isElecting = conclusionOf(state).kind === 'campaign';
+  const summary = isElecting ? [phrase('leaderless')] : title;
+  const status = [...shortStatePhrases(state, action), ...summary].slice(0, 1);
+  return { title: namedAction(action), why: secondLinePhrases(report, status) };
 }
 
 function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
   const { episode, action, noOpCommitter } = report;
-  const isRandom = hasRandomFaults(episode);
-  if (isRandom && (isFast || action === null || action.fact.kind === 'weather-set'))
-    return statePhrases(episode);
+  if (report.amidFaults !== null) return randomFaultPhrases(report, report.amidFaults, isFast);
   const { title, why } =
-    action !== null && (isRandom || !isAnswered(action, episode))
+    action !== null && !isAnswered(action, episode)
       ? phrasesAfterAction(action, episode, isFast)
       : statePhrases(episode);
   // The reason for a lost election always stays. Any news, such as the leader that it deposed, follows it.
@@ -168,7 +216,10 @@ function secondLinePhrases(
   // A follower that catches up says nothing about the writes that its new leader lacks.
   const isCatchUp = ['caught-up', 'searching'].includes(inTitle?.kind ?? kind ?? '');
   const lasting = reason.filter(
-    (one) => isLastingReason(one) || (isCatchUp && namesMissingWrites(one)),
+    (one) =>
+      isLastingReason(one) ||
+      (inTitle === null && kind === 'stepped-down' && isAboutWin(one)) ||
+      (isCatchUp && namesMissingWrites(one)),
   );
   return [...(keepsReason ? reason : lasting), ...news];
 }
@@ -179,6 +230,9 @@ const isLoss = (episode: Episode): boolean =>
 const isWaiting = (episode: Episode): boolean =>
   episode.phase === 'waiting' ||
   (episode.phase === 'decided' && episode.outcome.kind === 'split-election');
+
+const isLeaderCycle = (episode: Episode): boolean =>
+  episode.phase === 'open' && episode.opening.kind === 'leader-cycle';
 
 const hasRandomFaults = (episode: Episode): boolean =>
   episode.phase === 'open' && episode.opening.kind === 'random-faults';
@@ -196,7 +250,13 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   // A lost election replaces the action, unless the action itself decided it.
   if (episode.phase === 'decided' && episode.outcome.kind === 'lost-election')
     return episode.outcome.event > action.event;
-  if (action.isSettled) return true;
+  // If the headline does not tell a lost election, its question is still the same.
+  const isUndecided =
+    action.refusedRequest === undefined &&
+    episode.phase === 'open' &&
+    episode.opening.kind === 'election' &&
+    !action.since.some(({ fact }) => factTrait(fact, 'episode') === 'result');
+  if (action.isSettled) return !isUndecided;
   // A timeout that the user did not force stays in the title only while its election is undecided.
   if (factTrait(action.fact, 'episode') === null)
     return episode.phase !== 'open' || episode.opening.kind !== 'election';
@@ -208,16 +268,19 @@ function isAnswered(action: LatestAction, episode: Episode): boolean {
   return conclusion.kind === 'split-election' && conclusion.event > action.event;
 }
 
+function namedAction(action: LatestAction): readonly Phrase[] {
+  const short = actionPhrase(action);
+  return short === null ? factHeadlinePhrases(action.fact).slice(0, 1) : [short];
+}
+
 function phrasesAfterAction(
   action: LatestAction,
   episode: Episode,
   isFast: boolean,
 ): HeadlinePhrases {
   const own = factHeadlinePhrases(action.fact);
-  const short = actionPhrase(action);
-  const named = short === null ? own.slice(0, 1) : [short];
+  const named = namedAction(action);
   const state = statePhrases(episode);
-  if (hasRandomFaults(episode)) return { title: named, why: state.title };
   const request = unacceptedRequestPhrase(action);
   if (request !== null || factTrait(action.fact, 'episode') === 'refusal') {
     const title = request === null ? named : [...named, request];
@@ -233,6 +296,8 @@ function phrasesAfterAction(
     };
   }
   const [status, ...reasons] = shortStatePhrases(episode, action);
+  const oldLeader = oldLeaderPhrases(episode, action);
+  if (oldLeader.length > 0) return { title: named, why: oldLeader };
   const summary = [...state.title, ...state.why.filter(isOutlook)];
   return status === undefined
     ? { title: named, why: isLoss(episode) ? state.why : summary }
