@@ -97,7 +97,7 @@ const STEPS: Record<(typeof NAMES)[number], readonly (readonly [string, (s: Scen
     ['S1 copies a new entry to S2 and S3', (s) => [winners(termsBefore(s)), winners(termsBefore(s).with(3, [1, 2])), winners(s.all().map(({ terms }) => terms)), s.before('S1').commit, s.after('S1').commit], ['S1,S2,S3,S5', 'S1,S2,S3,S4,S5', 'S1,S2,S3', 1, 3]],
     ['Two', (s) => [voters(s), s.after('S5').votes, s.after('S5').is, values(s)], ['S4', 2, 'candidate 5', '1 2 4,1 2 4,1 2 4,1,1 3']],
     ['Change the links', (s) => [s.worlds[0]!.servers[0]!.node.leadership!.matchIndex, voters(s), roles(s), values(s)], [{ S2: 2, S3: 1, S4: 1, S5: 1 }, 'S3,S4', 'leader 1,leader 2,follower 2,follower 2,follower 1', '6 7,6 7,6,6,6']],
-    ['Commit x = 7', (s) => [done(s), nodeAfter(s, 1).leadership!.matchIndex, s.after('S2').is, s.after('S2').log], ['7', { S2: 2, S3: 1, S4: 1, S5: 2 }, 'leader 2', '6 7']],
+    ['Commit x = 7', (s) => [done(s), nodeAfter(s, 1).leadership!.matchIndex, roles(s), s.after('S2').log], ['7', { S2: 2, S3: 1, S4: 1, S5: 2 }, 'leader 1,leader 2,follower 2,follower 2,follower 1', '6 7']],
     ['S1 could not have committed it', (s) => [s.figure().map(({ length }) => length), s.figure().map((log) => !isOlder(s.figure()[2]!, log))], [[2, 2, 1, 1, 1], [false, false, true, true, true]]],
     ['The first two', (s) => [safeIndexes(s), winners(s.figure())], ['1,2', 'S1,S2,S5']],
     ['The first four', (s) => [safeIndexes(s), winners(s.figure())], ['1,2,3,4', 'S1,S2,S4']],
@@ -109,7 +109,7 @@ const STEPS: Record<(typeof NAMES)[number], readonly (readonly [string, (s: Scen
     ['At index 3', (s) => [nodeAfter(s, 3).leadership!.nextIndex['S2'], nodeAfter(s, 3).leadership!.matchIndex['S2']], [3, 0]],
     ['3 and 2', (s) => [checks(s, 'S2'), nodeAfter(s, 3).leadership!.nextIndex['S2'], nodeAfter(s, 3).leadership!.matchIndex['S2']], ['2 false,1 true', 3, 2]],
     ['It is 4', (s) => [answerLogQuestion({ logs: s.figure(), leader: 0, currentTerms: 8 }).possible, s.figure()[0]!.length, s.figure()[0]!.findLastIndex((term, i) => term === s.figure()[1]![i]) + 2], [true, 5, 4]],
-    ['It will be 2', (s) => [s.all().map(({ terms }) => terms.length), nodeAfter(s, 1).leadership!.matchIndex, s.after('S1').commit], [[4, 4, 2, 3, 1], { S2: 4, S3: 2, S4: 1, S5: 1 }, 2]],
+    ['It will be 2', (s) => [s.all().map(({ terms }) => terms.length), nodeAfter(s, 1).leadership!.matchIndex, s.after('S1').commit, winners(s.all().map(({ terms }) => terms))], [[4, 4, 2, 3, 1], { S2: 4, S3: 2, S4: 1, S5: 1 }, 2, 'S1,S2,S4']],
   ],
 };
 
