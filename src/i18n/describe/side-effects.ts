@@ -16,7 +16,7 @@ export const firstEntryPlaceholderValues = (entries: readonly IndexedEntry[]) =>
   entries,
 });
 
-function olderWritePhrases(result: 'committed' | 'lost', entries: readonly IndexedEntry[]) {
+export function olderWritePhrases(result: 'committed' | 'lost', entries: readonly IndexedEntry[]) {
   if (entries.length === 0) return [];
   const writes = entries.length === 1 ? 'write' : 'writes';
   return [phrase(`older-${writes}-${result}`, firstEntryPlaceholderValues(entries))];

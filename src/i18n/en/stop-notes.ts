@@ -39,7 +39,6 @@ export const enStopNotes = {
       ? `${servers} form the majority that confirmed entry ${index}.`
       : `The leader counted ${servers} as having entry ${index}.`,
   uncommitted: (leader: string, index: number) => `${leader} has not committed entry ${index} yet.`,
-  lost: (loss: string, reason: string) => `${loss}, because ${reason}.`,
   timersSet: (servers: string) => `For this example, the timers of ${servers} are set.`,
   timers: (timers: string) => `The time left is ${timers}.`,
   timer: (node: string, ms: string) => `${ms} ms for ${node}`,

@@ -32,7 +32,6 @@ export const zhStopNotes: typeof enStopNotes = {
       ? `${servers} 已确认存有条目 ${index}，构成多数派。`
       : `领导者认为 ${servers} 存有条目 ${index}。`,
   uncommitted: (leader, index) => `${leader} 尚未提交条目 ${index}。`,
-  lost: (loss, reason) => `${loss}，因为 ${reason}。`,
   timersSet: (servers) => `本例指定了 ${servers} 的选举计时器`,
   timers: (timers) => `剩余时间分别是 ${timers}。`,
   timer: (node, ms) => `${ms} 毫秒（${node}）`,

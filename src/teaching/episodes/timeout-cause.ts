@@ -1,5 +1,6 @@
 /* Finds out why a server timed out although the cluster had a leader. */
 import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import {
@@ -65,6 +66,8 @@ export function findTakeoverCause(
   const first = facts.findIndex(({ fact }) => isChallenge(world, fact) && fact.term > term);
   const start = facts[first]?.fact;
   if (start?.kind !== 'election-started' || start.node === leader) return null;
+  // After a split vote, the winner owes its election to a random timeout.
+  if (findSplitOfTerm(moment, start.term) !== null) return null;
   const servers = { node: start.node, leader };
   if (start.rule === 'transfer') return { kind: 'handover', ...servers };
   if (isForced(facts.slice(0, first), start)) return { kind: 'forced', ...servers };

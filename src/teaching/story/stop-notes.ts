@@ -1,10 +1,6 @@
 /* Someone who sees only the stops of a run has missed the messages in between. These notes say what they would have shown. */
 import type { Moment } from '../../core/history/moment.js';
-import type {
-  RunOutcome,
-  StepDown,
-  WriteOutcome,
-} from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome, StepDown } from '../../core/history/outcomes/outcome-types.js';
 import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
@@ -26,7 +22,6 @@ export type StopNote =
   | { readonly kind: 'requests'; readonly commands: readonly string[] }
   | { readonly kind: 'refusal'; readonly fact: Fact }
   | ServerNote
-  | { readonly kind: 'lost'; readonly outcome: WriteOutcome }
   | TimeoutsNote
   | StepDown;
 
@@ -64,7 +59,6 @@ function outcomeNotesOf(
 ): readonly StopNote[] {
   if (outcome.kind === 'step-down')
     return explains === 'result' && !isStepDownInHeadline(moment) ? [outcome] : [];
-  if (outcome.kind === 'lost-write') return explains === 'step' ? [{ kind: 'lost', outcome }] : [];
   if (outcome.kind === 'split-election' && explains === 'result')
     return moment.world.event.facts
       .filter(isRefusedVote)

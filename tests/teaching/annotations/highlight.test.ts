@@ -30,7 +30,7 @@ describe('An event’s annotations', () => {
       { kind: 'tally', granted: ['S3', 'S1'], result: 'elected' },
     ],
     ['the votes that arrived first', 'split-vote', 323, { granted: ['S4', 'S1', 'S3'] }],
-    ['a split vote', 'split-vote', 145, { kind: 'tally', node: 'S2', result: 'split' }],
+    ['a split vote', 'split-vote', 146, { kind: 'tally', node: 'S2', result: 'split' }],
     [
       'a used vote',
       'split-vote',

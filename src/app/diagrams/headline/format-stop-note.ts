@@ -2,7 +2,6 @@ import { stopNoteWords } from '../../../i18n/catalogs/stop-notes.js';
 import { sideEffectPhrases } from '../../../i18n/describe/side-effects.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatFactHeadline } from '../../../i18n/format-headlines.js';
-import { formatStoryOutcome } from '../../../i18n/format-story-outcome.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import type { StopNote } from '../../../teaching/story/stop-notes.js';
@@ -11,7 +10,7 @@ import type { StopNote } from '../../../teaching/story/stop-notes.js';
 export function formatStopNote(
   note: StopNote,
   isCorrectRaft: boolean,
-  { facts, language, story }: Words,
+  { facts, language }: Words,
 ): readonly string[] {
   const stopNotes = stopNoteWords[language];
   switch (note.kind) {
@@ -40,10 +39,6 @@ export function formatStopNote(
       return [stopNotes.copies(note.index, facts.grammar.list(note.servers), isCorrectRaft)];
     case 'uncommitted':
       return [stopNotes.uncommitted(note.leader, note.index)];
-    case 'lost': {
-      const { text, detail = '' } = formatStoryOutcome(note.outcome, story, facts);
-      return [stopNotes.lost(text, detail)];
-    }
     case 'step-down':
       return sideEffectPhrases({ kind: 'stepped-down', node: note.leader, cause: note.reason }).map(
         (one) => formatPhrase(facts, one),

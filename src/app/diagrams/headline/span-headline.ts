@@ -1,3 +1,4 @@
+import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
 import { PAPER_SECTION_BY_RULE } from '../../../core/raft/facts.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
 import { endedMajorityPhrases, obstaclePhrases } from '../../../i18n/describe/obstacles.js';
@@ -11,6 +12,7 @@ import {
   rivalVotePhrases,
   runningTimerPhrases,
 } from '../../../i18n/describe/spans.js';
+import { olderWritePhrases } from '../../../i18n/describe/side-effects.js';
 import { restraintPhrases } from '../../../i18n/describe/restraints.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { eventHeadlinePhrases, factHeadlinePhrases } from '../../../i18n/format-headlines.js';
@@ -62,14 +64,21 @@ export function spanHeadline(
 
 /** Lists the sentences of a span's explanation that say who decided what. */
 export function describeDecisions(
-  { subject, otherChanges }: SpanSummary,
+  { events, subject, otherChanges }: SpanSummary,
   words: Words,
 ): readonly string[] {
   return [
+    ...formatAll(events.flatMap(lostWritePhrasesAt), words),
     ...titleOfDecision(subject?.changes ?? [], words).details,
     ...groupIntoSentences(otherChanges).flatMap((group) => formatChanges(group, words)),
   ];
 }
+
+/** Names the writes that an event's commit has overruled. */
+const lostWritePhrasesAt = ({ moment: { outcomes, world } }: RunEvent): readonly Phrase[] =>
+  [...outcomesSince(outcomes, world.events - 1)].flatMap((one) =>
+    one.kind === 'lost-write' ? olderWritePhrases('lost', one.writes) : [],
+  );
 
 const formatAll = (phrases: readonly Phrase[], words: Words): readonly string[] =>
   phrases.map((one) => formatPhrase(words.facts, one));
@@ -140,6 +149,7 @@ function describeOtherNews(
     ...formatAll(rejectionPhrases(group), words),
   ]);
   const notes = [
+    ...events.flatMap(lostWritePhrasesAt),
     ...runningTimerPhrases(listRefusersWithRunningTimers(otherChanges, events)),
     ...others.flatMap(({ moment }) => [...lateWinPhrasesAt(moment), ...timerRacePhrasesAt(moment)]),
     ...revivalPhrases(events.flatMap(({ before, moment }) => listRevivedElections(before, moment))),

@@ -20,7 +20,7 @@ import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.j
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { sampleSize } from '../../../support/sample-size.js';
-import { crash, write } from '../../../support/short-runs.js';
+import { crash, isolate, write } from '../../../support/short-runs.js';
 
 const headlineOf = (page: Raftarium) => currentHeadline(page.store.getState(), en);
 const titleOf = (page: Raftarium): string => headlineOf(page).title.replaceAll(/\s/g, ' ');
@@ -131,7 +131,27 @@ describe('A write', () => {
   });
 });
 
+it('The step that overrules a write says so, and its row in Story opens that step', () => {
+  const page = pageAtRest({ seed: 23, nodes: 5 });
+  const leader = findLeader(page.playhead().moment.world)!.id;
+  page.dispatchAll([isolate(leader), write(1, leader)]);
+  stepUntil(page, /leads term 2/);
+  page.dispatch(write(2, findLeader(page.playhead().moment.world)!.id));
+  stepToRest(page);
+  page.seekOutcome([...page.branch().tip.outcomes.list].find(({ kind }) => kind === 'lost-write')!);
+  expect(titleOf(page)).toMatch(/commits entry 1/);
+  expect(headlineOf(page).why).toMatch(/x\s=\s1 is lost/);
+  expect(essentialTextOf(page.store.getState(), en)).toContain('is lost');
+});
+
 describe('A split vote', () => {
+  it('is not forgotten by the headline about the next leader, which blames no earlier timeout', () => {
+    const page = pageAfterCrash();
+    stepToRest(page);
+    expect(titleOf(page)).toMatch(/took over in term 3/);
+    expect(headlineOf(page).why).not.toContain('started an election');
+  });
+
   it('leaves the tallies open while the votes travel, and then shows both counts and no message', () => {
     const page = pageAfterCrash();
     stepUntil(page, /S1 votes for S3, while S5 votes for S2/);

@@ -131,8 +131,8 @@ const DEMONSTRATIONS: Readonly<Record<string, (lecturer: Lecturer) => void>> = {
 /** What the stops must explain, for the demonstrations that are about more than a win. */
 const REASONS: Readonly<Record<string, RegExp>> = {
   majority: /No majority is left.*stores x = 2.*cannot reach a majority.*commits entry 2/,
-  repair: /had a majority.*are lost, because S\d has committed a conflicting entry/,
-  partition: /had a majority.*cannot reach a majority.*is lost, because/,
+  repair: /had a majority.*are lost: a later leader/,
+  partition: /had a majority.*cannot reach a majority.*is lost: a later leader/,
 };
 
 async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): Promise<string> {
