@@ -23,6 +23,10 @@ const AREAS = {
     mutate: ['src/core/safety/*.ts'],
     testFiles: ['tests/core/safety/!(*-random).test.ts'],
   },
+  reports: {
+    mutate: ['src/core/raft/reports/*.ts'],
+    testFiles: ['tests/core/raft/*.test.ts'],
+  },
   server: {
     mutate: ['src/core/server/*.ts'],
     testFiles: [
