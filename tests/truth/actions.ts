@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { findServer } from '../../src/core/simulation/world.js';
@@ -146,5 +147,16 @@ export const actionClaims: readonly Claim[] = [
     (scene, { call, node, leader }) => node !== leader && openCall(scene, call)?.to === node,
   ),
   claim('waits-at', (scene, { call, node }) => openCall(scene, call)?.to === node),
+  claim('down-and-wiped', ({ processIs, is }, { nodes }) =>
+    nodes.every((id) => processIs(id).status === 'down' && is(id).log.length === 0),
+  ),
+  claim(
+    'request-given-up',
+    (scene, { call }) =>
+      openCall(scene, call) === undefined &&
+      scene.history.changes.answers.some(({ answer }) =>
+        isDeepStrictEqual(answer, { failure: 'timed-out' }),
+      ),
+  ),
   claim('request-failed', (scene, { call }) => openCall(scene, call) === undefined),
 ];

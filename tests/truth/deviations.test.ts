@@ -87,6 +87,15 @@ describe.each(Object.keys(BUG_EDITS) as BugName[])(
 );
 
 describe('A deviation', () => {
+  it('says that a reply was a rejection, if the leader has counted it as a copy', () => {
+    const bug = 'reply-success-ignored';
+    const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));
+    expect(stepTo(page, 'S2 had said no.')).toBe(true);
+    expect(page.playhead().moment.world.event).toMatchObject({
+      exchange: { to: 'S2', reply: { body: { success: false } } },
+    });
+  });
+
   it('is not found for an edit that changes nothing', () => {
     expect(
       stepTo(

@@ -94,7 +94,7 @@ export const openingClaims: readonly Claim[] = [
     return attemptsSinceWin > 1 && attemptsSinceWin + coming.length > 3 && nodes.every(hasTried);
   }),
   claim('faults-are-on', ({ after }) => after.weather !== null),
-  claim('do-entries-survive', ({ after }) => after.weather !== null),
+  claim('can-cope', ({ after }) => after.weather !== null),
   claim('was-elected', (scene, { leader }) => leads(scene, leader)),
   ...(['can-commit-no-op', 'can-leader-commit-no-op'] as const).map((text) =>
     claim(

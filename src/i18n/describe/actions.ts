@@ -19,6 +19,8 @@ export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
       return leader === null
         ? phrase(`${by}-${fact.kind}`, { nodes, count: nodes.length })
         : phrase(`${by}-${fact.kind}-leader`, { nodes });
+    case 'wiped':
+      return phrase('down-and-wiped', { nodes, count: nodes.length });
     case 'restarted':
     case 'thawed':
       return phrase(`${by}-${fact.kind}`, { nodes, count: nodes.length });

@@ -21,8 +21,13 @@ const KEY_BY_TIMEOUT_CAUSE = {
 export const takeoverCausePhrases = (cause: TimeoutCause | null) =>
   cause === null ? [] : [phrase(KEY_BY_TIMEOUT_CAUSE[cause.kind], cause)];
 
-export const cycleTitlePhrase = ({ nodes, isMutual }: LeaderCycle) =>
-  phrase(isMutual ? 'depose-each-other' : 'keep-forcing-elections', { nodes, count: nodes.length });
+/** If several servers take turns by chance, some of them have not timed out yet, so none is named. */
+export function cycleTitlePhrase({ nodes, isMutual }: LeaderCycle) {
+  if (isMutual) return phrase('depose-each-other', { nodes });
+  return nodes.length === 1
+    ? phrase('keeps-forcing-elections', { nodes })
+    : phrase('followers-force-elections');
+}
 
 function cycleCausePhrase({ settings, ...cause }: CycleCause, isMutual: boolean) {
   if (cause.kind === 'rare-heartbeats') {

@@ -26,7 +26,7 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
     case 'leader-cycle':
       return [cycleTitlePhrase(opening)];
     case 'random-faults':
-      return [phrase('faults-are-on'), phrase('do-entries-survive')];
+      return [phrase('faults-are-on'), phrase('can-cope')];
     case 'write':
       return takenBy === opening.leader
         ? [phrase('can-commit-it', { ...opening, count })]

@@ -64,8 +64,11 @@ export function unacceptedRequestPhrase(action: LatestAction) {
   if (request.kind !== 'client-asked' || action.request?.takenBy !== null) return null;
   const { node, call } = request;
   const last = since.findLast(({ fact }) => 'call' in fact && fact.call === call)?.fact;
-  if (last?.kind === 'client-answered')
-    return 'index' in last.answer ? null : phrase('request-failed', { call });
+  if (last?.kind === 'client-answered') {
+    if ('index' in last.answer) return null;
+    const hasGivenUp = 'failure' in last.answer && last.answer.failure === 'timed-out';
+    return phrase(hasGivenUp ? 'request-given-up' : 'request-failed', { call });
+  }
   return last?.kind === 'client-forwarded'
     ? phrase('was-forwarded', { ...last, count })
     : phrase('waits-at', { node, call, count });

@@ -142,6 +142,11 @@ describe('The headline of a playing run is true, readable and new', { tags: 'slo
         loss: null,
       }),
       commands(cut('S1', 'S2'), clock('S1', 4)),
+      commands(cut('S3', 'S1'), clock('S2', 0.25), {
+        do: 'request',
+        to: 'S3',
+        command: 'SET y = 1',
+      }),
       commands(cut('S2', 'S3'), clock('S1', 0.25), clock('S3', 0.25)),
       commands({ do: 'configure', settings: { heartbeatInterval: 250 } }),
       commands({ do: 'configure', settings: { loss: 0.3 } }),

@@ -116,6 +116,9 @@ const isCycle: Check = (around, { nodes = '' }) =>
   around.isInterrupted ||
   (around.later('wins').length >= 2 &&
     namesIn(nodes).every((id) =>
+      around.earlier('times out').some((timeout) => timeout.id === id),
+    ) &&
+    namesIn(nodes).every((id) =>
       [...around.earlier('times out').slice(-1), ...around.later('times out')].some(
         (timeout) => timeout.id === id,
       ),
@@ -151,7 +154,8 @@ const CHECKS = {
   'after-late-heartbeat': followsTimeout(({ after }) => after.event.kind !== 'command'),
 
   'depose-each-other': isCycle,
-  'keep-forcing-elections': isCycle,
+  'keeps-forcing-elections': isCycle,
+  'followers-force-elections': isCycle,
   'each-is-cut-off': recurs((world, a, b) => isCut(world, a, b) && isCut(world, b, a)),
   'each-hears-late': recurs(
     (world, a, b, { ms }) => takes(world, a, b, ms) && takes(world, b, a, ms),
@@ -213,7 +217,7 @@ function* unreadableTitles(run: WatchedRun): Generator<string> {
   }
 }
 
-/** A title may come back only with a command, a change of one of its servers, or another faulty reply. */
+/** A title may come back only with a command, a change of one of its servers, or another such message. */
 function* returningTitles(run: WatchedRun): Generator<string> {
   const titles = titlesOf(run);
   for (const [i, { title, from, first, action }] of titles.entries()) {
@@ -223,7 +227,7 @@ function* returningTitles(run: WatchedRun): Generator<string> {
     const isNew = ({ events }: World) => since < events && events <= first.events;
     const [subject] = namesIn(title);
     const hasHappenedAgain =
-      (title.startsWith(`${subject} replies`) && first.event.kind === 'message') ||
+      (/^S\d (replies|has not won)/.test(title) && first.event.kind === 'message') ||
       run.commands.some(isNew) ||
       run.changes.some(({ id, after }) => id === (subject ?? id) && isNew(after));
     if (!hasHappenedAgain) yield `came back at ${from} ms: ${title}`;

@@ -5,7 +5,6 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   'asks a question, or says that something is unknown': [
     'who-is-elected',
     'who-leads',
-    'do-entries-survive',
     'client-cannot-know',
     'finds-entries',
     'known-by-messages',

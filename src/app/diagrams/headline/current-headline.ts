@@ -1,9 +1,11 @@
 import { findAllLeaders, type World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
+import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
 import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
+import type { RecentDeviation } from '../../../teaching/episodes/recent-deviation.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import {
@@ -48,6 +50,21 @@ export function chooseHeadline(
     : describeRemark(remark, state, words);
 }
 
+/** A repeated deviation leaves the title alone, which would otherwise have to come back afterwards. */
+function deviationHeadline(
+  { deviation, facts }: RecentDeviation,
+  state: AppState,
+  allWords: Words,
+): HeadlineContent {
+  const words = withoutBrokenRules(allWords, state.moment.deviations.lines);
+  if (!deviation.isRepeat) return editedRuleEffectHeadline(deviation, facts, words);
+  const { title, why = '' } = formatFactHeadline(words.facts, deviation);
+  return {
+    title: episodeHeadline(currentEpisode(state), words, false).title,
+    why: joinSentences(words.facts, [title, why]),
+  };
+}
+
 function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): HeadlineContent {
   const { moment, playing } = state;
   switch (remark.kind) {
@@ -64,11 +81,7 @@ function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): 
     case 'make-leader':
       return leaderAttemptHeadline(remark.status, state, words);
     case 'deviation':
-      return editedRuleEffectHeadline(
-        remark.step.deviation,
-        remark.step.facts,
-        withoutBrokenRules(words, moment.deviations.lines),
-      );
+      return deviationHeadline(remark.step, state, words);
     case 'edited-stop':
       return typedTextOfStop(remark.stop, words.language);
     case 'hint':

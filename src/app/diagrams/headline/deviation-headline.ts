@@ -6,7 +6,9 @@ import type { Words } from '../../../i18n/en/words.js';
 import { factHeadlinePhrases, formatFactHeadline } from '../../../i18n/format-headlines.js';
 import {
   formatHeadline,
+  formatPhrase,
   joinSentences,
+  phrase,
   type Headline,
   type Phrase,
 } from '../../../i18n/phrases.js';
@@ -64,12 +66,21 @@ export function editedRuleEffectHeadline(
     };
   }
   const occasion = occasionPhrases(deviation, facts);
-  if (occasion.length === 0) return { title, why };
+  if (occasion.length === 0)
+    return { title, why: joinSentences(words.facts, [...rejectionTexts(facts, words), why]) };
   return {
     title: formatHeadline(words.facts, occasion).title,
     why: joinSentences(words.facts, [title, why]),
   };
 }
+
+/** Says that a reply which the leader has counted was a rejection, because the deviation alone does not. */
+const rejectionTexts = (facts: readonly Fact[], words: Words): readonly string[] =>
+  facts.flatMap((fact) =>
+    fact.kind === 'append-acknowledged' && fact.despite === 'refused'
+      ? formatPhrase(words.facts, phrase('had-rejected', fact))
+      : [],
+  );
 
 /**
  * Returns phrases about the event in which the deviation occurred, or none if the deviation describes the whole event.

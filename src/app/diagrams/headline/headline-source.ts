@@ -114,9 +114,11 @@ function chooseRemark(state: AppState, events: HeadlineEvents): HeadlineRemark |
 function deviationToTell(state: AppState): RecentDeviation | null {
   const { moment, highlight, isAnimatingHighlight } = state;
   const { world, deviations } = moment;
-  return isAnimatingHighlight && highlight?.latest.isDecisive && deviations.current?.isRepeat
-    ? { event: world.events, deviation: deviations.current, facts: world.event.facts }
-    : currentEpisode(state).deviation;
+  const decisive = isAnimatingHighlight && highlight?.latest.isDecisive ? deviations.current : null;
+  return (
+    currentEpisode(state).deviation ??
+    (decisive && { event: world.events, deviation: decisive, facts: world.event.facts })
+  );
 }
 
 /** The conditions are checked in order of priority. */

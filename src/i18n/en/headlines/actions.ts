@@ -8,6 +8,7 @@ export const enActionHeadlines = {
   'user-frozen-leader': 'You froze the leader, {nodes}.',
   'run-frozen': '{nodes} froze.',
   'run-frozen-leader': 'The leader, {nodes}, froze.',
+  'down-and-wiped': '{nodes} {count|is|are} down, with {count|an empty disk|empty disks}.',
   'user-restarted': 'You restarted {nodes}.',
   'run-restarted': '{nodes} restarted.',
   'user-thawed': 'You thawed {nodes}.',
@@ -37,5 +38,6 @@ export const enActionHeadlines = {
   'no-leader-took': 'No leader was there to take {count|it|them}.',
   'was-forwarded': '{node} forwarded {count|it|them} to {leader}.',
   'waits-at': '{count|It is|They are} waiting at {node}.',
+  'request-given-up': 'The client got no answer, and gave up.',
   'request-failed': 'The client got an error.',
 } as const;

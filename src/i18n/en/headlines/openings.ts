@@ -8,7 +8,7 @@ export const enOpeningHeadlines = {
   'can-take-over': 'Can {to} take over?',
   'elections-failed': '{nodes} {count|keeps|keep} starting elections that nobody wins.',
   'faults-are-on': 'Random faults are on.',
-  'do-entries-survive': 'Do the committed entries survive?',
+  'can-cope': 'Can the cluster cope?',
 
   'can-commit-it': 'Can {leader} commit {count|it|them}?',
   'can-commit-write': 'Can {leader} commit {command}?',

@@ -8,6 +8,7 @@ export const zhActionHeadlines = {
   'user-frozen-leader': '你冻结了领导者 {nodes}。',
   'run-frozen': '{nodes} 被冻结了。',
   'run-frozen-leader': '领导者 {nodes} 被冻结了。',
+  'down-and-wiped': '{nodes} 已宕机，磁盘被清空。',
   'user-restarted': '你重启了 {nodes}。',
   'run-restarted': '{nodes} 重启了。',
   'user-thawed': '你解冻了 {nodes}。',
@@ -36,5 +37,6 @@ export const zhActionHeadlines = {
   'no-leader-took': '没有领导者接收。',
   'was-forwarded': '{node} 已转发给 {leader}。',
   'waits-at': '请求正在 {node} 处等待。',
+  'request-given-up': '客户端没有等到答复，放弃了。',
   'request-failed': '客户端收到了错误。',
 } as const;

@@ -8,7 +8,7 @@ export const zhOpeningHeadlines = {
   'can-take-over': '{to} 能接任吗？',
   'elections-failed': '{nodes} 不断发起选举，但没有服务器当选。',
   'faults-are-on': '随机故障已开启。',
-  'do-entries-survive': '已提交的条目会丢失吗？',
+  'can-cope': '集群应付得了吗？',
 
   'can-commit-it': '{leader} 能提交吗？',
   'can-commit-write': '{leader} 能提交 {command} 吗？',
