@@ -197,6 +197,7 @@ function MenuPicker<Value extends string>(props: PickerProps<Value>) {
   return (
     <label className="menu-item" title={note}>
       {label}
+      <small aria-hidden="true">{options.find(([option]) => option === value)?.[1]}</small>
       <select
         aria-label={label}
         value={value}
