@@ -134,8 +134,8 @@ function ChallengeCard({ task }: { readonly task: ChallengeDetails }) {
         </p>
       )}
       {solvedAt !== null && <p className="challenge-solved">{card.solved}</p>}
-      <p>{goal}</p>
-      {solvedAt === null && <p>{instruction}</p>}
+      <p className={solvedAt === null ? 'challenge-task' : undefined}>{goal}</p>
+      {solvedAt === null && <p className="challenge-task">{instruction}</p>}
       <p className={solvedAt === null ? 'note' : 'done line'} ref={statusRef}>
         {solvedAt !== null && <Check size={17} strokeWidth={3} aria-hidden="true" />}
         {solvedAt === null ? card.soFar(card.steps(steps)) : describeSolution()}
