@@ -8,6 +8,7 @@ import { CAPTION_SIZES_EM, firstLinesOf } from '../caption-layout.js';
 import {
   MAX_ROOMY_SERVERS,
   boxesCollide,
+  distanceToBox,
   type LabelBox,
   type LabelBoxes,
   type NodePlacement,
@@ -25,6 +26,8 @@ export interface ServerLabelPlaces {
 
 /** The least space between the labels of two servers, and between a caption and its own ballots. */
 const GAP_EM = { others: 0.25, own: 0.12 } as const;
+/** A role within this distance of its server's ring clearly belongs to that server. */
+const ROLE_REACH_EM = 2;
 /** The distances between blank ballots, from the most legible to that of a row no wider than a caption. */
 const BLANK_PITCH_EM = { large: 1.35, small: 1 } as const;
 /** A row up to this width still belongs to its server at a glance if it does not touch the caption. */
@@ -91,17 +94,20 @@ const isFree = (box: LabelBox, taken: readonly LabelBox[], gap: number): boolean
   taken.every((other) => !boxesCollide(box, other, gap));
 
 function placeCaptions(sizes: readonly Size[], geometry: StageGeometry): LabelBoxes {
-  const { spots, em } = geometry;
+  const { spots, outerRadius, em } = geometry;
   const captions: Record<NodeId, LabelBox> = {};
   for (const spot of spots) {
     const isBeside = createIsBesideServer(spot, geometry);
-    const box = sizes
+    const roleOf = (box: LabelBox): LabelBox => firstLinesOf(box, 1, em);
+    const boxes = sizes
       .flatMap((size) => boxesBeside(spot.id, size, geometry))
-      .find(
-        (one) =>
-          isBeside(firstLinesOf(one, 1, em)) &&
-          isFree(one, Object.values(captions), GAP_EM.others * em),
+      .filter(
+        (one) => isBeside(roleOf(one)) && isFree(one, Object.values(captions), GAP_EM.others * em),
       );
+    // A tall caption above its server is mostly empty, which would leave the role floating.
+    const box =
+      boxes.find((one) => distanceToBox(roleOf(one), spot) <= outerRadius + ROLE_REACH_EM * em) ??
+      boxes[0];
     if (box !== undefined) captions[spot.id] = box;
   }
   return captions;

@@ -7,6 +7,7 @@ import {
 import {
   boxCenterOf,
   boxesCollide,
+  distanceToBox,
   type StageGeometry,
 } from '../../../../../src/app/diagrams/stage/geometry.js';
 import { createIsBesideServer } from '../../../../../src/app/diagrams/stage/labels/label-candidates.js';
@@ -74,6 +75,15 @@ describe('A caption', () => {
       createIsBesideServer(spot, stage)(firstLinesOf(captions[spot.id]!, 1, stage.em)),
     );
     expect(isBeside).toEqual([true, true, true]);
+  });
+
+  it('keeps its role near its server if it has room for a note', () => {
+    const stage = clusterOn(3, 390, 219);
+    const { captions } = serverLabelPlacesOf(stage, true);
+    for (const spot of stage.spots) {
+      const role = firstLinesOf(captions[spot.id]!, 1, stage.em);
+      expect(distanceToBox(role, spot) - stage.outerRadius).toBeLessThan(2 * stage.em);
+    }
   });
 
   it('shrinks to make room for the ballots', () => {
