@@ -120,6 +120,7 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
   else raftarium.showView('cluster');
   raftarium.select(null);
   raftarium.setViewpoint(null);
+  setMemberSelection(raftarium, initial);
   raftarium.setTool({
     name: 'members',
     isQuiz: initial?.kind === 'guess',
@@ -138,6 +139,11 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
       if (isChoosing) toggleSelectedMember(raftarium, id);
       return isChoosing;
     },
+    // The highlight of the last event could cover a server that the user wants to choose.
+    highlightTargetAt() {
+      const selection = current();
+      return selection?.kind === 'draft' && !selection.isRunning ? { servers: [] } : undefined;
+    },
     // Only servers can be chosen.
     ignoresLinks: true,
     onMessagePress() {},
@@ -150,7 +156,6 @@ export function startMembersTool(raftarium: Raftarium, initial: MemberSelection)
       return true;
     },
   });
-  setMemberSelection(raftarium, initial);
   raftarium.selectTab('story');
   const ownTool = store.getState().tool;
   const unsubscribe = store.subscribe(({ tool, moment }, before) => {

@@ -56,6 +56,17 @@ async function finishChange(raftarium: Raftarium) {
 }
 
 describe('A membership draft', () => {
+  it('hides the highlight of the last event until it ends', () => {
+    const raftarium = ledCluster('no-op', 'joint-consensus');
+    const highlighted = () => raftarium.store.getState().highlight?.highlightedServers ?? [];
+    raftarium.sendClientRequest('SET x = 2');
+    expect(highlighted()).toEqual(['S1']);
+    startAddServerDraft(raftarium);
+    expect(highlighted()).toEqual([]);
+    raftarium.setTool(null);
+    expect(highlighted()).toEqual(['S1']);
+  });
+
   it('changes nothing when it is cancelled', () => {
     const raftarium = ledCluster('no-op', 'joint-consensus');
     const [run, world] = [raftarium.run(), worldOf(raftarium)];
