@@ -151,6 +151,22 @@ test('The run plays on under the speed menu, and says that it waits under any ot
   await expect(note).toBeHidden();
 });
 
+test('The note that the run waits does not cover the button of the branches', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await app.advance(400);
+  await app.sendCommand('SET x = 5');
+  await app.seek(300);
+  await app.sendCommand('SET x = 6');
+  await page.evaluate('raftarium.play()');
+  await app.openMore();
+  const note = (await page.getByText(words.page.playback.held).boundingBox())!;
+  const button = (await page.locator('.timeline-buttons > button').first().boundingBox())!;
+  expect(note.x + note.width).toBeLessThan(button.x);
+});
+
 test('A crashed server has a red cross, and no server that has stopped is highlighted in yellow', async ({
   app,
   page,

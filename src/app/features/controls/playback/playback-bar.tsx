@@ -20,7 +20,6 @@ export function PlaybackBar({ onBeforeAdvance }: Props) {
   const { raftarium } = useApp();
   const playing = useAppState((state) => state.playing);
   const isHeld = useAppState((state) => state.playing && isClockHeld(state));
-  const { held } = useWords().playback;
   const toggle = useTogglePlayback(onBeforeAdvance);
   const isInStep = onBeforeAdvance !== undefined;
   const atStart = useAppState(
@@ -48,21 +47,25 @@ export function PlaybackBar({ onBeforeAdvance }: Props) {
       </div>
       <div className="transport-track">
         <UndoButtons />
-        <RunTrack />
-        {isHeld && <span className="held-note">{held}</span>}
+        <RunTrack isHeld={isHeld} />
       </div>
     </PlaybackBarContainer>
   );
 }
 
 /** The timeline, and the buttons at its right end. */
-function RunTrack() {
+function RunTrack({ isHeld }: { readonly isHeld: boolean }) {
   const words = useWords().playback;
   const { raftarium } = useApp();
   const isZoomed = useAppState(({ timeWindow }) => timeWindow !== null);
   return (
     <>
       <Timeline {...useTimelineItems()} />
+      {isHeld && (
+        <div className="held-note">
+          <span>{words.held}</span>
+        </div>
+      )}
       <div className="timeline-buttons">
         {isZoomed && (
           <button type="button" onClick={() => raftarium.setTimeWindow(null)}>
