@@ -157,6 +157,24 @@ test('Lesson steps about logs, snapshots and members show the relevant view and 
   await expect(page.getByRole('button', { name: words.lesson.next })).toBeInViewport({ ratio: 1 });
 });
 
+test('A server’s menu shows what the server knows', async ({ app, page }) => {
+  const name = words.page.modes.viewpoint('S1');
+  await app.openEmptyRun();
+  await app.node('S1').tap();
+  await app.selectionMenu().getByRole('button', { name }).tap();
+  await expect(page.getByRole('banner')).toContainText(name);
+  await expect(app.selectionMenu()).toHaveCount(0);
+});
+
+test('The collapsed panel of a challenge shows the steps, Hint and Start again', async ({
+  app,
+}) => {
+  const { soFar, steps, hint, again } = words.scenarios.card;
+  await app.open('/#scenario=two-leaders');
+  for (const text of [soFar(steps(0)), hint, again])
+    await expect(app.panel.getByText(text, { exact: true })).toBeInViewport({ ratio: 1 });
+});
+
 test('A link among five servers can be cut from a server’s menu', async ({ app, page }) => {
   await app.open('/scenario/figure-8/?play=no');
   await app.node('S4').tap();

@@ -14,8 +14,8 @@ const eventCount = (app: RaftariumPage): Promise<number> =>
   app.page.evaluate('raftarium.world().events');
 
 async function typeTimers(app: RaftariumPage): Promise<void> {
-  await app.node('S1').click();
-  await app.selectionMenu().getByRole('button', { name: words.faults.menu.setTimer }).click();
+  await app.openTab('inspect');
+  await timerField(app, 'S1').click();
   for (const [id, ms] of Object.entries({ S1: '160', S2: '185', S3: '270' })) {
     await expect(timerField(app, id)).toBeFocused();
     await app.page.keyboard.type(`${ms} ms`);

@@ -1,8 +1,10 @@
 import { Suspense, useId } from 'react';
+import type { NodeId } from '../../core/raft/node.js';
 import { LogPanel } from '../diagrams/log/log-panel.js';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
 import { SelectionMenuLoader } from '../features/controls/actions/selection-menu-loader.js';
+import { loadNodeKnowledge } from '../features/panels/server-knowledge/lazy.js';
 import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
 import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { TabList } from '../ui/tab-list.js';
@@ -29,7 +31,9 @@ export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
   const view = useAppState(mainViewOf);
   const hasSelection = useAppState((state) => state.selection !== null);
   const showsLogs = useAppState(showsLogsBesideValues);
-  const menu = hasMenus && hasSelection && <SelectionMenuLoader />;
+  const showKnowledge = (node: NodeId): void =>
+    void loadNodeKnowledge().then(({ toggleNodeView }) => toggleNodeView(raftarium, node));
+  const menu = hasMenus && hasSelection && <SelectionMenuLoader showKnowledge={showKnowledge} />;
   if (showsLogs)
     return (
       <div className="main-view">

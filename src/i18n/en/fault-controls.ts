@@ -24,7 +24,6 @@ export const enFaultControls = {
     reply: 'Reply',
     client: 'client',
     clientsOf: (node: string) => `Clients of ${node}`,
-    setTimer: 'Set timer…',
     latency: 'Latency each way',
     linkTo: 'Link to …',
   },

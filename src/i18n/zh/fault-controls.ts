@@ -22,7 +22,6 @@ export const zhFaultControls: FaultWords = {
     reply: '应答',
     client: '客户端',
     clientsOf: (node) => `${node} 的客户端`,
-    setTimer: '设置计时器……',
     latency: '每个方向的延迟',
     linkTo: '选择链路……',
   },

@@ -44,9 +44,9 @@ import type { MomentId, MomentOnBranch } from './moment-id.js';
 export type DiagramSelection =
   /**
    * A node that a number key selected stays selected after an action in its menu. A node that a saved run selected has
-   * no menu. After Set timer, the node's timer field gets the focus instead of a menu.
+   * no menu.
    */
-  | { readonly kind: 'node'; readonly id: NodeId; readonly by?: 'key' | 'saved-run' | 'set-timer' }
+  | { readonly kind: 'node'; readonly id: NodeId; readonly by?: 'key' | 'saved-run' }
   /** The clients beside a node. */
   | { readonly kind: 'clients'; readonly node: NodeId }
   /** The link between two nodes, in both directions. `from` is the first of the two. */

@@ -1,15 +1,21 @@
 import { Suspense, useCallback, useEffect, useLayoutEffect, useState } from 'react';
+import type { NodeId } from '../../../../core/raft/node.js';
 import { isInFlight } from '../../../../core/simulation/exchange.js';
 import { visibleClients } from '../../../diagrams/stage/clients/use-visible-clients.js';
 import type { AppState, DiagramSelection } from '../../../store/state/app-state.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { SelectionMenu } from './lazy.js';
 
+interface Props {
+  /** Shows the cluster as this server knows it. */
+  readonly showKnowledge: (id: NodeId) => void;
+}
+
 /**
  * Opens and closes the selection's menu. Dismissing the menu keeps the selection, so that the Inspect tab can still
  * show it.
  */
-export function SelectionMenuLoader() {
+export function SelectionMenuLoader({ showKnowledge }: Props) {
   const { raftarium } = useApp();
   const selection = useAppState(actionableSelection);
   const [dismissed, setDismissed] = useState<DiagramSelection | null>(null);
@@ -34,7 +40,13 @@ export function SelectionMenuLoader() {
     () => (isOpen ? raftarium.holdClockForMenu(dismiss) : undefined),
     [isOpen, dismiss, raftarium],
   );
-  return <Suspense>{isOpen && <SelectionMenu selection={selection} dismiss={dismiss} />}</Suspense>;
+  return (
+    <Suspense>
+      {isOpen && (
+        <SelectionMenu selection={selection} dismiss={dismiss} showKnowledge={showKnowledge} />
+      )}
+    </Suspense>
+  );
 }
 
 /**
@@ -54,8 +66,7 @@ function actionableSelection(state: AppState): DiagramSelection | null {
   const { selection, tool, viewpoint } = state;
   // Show no menu while a full-page sheet such as Setup is open, because the menu would float above the sheet.
   if (state.sheet !== null) return null;
-  if (selection?.kind === 'node' && (selection.by === 'saved-run' || selection.by === 'set-timer'))
-    return null;
+  if (selection?.kind === 'node' && selection.by === 'saved-run') return null;
   const awaitsPrediction = tool?.name === 'predict' && tool.prediction.pending?.answer === null;
   const isChoosing = tool?.name === 'partition' || tool?.name === 'members' || awaitsPrediction;
   const hasArrived =

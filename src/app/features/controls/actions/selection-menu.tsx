@@ -15,6 +15,7 @@ import { useFaultWords } from '../faults/words.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { toggleOneWayCutAction, messageActions, SHORTCUTS } from './selection-actions.js';
 import { LinkLatencyField } from './link-latency-field.js';
+import { MenuSelect } from './menu-select.js';
 import { RetryButtons } from './retry-buttons.js';
 import { ServerActionButtons } from './server-action-buttons.js';
 import { toggleLinkCutAction } from './toggle-link.js';
@@ -65,9 +66,10 @@ type FaultWords = ReturnType<typeof useFaultWords>;
 interface MenuProps {
   readonly selection: DiagramSelection;
   readonly dismiss: () => void;
+  readonly showKnowledge: (id: NodeId) => void;
 }
 
-function Menu({ selection, dismiss }: MenuProps) {
+function Menu({ selection, dismiss, showKnowledge }: MenuProps) {
   const faultWords = useFaultWords();
   const words = faultWords.menu;
   const { kind } = selection;
@@ -93,7 +95,9 @@ function Menu({ selection, dismiss }: MenuProps) {
       }
     >
       <b aria-hidden="true">{titleOf(selection, faultWords)}</b>
-      {kind === 'node' && <ServerButtons id={selection.id} onDone={finish} />}
+      {kind === 'node' && (
+        <ServerButtons id={selection.id} onDone={finish} showKnowledge={showKnowledge} />
+      )}
       {kind === 'node' && <LinkPicker id={selection.id} />}
       {kind === 'link' && <LinkButtons from={selection.from} to={selection.to} onDone={finish} />}
       {kind === 'message' &&
@@ -114,16 +118,26 @@ function Menu({ selection, dismiss }: MenuProps) {
   );
 }
 
-/** A server's actions, or those that the active tool offers instead. */
-function ServerButtons({
-  id,
-  onDone,
-}: {
+interface ServerProps extends Pick<MenuProps, 'showKnowledge'> {
   readonly id: NodeId;
   readonly onDone: () => void;
-}): Markup {
+}
+
+/** A server's actions, or those that the active tool offers instead. */
+function ServerButtons({ id, onDone, showKnowledge }: ServerProps): Markup {
+  const { modes } = useWords();
   const actionsOfServer = useAppState(({ tool }) => tool?.actionsOfServer);
-  if (actionsOfServer === undefined) return <ServerActionButtons id={id} onDone={onDone} />;
+  const hidesDetails = useAppState((state) => partsHiddenByLesson(state).includes('details'));
+  if (actionsOfServer === undefined)
+    return (
+      <ServerActionButtons id={id} onDone={onDone}>
+        {!hidesDetails && (
+          <ActionButton className="knowledge" onPress={() => showKnowledge(id)}>
+            {modes.viewpoint(id)}
+          </ActionButton>
+        )}
+      </ServerActionButtons>
+    );
   return (
     <>
       {actionsOfServer(id).map(({ label, whyDisabled, perform }) => (
@@ -181,7 +195,8 @@ function LinkPicker({ id }: { readonly id: NodeId }) {
   }
 
   return (
-    <select
+    <MenuSelect
+      text={linkTo}
       className="wide link-picker"
       aria-label={linkTo}
       value=""
@@ -195,7 +210,7 @@ function LinkPicker({ id }: { readonly id: NodeId }) {
             {other}
           </option>
         ))}
-    </select>
+    </MenuSelect>
   );
 }
 

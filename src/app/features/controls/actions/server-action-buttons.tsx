@@ -1,17 +1,17 @@
+import type { ReactNode } from 'react';
 import { sessionRequestsSince } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer, rulesOf } from '../../../../core/simulation/world.js';
 import { formatClockRate } from '../../../../i18n/format-clock-rate.js';
 import { awaitedLessonAction, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
 import { useApp, useAppState, useWords, useWorldIgnoringTimers } from '../../../ui/app-context.js';
-import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { SendToServerButton } from './send-to-server-button.js';
 import { useFaultWords } from '../faults/words.js';
 import { loadMembers } from '../members/lazy.js';
 import { allowsMembershipChanges } from '../../../../core/raft/capabilities.js';
-import { canSetTimer } from '../timers/can-set-timer.js';
 import { ActionButton, CommandButton } from './action-button.js';
 import { disableIfUnsupportedLive, type Action, type ActionName } from './action.js';
+import { MenuSelect } from './menu-select.js';
 import {
   makeLeaderAction,
   whyServerCannotBeRemoved,
@@ -29,8 +29,12 @@ interface Props {
   readonly onDone?: (() => void) | undefined;
 }
 
-/** Everything that the user can do to one server. */
-export function ServerActionButtons({ id, onDone }: Props) {
+/** Everything that the user can do to one server. `children` are further buttons, which beginners do not get. */
+export function ServerActionButtons({
+  id,
+  onDone,
+  children,
+}: Props & { readonly children: ReactNode }) {
   const { names } = useWords().actions;
   const notes: Partial<Record<ActionName, string>> = useFaultWords().notes;
   const { raftarium } = useApp();
@@ -82,7 +86,7 @@ export function ServerActionButtons({ id, onDone }: Props) {
           {names.remove}
         </ActionButton>
       )}
-      <SetTimerButton id={id} />
+      {children}
       <SendToServerButton to={id} onSent={onDone} />
       {rulesOf(world).compacts() && (
         <CommandButton className="wide" action={takeSnapshotAction(server)} onDone={onDone} />
@@ -102,29 +106,6 @@ export function ServerActionButtons({ id, onDone }: Props) {
   );
 }
 
-/** A button that leads to the server's timer field in Inspect. */
-function SetTimerButton({ id }: Props): Markup {
-  const { menu } = useFaultWords();
-  const { raftarium } = useApp();
-  const isOffered = useAppState(
-    (state) => canSetTimer(state, id) && !partsHiddenByLesson(state).includes('details'),
-  );
-  function openField(): void {
-    raftarium.pause();
-    raftarium.highlightCauses(null);
-    raftarium.select({ kind: 'node', id, by: 'set-timer' });
-    raftarium.openTemporaryTab('inspect');
-    raftarium.setPanelExpanded(true);
-  }
-  return (
-    isOffered && (
-      <ActionButton className="set-timer" onPress={openField}>
-        {menu.setTimer}
-      </ActionButton>
-    )
-  );
-}
-
 const CLOCK_RATES = [0.25, 0.5, 1, 2, 4];
 
 function ClockRatePicker({ id: node }: Props) {
@@ -133,7 +114,8 @@ function ClockRatePicker({ id: node }: Props) {
   const { raftarium } = useApp();
   const rate = useAppState((state) => state.moment.world.oddities.clocks[node] ?? 1);
   return (
-    <select
+    <MenuSelect
+      text={stage.clockAt(formatClockRate(rate))}
       aria-label={words.clock}
       title={words.clockNote}
       value={rate}
@@ -148,7 +130,7 @@ function ClockRatePicker({ id: node }: Props) {
             {stage.clockAt(formatClockRate(option))}
           </option>
         ))}
-    </select>
+    </MenuSelect>
   );
 }
 

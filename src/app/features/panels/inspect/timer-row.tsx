@@ -1,8 +1,7 @@
-import { useCallback, useEffect, useId, useRef, useState } from 'react';
+import { useCallback, useId, useState } from 'react';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { SETTING_LIMITS } from '../../../../core/simulation/settings.js';
 import { nodeInspectorWords } from '../../../../i18n/catalogs/node-inspector.js';
-import type { DiagramSelection } from '../../../store/state/app-state.js';
 import {
   useApp,
   useAppState,
@@ -59,9 +58,6 @@ export function TimerRow(): Markup {
   );
 }
 
-/** Each press of Set timer moves the focus once, and not again when the user returns to Inspect. */
-const handledFocusRequests = new WeakSet<DiagramSelection>();
-
 interface CellProps {
   readonly id: NodeId;
   readonly errorId: string | undefined;
@@ -71,26 +67,15 @@ interface CellProps {
 function TimerCell({ id, errorId, onValidityChange }: CellProps): Markup {
   const { raftarium } = useApp();
   const { table } = useLocalizedCatalog(nodeInspectorWords);
-  const cell = useRef<HTMLTableCellElement>(null);
   const viewer = useAppState(({ viewpoint }) => viewpoint?.node);
   const isEditable = useAppState((state) => canSetTimer(state, id)) && viewer === undefined;
-  const focusRequest = useAppState(({ selection }) =>
-    selection?.kind === 'node' && selection.id === id && selection.by === 'set-timer'
-      ? selection
-      : null,
-  );
-  useEffect(() => {
-    if (focusRequest === null || handledFocusRequests.has(focusRequest)) return;
-    handledFocusRequests.add(focusRequest);
-    cell.current?.querySelector('input')?.focus();
-  }, [focusRequest]);
   const text = useCallback(
     (time: number): string =>
       electionTimerText(raftarium.visiblePlayhead().moment.world, id, time, viewer),
     [raftarium, id, viewer],
   );
   return (
-    <td ref={cell}>
+    <td>
       {isEditable ? (
         <MsInput
           aria-label={table.timerOf(id)}
