@@ -19,7 +19,7 @@ import { findCoveredText } from './support/stage-overlap.js';
 const SCENARIOS: readonly ScenarioName[] = IS_SOAK
   ? SCENARIO_NAMES.filter((name) => !isBuiltInChallenge(name))
   : ['figure-8', 'stranger-vote'];
-const LESSONS = IS_SOAK ? LESSON_NAMES : ['still-true', 'joint-consensus'];
+const LESSONS = IS_SOAK ? LESSON_NAMES : ['still-true', 'joint-consensus', 'figure-2'];
 const SEEDS = range(1, IS_SOAK ? 9 : 2);
 const TIMES_PER_RUN = 8;
 
