@@ -46,7 +46,8 @@ test('Clicking a vote’s recent position selects it, even after it has arrived'
   await app.advance(4);
   await app.waitForFrame();
   await page.clock.pauseAt(3_600_000);
-  await page.keyboard.press(' ');
+  // Playback by a program does not wait for the headline to be read.
+  await page.evaluate('raftarium.play()');
   await page.clock.runFor(50);
   const first = await page.evaluate<string>(
     'raftarium.world().exchanges.toSorted((a, b) => a.reply.arrivesAt - b.reply.arrivesAt)[0].to',

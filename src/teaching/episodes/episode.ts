@@ -9,6 +9,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { WonElection } from '../../core/history/outcomes/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
 import { findServer, type World } from '../../core/simulation/world.js';
 import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
@@ -166,13 +167,17 @@ export function findLatestClientDisagreement(moment: Moment): ClientDisagreement
   return findClientDisagreement(moment, facts);
 }
 
+const isCampaigning = ({ status, node }: RaftServer): boolean =>
+  status === 'up' && node.candidacy?.term === node.currentTerm;
+
 /**
  * Returns the lost election that takes the title. A candidate without a majority is only a side effect, and servers
- * that are not members have their own explanation.
+ * that are not members have their own explanation. A failed pre-vote does not interrupt another server's election.
  */
 function findRefusedCandidate(moment: Moment): CurrentLoss | null {
   const loss = findLostElection(moment);
   if (loss === null || !isRefusedCandidate(loss)) return null;
+  if (loss.isPreVote && moment.world.servers.some(isCampaigning)) return null;
   return isCausedByNonMembers(classifySituation(moment.world)) ? null : loss;
 }
 

@@ -1,3 +1,4 @@
+import { ETCD_CAPABILITIES } from '../../../src/core/raft/capabilities.js';
 import { describe, expect, it } from 'vitest';
 import { offeredCureOf } from '../../../src/app/shell/headline/cycle-cure-button.js';
 import type { BugName } from '../../../src/core/edits/bugs.js';
@@ -83,6 +84,14 @@ it('names a server that keeps disturbing the others, although it hears nobody', 
   });
   expect(offeredCureOf(page.store.getState())).toBe('pre-vote');
 });
+
+it.each(['cut off the leader', 'cut leader ↔ follower'])(
+  'brings no title back with a failed pre-vote, after the action “%s”',
+  (name) => {
+    const page = settledPage({ seed: 138_035, nodes: 4, capabilities: ETCD_CAPABILITIES });
+    expect(findHeadlineFaults(watch(page, [named(name)]))).toEqual([]);
+  },
+);
 
 it('lets every title of a storm be read', () => {
   const run = watch(settledPage(THREE), [named('start random faults of strength 1')]);

@@ -101,8 +101,11 @@ function historyOf(page: Raftarium): Pick<WatchedRun, 'changes' | 'commands'> {
 function changesBetween(before: World, after: World): readonly ServerChange[] {
   return after.servers.flatMap(({ id, status, node: is }) => {
     const { status: statusBefore, node: was } = findServer(before, id)!;
+    const repeatsPreVote =
+      after.event.kind === 'timer' && is.electionTimer?.deadline !== was.electionTimer?.deadline;
     const happened = {
-      'times out': is.candidacy !== null && is.candidacy.term !== was.candidacy?.term,
+      'times out':
+        is.candidacy !== null && (is.candidacy.term !== was.candidacy?.term || repeatsPreVote),
       wins: is.leadership !== null && was.leadership === null,
       'stops leading': is.leadership === null && was.leadership !== null,
       'changes status': status !== statusBefore,

@@ -145,12 +145,13 @@ function randomFaultPhrases(
       why: secondLinePhrases(others, mainReasonsOf(why, state)),
     };
   }
-  if (action.fact.kind === 'weather-set') return statePhrases(episode);
   // The candidates of an election change faster than they can be read.
   const isElecting = conclusionOf(state).kind === 'campaign';
   const summary = isElecting ? [phrase('leaderless')] : title;
   const status = [...shortStatePhrases(state, action), ...summary].slice(0, 1);
-  return { title: namedAction(action), why: secondLinePhrases(report, status) };
+  const fault =
+    action.fact.kind === 'weather-set' ? statePhrases(episode).title : namedAction(action);
+  return { title: fault, why: secondLinePhrases(report, status) };
 }
 
 function clusterPhrases(report: EpisodeReport, isFast: boolean): HeadlinePhrases {
@@ -247,9 +248,9 @@ const statePhrases = (episode: Episode): HeadlinePhrases =>
 
 /** Returns true once the action has a result, which then replaces the action in the title. */
 function isAnswered(action: LatestAction, episode: Episode): boolean {
-  // A lost election replaces the action, unless the action itself decided it.
+  // A lost election replaces the action, unless the action itself decided it. A pre-vote's retry is no news.
   if (episode.phase === 'decided' && episode.outcome.kind === 'lost-election')
-    return episode.outcome.event > action.event;
+    return episode.outcome.event > action.event || action.fact.kind === 'pre-vote-started';
   // If the headline does not tell a lost election, its question is still the same.
   const isUndecided =
     action.refusedRequest === undefined &&

@@ -249,7 +249,8 @@ export class HighlightFinder {
 
   /** Highlights the refusals of a lost election for as long as the headline tells it. */
   #refusalsAt(moment: Moment): Highlight | null {
-    const refusals = findLostElection(moment)?.refusals ?? [];
+    // Amid random faults, the headline does not dwell on a lost election.
+    const refusals = (moment.world.weather === null && findLostElection(moment)?.refusals) || [];
     const events = refusals.flatMap((refusal) => {
       const { event } = refusal;
       const annotated =

@@ -49,9 +49,13 @@ describe('The conclusion about a stale candidate', () => {
   const REFUSED = outcomePattern('lost-log-behind', { candidate: 'S2', voters: 'S1 and S4' });
 
   /** S1 and S4 refuse S2, S3 votes for it, and S5 is down. */
-  function pageAtLoss(...moves: Move[]): Raftarium {
+  function pageBeforeLoss(...moves: Move[]): Raftarium {
     const behind = [crash('S2'), crash('S3'), write(1), 30, crash('S5')];
-    const page = pageAfter(...behind, restart('S2'), restart('S3'), ...moves, timeOut('S2'));
+    return pageAfter(...behind, restart('S2'), restart('S3'), ...moves, timeOut('S2'));
+  }
+
+  function pageAtLoss(...moves: Move[]): Raftarium {
+    const page = pageBeforeLoss(...moves);
     playUntil(page, () => REFUSED.test(textOn(page)));
     return page;
   }
@@ -59,6 +63,12 @@ describe('The conclusion about a stale candidate', () => {
   it('makes the next election wait, so that it can be read', () => {
     const page = pageAtLoss({ do: 'set-timer', node: 'S4', ms: 30 });
     expect(playUntil(page, () => !REFUSED.test(textOn(page)))).toBeGreaterThan(3000);
+  });
+
+  it('leaves no marks on the logs amid random faults', () => {
+    const page = pageBeforeLoss({ do: 'weather', strength: 0.001 });
+    playUntil(page, () => page.playhead().time > 300);
+    expect(visibleVerdicts(page.store.getState())).toEqual([]);
   });
 
   it('keeps the refusals marked on the logs', () => {
