@@ -45,7 +45,10 @@ export function createPlaybackActions(
   const { getState: get, setState: set } = controller.store;
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
-  const headlineTimer = new HeadlineTimer((moment) => controller.peek(moment));
+  const headlineTimer = new HeadlineTimer(
+    (moment) => controller.peek(moment),
+    () => get().preferences.language,
+  );
   const waitsForReader = (before: Moment): boolean =>
     !stops.isPlayedByProgram && headlineTimer.holdsAfter(get(), before);
 

@@ -38,6 +38,7 @@ function headlineAt(moment: Moment, language: Language): Headline {
 
 export class HeadlineTimer {
   readonly #peek: (moment: Moment) => Moment;
+  readonly #language: () => Language;
   /** The moment that was examined last, and its title. */
   #moment: Moment | null = null;
   #title = '';
@@ -48,14 +49,16 @@ export class HeadlineTimer {
   /** The last moment whose next event was found to replace the title. */
   #heldAt: Moment | null = null;
 
-  constructor(peek: (moment: Moment) => Moment) {
+  /** `language` must have been loaded, as the page's own language always is. */
+  constructor(peek: (moment: Moment) => Moment, language: () => Language) {
     this.#peek = peek;
+    this.#language = language;
   }
 
   /** Counts real time for which the page has shown a playhead. */
   count(state: AppState, { moment, highlightProgress }: Playhead, realMs: number): void {
     if (!isReadAlong(state)) return;
-    this.#examine(state, moment);
+    this.#examine(moment);
     // The result of a message is not in the title until its animation has ended.
     const isWithheld =
       highlightProgress !== undefined &&
@@ -68,18 +71,19 @@ export class HeadlineTimer {
   holdsAfter(state: AppState, moment: Moment): boolean {
     // Nothing has happened yet at the start of a run, so its script need not wait.
     if (!isReadAlong(state) || moment.world.events === 0) return false;
-    this.#examine(state, moment);
+    this.#examine(moment);
     if (this.#unreadMs <= 0) return false;
     const replacesTitle =
       this.#heldAt === moment ||
-      headlineAt(this.#peek(moment), state.preferences.language).title !== this.#title;
+      headlineAt(this.#peek(moment), this.#language()).title !== this.#title;
     if (replacesTitle) this.#heldAt = moment;
     return replacesTitle;
   }
 
-  #examine({ preferences: { language } }: AppState, moment: Moment): void {
+  #examine(moment: Moment): void {
     if (moment === this.#moment) return;
     this.#moment = moment;
+    const language = this.#language();
     const { title, why = '' } = headlineAt(moment, language);
     if (title === this.#title) return;
     this.#title = title;

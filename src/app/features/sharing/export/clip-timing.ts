@@ -101,7 +101,10 @@ function* playFrames(
   };
   const highlightFinder = new HighlightFinder(past);
   const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop, () => folds);
-  const headlineTimer = new HeadlineTimer(peek);
+  const headlineTimer = new HeadlineTimer(
+    peek,
+    () => raftarium.store.getState().preferences.language,
+  );
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
