@@ -123,7 +123,7 @@ for (const [path, viewport] of [
     await hideDrawings(page);
     const [answers, stepNumber] = [page.locator('.answers'), page.locator('.step-number')];
     let questions = 0;
-    while ((await stepNumber.innerText()) !== words.lesson.step(14, 14)) {
+    while (!(await stepNumber.textContent())!.startsWith(words.lesson.step(13, 13))) {
       if ((await answers.count()) > 0) {
         questions++;
         await expect(page.locator('.step')).toBeInViewport({ ratio: 0.99 });
