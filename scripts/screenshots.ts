@@ -177,8 +177,8 @@ async function saveLabelledScreenshot(app: RaftariumPage): Promise<void> {
   await labelArea(app.headlineRegion, 'headline', 'top: -5px; left: 65%');
   await labelArea(app.cluster.locator('..'), 'cluster', 'top: 6px; right: 8px');
   await labelArea(app.actions, 'actions', 'bottom: 100%; right: 8px');
-  await labelArea(app.log.locator('..'), 'logs', 'top: 3px; left: 45%');
-  await labelArea(app.panel.locator('..'), 'panel', 'top: 3px; left: 45%');
+  await labelArea(app.log.locator('..'), 'logs', 'top: 3px; left: 58%');
+  await labelArea(app.panel.locator('..'), 'panel', 'top: 3px; left: 58%');
   await labelArea(page.getByRole('slider').locator('..'), 'timeline', 'top: 3px; right: 8px');
   await saveScreenshot(app, 'page.png');
   await page.locator('.area-frame').evaluateAll((frames) => {

@@ -12,6 +12,7 @@ import { brokenLeasePhrases, violationHeadlinePhrases } from './describe/violati
 import type { BriefFormOf } from './describe/brief-forms.js';
 import { clientPhrases } from './describe/clients.js';
 import { runSettingPhrases } from './describe/run-settings.js';
+import type { countedRejectionPhrases } from './describe/deviations.js';
 import type { demonstrationEndPhrases } from './describe/demonstration-end.js';
 import { electionPhrases } from './describe/elections.js';
 import type { serverStateChangePhrases } from './describe/event-changes.js';
@@ -120,7 +121,10 @@ export type HeadlinePhrase =
   | ReturnType<typeof entryByIndexPhrase>
   | ReturnType<typeof commandAtIndexPhrase | typeof qualifiedCommandPhrase>
   | EpisodeNotePhrase
-  | PhrasesReturnedBy<{ end: typeof demonstrationEndPhrases }>
+  | PhrasesReturnedBy<{
+      end: typeof demonstrationEndPhrases;
+      rejection: typeof countedRejectionPhrases;
+    }>
   | OutcomePhrase
   | ViolationPhrase;
 

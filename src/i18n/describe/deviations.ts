@@ -1,5 +1,6 @@
 import type { BugName } from '../../core/edits/bugs.js';
 import type { ServerBehaviour, DeviationFact } from '../../core/simulation/deviation-fact.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { entryRangePhrase } from './phrase-parts.js';
 
@@ -39,3 +40,11 @@ export function deviationPhrases({ node, bug, actual, correct }: DeviationFact) 
 }
 
 export const bugPhrase = (bug: BugName) => phrase('bug-is', { bug: phrase(bug) });
+
+/** Says that a reply which the leader has counted was a rejection, because the deviation alone does not. */
+export const countedRejectionPhrases = (facts: readonly Fact[]) =>
+  facts.flatMap((fact) =>
+    fact.kind === 'append-acknowledged' && fact.despite === 'refused'
+      ? [phrase('had-said-no', fact)]
+      : [],
+  );

@@ -2,13 +2,13 @@ import { representativeFact } from '../../../core/history/fact-priority.js';
 import type { ServerBehaviour, DeviationFact } from '../../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { briefPhrases } from '../../../i18n/describe/brief-forms.js';
+import { countedRejectionPhrases } from '../../../i18n/describe/deviations.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { factHeadlinePhrases, formatFactHeadline } from '../../../i18n/format-headlines.js';
 import {
   formatHeadline,
   formatPhrase,
   joinSentences,
-  phrase,
   type Headline,
   type Phrase,
 } from '../../../i18n/phrases.js';
@@ -66,21 +66,15 @@ export function editedRuleEffectHeadline(
     };
   }
   const occasion = occasionPhrases(deviation, facts);
-  if (occasion.length === 0)
-    return { title, why: joinSentences(words.facts, [...rejectionTexts(facts, words), why]) };
+  if (occasion.length === 0) {
+    const rejections = countedRejectionPhrases(facts).map((one) => formatPhrase(words.facts, one));
+    return { title, why: joinSentences(words.facts, [...rejections, why]) };
+  }
   return {
     title: formatHeadline(words.facts, occasion).title,
     why: joinSentences(words.facts, [title, why]),
   };
 }
-
-/** Says that a reply which the leader has counted was a rejection, because the deviation alone does not. */
-const rejectionTexts = (facts: readonly Fact[], words: Words): readonly string[] =>
-  facts.flatMap((fact) =>
-    fact.kind === 'append-acknowledged' && fact.despite === 'refused'
-      ? formatPhrase(words.facts, phrase('had-rejected', fact))
-      : [],
-  );
 
 /**
  * Returns phrases about the event in which the deviation occurred, or none if the deviation describes the whole event.

@@ -6,7 +6,7 @@ export const enDeviationHeadlines = {
   deviates: '{node} {does}.',
   'correct-would': 'In correct Raft, it would {would}.',
   'unedited-would': 'With the original rules, it would {would}.',
-  'had-rejected': '{follower} had said no.',
+  'had-said-no': '{follower} had said no.',
   'bug-is': 'Bug: {bug}.',
   itself: 'itself',
 

@@ -6,7 +6,7 @@ export const zhDeviationHeadlines = {
   deviates: '{node} {does}',
   'correct-would': '在正确的 Raft 中，它会{would}。',
   'unedited-would': '按原来的规则，它会{would}。',
-  'had-rejected': '{follower} 其实拒绝了。',
+  'had-said-no': '{follower} 其实拒绝了。',
   'bug-is': '错误：{bug}。',
   itself: '自己',
 
