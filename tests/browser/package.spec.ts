@@ -64,7 +64,7 @@ test('The package carries the licence of every package in its programs, and thos
   );
   // The bundler starts each module with a comment that has its path.
   const bundled = programs.flatMap(
-    (file) => read(file).match(/(?<=#region node_modules\/)(?:@[^/]+\/)?[^/]+/g) ?? [],
+    (file) => read(file).match(/(?<=\/\/ node_modules\/)(?:@[^/]+\/)?[^/]+/g) ?? [],
   );
   expect(bundled).toContain('hono');
   expect(bundled.filter((name) => !read('licences.txt').includes(`\n${name} `))).toEqual([]);

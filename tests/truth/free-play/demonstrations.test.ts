@@ -96,7 +96,7 @@ const HARM_CHECKS: Readonly<Record<string, HarmCheck>> = {
   votes: (_, faulty, correct) => mostVotes(faulty) === 2 && mostVotes(correct) === 1,
 };
 
-async function checkDemonstration(bug: BugName): Promise<void> {
+async function expectEndingOf(bug: BugName): Promise<void> {
   const page = openDemonstration(bug);
   page.tick(1, 0);
   const run = watch(page, [], { watchedMs: 180_000 });
@@ -121,10 +121,12 @@ async function checkDemonstration(bug: BugName): Promise<void> {
 }
 
 describe('A bug’s demonstration pauses at the harm, names the bug, and runs again without it', () => {
-  it('for a leader that ignores the term in replies', () =>
-    checkDemonstration('reply-term-ignored'));
+  it('for a leader that ignores the term in replies', async () => {
+    expect.hasAssertions();
+    await expectEndingOf('reply-term-ignored');
+  });
 
-  it.each(Object.keys(BUG_EDITS) as BugName[])('for %s', { tags: 'slow' }, checkDemonstration);
+  it.each(Object.keys(BUG_EDITS) as BugName[])('for %s', { tags: 'slow' }, expectEndingOf);
 });
 
 it('A demonstration has no ending once the user has changed its run', () => {

@@ -99,13 +99,16 @@ it('lets every title of a storm be read', () => {
   expect(findHeadlineFaults(run)).toEqual([]);
 });
 
-describe('The headline of a playing run is true, readable and new', { tags: 'slow' }, () => {
-  const faultsOf = (origin: Origin, actions: readonly MenuAction[], gapMs = 0) =>
-    findHeadlineFaults(watch(settledPage(origin), actions, { gapMs })).map(
-      (fault) => `seed ${origin.seed}, ${actions.map(({ name }) => name).join(', ')}: ${fault}`,
-    );
-  const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+const faultsOf = (origin: Origin, actions: readonly MenuAction[], gapMs = 0) =>
+  findHeadlineFaults(watch(settledPage(origin), actions, { gapMs })).map(
+    (fault) => `seed ${origin.seed}, ${actions.map(({ name }) => name).join(', ')}: ${fault}`,
+  );
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
+const clock = (node: string, rate: number) => ({ do: 'clock', node, rate }) as const;
+const cut = (from: string, to: string) => ({ do: 'cut', from, to }) as const;
+
+describe('The headline of a playing run is true, readable and new', { tags: 'slow' }, () => {
   it.each([3, 5])('after each action of the menus, with %i servers', { timeout: 0 }, (nodes) => {
     expect(MENU_ACTIONS.flatMap((action) => faultsOf({ seed: 1, nodes }, [action]))).toEqual([]);
   });
@@ -129,8 +132,6 @@ describe('The headline of a playing run is true, readable and new', { tags: 'slo
   );
 
   it('in runs that together have every forecast and cause', { timeout: 0 }, () => {
-    const clock = (node: string, rate: number) => ({ do: 'clock', node, rate }) as const;
-    const cut = (from: string, to: string) => ({ do: 'cut', from, to }) as const;
     const runs = [
       ...[
         'crash or restart the leader',

@@ -7,7 +7,7 @@ import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import type { MenuAction } from './menu-actions.js';
 
-export const FRAME_MS = 100;
+const FRAME_MS = 100;
 /** The simulated ms for which the run is continued after the last frame, to check the last forecast. */
 const AFTERMATH_MS = 3000;
 

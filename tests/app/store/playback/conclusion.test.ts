@@ -45,14 +45,14 @@ function playUntil(page: Raftarium, isDone: () => boolean): number {
   return clock - start;
 }
 
+/** S1 and S4 refuse S2, S3 votes for it, and S5 is down. */
+function pageBeforeLoss(...moves: Move[]): Raftarium {
+  const behind = [crash('S2'), crash('S3'), write(1), 30, crash('S5')];
+  return pageAfter(...behind, restart('S2'), restart('S3'), ...moves, timeOut('S2'));
+}
+
 describe('The conclusion about a stale candidate', () => {
   const REFUSED = outcomePattern('lost-log-behind', { candidate: 'S2', voters: 'S1 and S4' });
-
-  /** S1 and S4 refuse S2, S3 votes for it, and S5 is down. */
-  function pageBeforeLoss(...moves: Move[]): Raftarium {
-    const behind = [crash('S2'), crash('S3'), write(1), 30, crash('S5')];
-    return pageAfter(...behind, restart('S2'), restart('S3'), ...moves, timeOut('S2'));
-  }
 
   function pageAtLoss(...moves: Move[]): Raftarium {
     const page = pageBeforeLoss(...moves);

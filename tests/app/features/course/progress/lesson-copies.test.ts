@@ -33,6 +33,9 @@ import { createRunLink } from '../../../../../src/app/urls/create-run-link.js';
 import { scoreLessonResult, type LessonResult } from '../../../../../src/formats/lesson-result.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import checksums from '../../../../../src/teaching/scenarios/question-checksums.json';
+import releasedQuestions from '../../../../../src/teaching/scenarios/released-questions.json';
+import { lessonVersionKey } from '../../../../../src/teaching/scenarios/lesson-versions.js';
+import { listAskedQuestions } from '../../../../../src/app/features/course/progress/copied-progress.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
 import {
   documentForLesson,
@@ -119,6 +122,17 @@ it('The checksum of every built-in lesson and test is listed', async () => {
   const missing = [...(await loadBuiltInLessons()), ...(await loadCourseTests())]
     .map((one) => [one.lesson!.name, questionChecksumOf(one)] as const)
     .filter(([name, checksum]) => listed.get(name)?.includes(checksum) !== true);
+  expect(missing).toEqual([]);
+});
+
+it('The questions of every built-in lesson are listed, so that a copy can inherit their answers', async () => {
+  const listed: Record<string, Record<string, string>> = releasedQuestions;
+  const missing = [...(await loadBuiltInLessons()), ...(await loadCourseTests())].flatMap((one) => {
+    const name = lessonVersionKey(one.lesson!.name!, one.version);
+    return listAskedQuestions(one.lesson!)
+      .filter(({ key, checksum }) => listed[name]?.[key]?.includes(checksum) !== true)
+      .map(({ key, checksum }) => [name, key, checksum]);
+  });
   expect(missing).toEqual([]);
 });
 
