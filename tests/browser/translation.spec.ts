@@ -96,6 +96,8 @@ for (const [name, [address, ...actions]] of Object.entries(VISITS)) {
       await Promise.all(
         apps.map(async (app) => {
           await action(app);
+          // An entry that appears under the pointer shows its command, but only once the browser notices the pointer.
+          await app.page.mouse.move(0, 0);
           await app.waitForFrame();
           await app.page
             .getByRole('button', {
