@@ -252,7 +252,7 @@ for (const [locale, { modes, top, actions }, aloud] of [
       page,
     }) => {
       await app.open();
-      await app.addMembershipChanges();
+      await app.advance(652);
       const liveRegion = page.getByRole('status').first();
       for (const [name, selector, key] of [
         [modes.partition, '.acts > .partition', 'Enter'],
@@ -261,7 +261,10 @@ for (const [locale, { modes, top, actions }, aloud] of [
         [modes.predict, '.transport .play', 'g'],
         [top.present, '.to-present', 'Enter'],
       ] as const) {
-        if (name === modes.members) await page.locator('.acts > .more').press('Enter');
+        if (name === modes.members) {
+          await app.addMembershipChanges();
+          await page.locator('.acts > .more').press('Enter');
+        }
         await page.locator(selector).press(key);
         await expect(liveRegion).toContainText(aloud.state(name, true));
         // The tool takes the focus once its code has loaded.
