@@ -240,6 +240,18 @@ test('A sheet takes the focus, and Escape returns it to the button that opened t
   });
 });
 
+test('A server keeps the keyboard focus when the cluster is drawn again', async ({ app, page }) => {
+  const server = page.locator('.node > [data-node=S1]');
+  await app.open();
+  await page.locator('.acts > .partition').press('Enter');
+  await expect(server).toBeFocused();
+  const before = await server.elementHandle();
+  // A cluster with capabilities has another drawing, whose code loads when it is first needed.
+  await app.addMembershipChanges();
+  await expect.poll(() => before?.evaluate(({ isConnected }) => isConnected)).toBe(false);
+  await expect(server).toBeFocused();
+});
+
 for (const [locale, { modes, top, actions }, aloud] of [
   ['en', words.page, enAnnouncements],
   ['zh-CN', zh, zhAnnouncements],

@@ -6,17 +6,17 @@ const FIELD_SELECTOR = 'input:not([aria-disabled="true"]), select, textarea';
 const REGION_SELECTOR =
   'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main, .bar';
 
-/** The region around a focused control, and the control's index among the fields there. */
+/** The region around a focused control, and a search for the control that has replaced it there. */
 interface FocusFallback {
   readonly region: HTMLElement;
-  readonly fieldIndex: number;
+  readonly findReplacement: () => HTMLElement | undefined;
 }
 
 /**
  * Keeps the keyboard focus nearby when the focused control disappears. The focus moves to the
- * surrounding region instead of the start of the page. If an input field was replaced, the new field gets the focus. A
- * replacement button does not, because the next key press would trigger a different action. Focus from a mouse click is
- * not tracked.
+ * surrounding region instead of the start of the page. If an input field or a server was replaced, the new one gets the
+ * focus. A replacement button does not, because the next key press would trigger a different action. Focus from a mouse
+ * click is not tracked.
  */
 export function installFocusRecovery(): void {
   let fallbacks: readonly FocusFallback[] = [];
@@ -27,10 +27,10 @@ export function installFocusRecovery(): void {
     if (document.activeElement !== document.body) return;
     const fallback = fallbacks.find(({ region }) => region.isConnected);
     if (fallback === undefined) return;
-    const field = visibleFieldsIn(fallback.region)[fallback.fieldIndex];
-    if (field === undefined && !fallback.region.hasAttribute('tabindex'))
+    const replacement = fallback.findReplacement();
+    if (replacement === undefined && !fallback.region.hasAttribute('tabindex'))
       fallback.region.tabIndex = -1;
-    (field ?? fallback.region).focus({ preventScroll: true });
+    (replacement ?? fallback.region).focus({ preventScroll: true });
   }
 
   /** Stops tracking a control that the user has left, since there is no focus to restore. */
@@ -64,15 +64,12 @@ export function moveFocusOutOfField(field: HTMLElement): void {
 }
 
 /** The regions around a control, the nearest first. */
-function fallbacksFor(target: Element): readonly FocusFallback[] {
-  const region = target.parentElement?.closest<HTMLElement>(REGION_SELECTOR);
+function fallbacksFor(control: Element, inner = control): readonly FocusFallback[] {
+  const region = inner.parentElement?.closest<HTMLElement>(REGION_SELECTOR);
   if (region == null) return [];
-  return [
-    { region, fieldIndex: visibleFieldsIn(region).indexOf(target as HTMLElement) },
-    ...fallbacksFor(region),
-  ];
-}
-
-function visibleFieldsIn(region: Element): readonly HTMLElement[] {
-  return [...region.querySelectorAll<HTMLElement>(FIELD_SELECTOR)].filter(isVisible);
+  const server = control.getAttribute('data-node');
+  const selector = server === null ? FIELD_SELECTOR : `[data-node="${CSS.escape(server)}"]`;
+  const findAll = () => [...region.querySelectorAll<HTMLElement>(selector)].filter(isVisible);
+  const index = findAll().indexOf(control as HTMLElement);
+  return [{ region, findReplacement: () => findAll()[index] }, ...fallbacksFor(control, region)];
 }
