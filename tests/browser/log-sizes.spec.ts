@@ -7,6 +7,7 @@ import { boundingBoxOf } from './support/bounding-box.js';
 import { measureDiagrams } from './support/diagram-parts.js';
 import { expect, test } from './support/fixtures.js';
 import { findCoveredText } from './support/stage-overlap.js';
+import { waitForSteadyLayout } from './support/steady-layout.js';
 
 const TRIES = IS_SOAK ? 40 : 8;
 const COMMANDS = ['x = 1', 'stock = 40', 'owner = bob', 'y = 2', 'seat = 12A'];
@@ -138,9 +139,7 @@ const findClearanceFaults = (frame: Frame): Promise<string[]> =>
   }, CLEARANCE_PX);
 
 async function findFaults(frame: Frame): Promise<string[]> {
-  await frame.evaluate(
-    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
-  );
+  await waitForSteadyLayout(frame);
   const { parts } = await measureDiagrams(frame);
   return [
     ...(await findLayoutFaults(frame)),

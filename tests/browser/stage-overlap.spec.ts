@@ -10,6 +10,7 @@ import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { IS_SOAK } from '../support/sample-size.js';
 import { findStageOverlaps } from './support/stage-overlap.js';
+import { waitForSteadyLayout } from './support/steady-layout.js';
 import { expect, test } from './support/fixtures.js';
 import { WINDOW_SIZES } from './support/window-sizes.js';
 import { findUnreadableText } from './support/unreadable-text.js';
@@ -57,7 +58,7 @@ for (const [localeIndex, locale] of ['zh-CN', 'en'].entries()) {
             );
             for (const time of times) {
               await app.seek(time);
-              await app.waitForFrame();
+              await waitForSteadyLayout(page);
               for (const problem of await findLayoutProblems(page, wordy.includes(time)))
                 found.push(`#scenario=${name} at ${time} ms, ${width} × ${height}: ${problem}`);
             }
