@@ -10,7 +10,7 @@ import { findLeader, findServer, type World } from '../../core/simulation/world.
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { forecastMsOf } from './election-forecast.js';
 import { isReplicating } from '../explain/leader-log.js';
-import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import { findLastFact, isAction, recentFacts, withFactsUpTo } from '../explain/recent-facts.js';
 
 /** The latest action on the cluster, or a later election timeout that the headline treats as a new action. */
 export interface LatestAction extends TimedFact {
@@ -115,8 +115,8 @@ function endsEpisode(moment: Moment, { fact, event }: TimedFact): boolean {
   if (fact.kind !== 'committed') return factTrait(fact, 'episode') === 'result';
   if (world.stream !== null) return false;
   const stored = findLastFact(
-    moment,
-    (one, timed) => timed.event <= event && one.kind === 'entry-stored' && one.node === fact.node,
+    withFactsUpTo(moment, event),
+    (one) => one.kind === 'entry-stored' && one.node === fact.node,
   )?.fact;
   if (stored?.kind !== 'entry-stored') return true;
   if (stored.rule !== 'members') return stored.index <= fact.to;

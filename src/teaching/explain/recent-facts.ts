@@ -2,6 +2,7 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import { binarySearch } from '../../core/util/binary-search.js';
 
 /** A world with the facts of its run. Facts of later events are ignored. */
 export type WorldWithFacts = Pick<Moment, 'world' | 'feed'>;
@@ -20,6 +21,12 @@ export function* recentFacts(
     if (timed.event <= world.events) yield timed;
     if (timed.fact.kind === 'cluster-begun') return;
   }
+}
+
+/** Leaves out the facts after an event, so that a search from that event need not pass them. */
+export function withFactsUpTo({ world, feed }: WorldWithFacts, event: number): WorldWithFacts {
+  const firstLater = binarySearch(1, feed.length + 1, (i) => feed.at(i).event > event);
+  return { world, feed: feed.truncate(firstLater - 1) };
 }
 
 export function findLastFact(
