@@ -114,6 +114,14 @@ describe('The drafted stops of a run', () => {
     expect(await titlesOf(moves)).toMatch(pattern);
   });
 
+  it('show the first count of copies that are not a majority', async () => {
+    const moves = [...ELECT, crash('S3'), crash('S4'), crash('S5'), write(1), 150, write(2), 150];
+    const titles = textsOf(await openMovesAsItem(moves, { nodes: 5 })).map(({ title }) => title);
+    expect(titles.filter((title) => title.includes('that makes'))).toEqual([
+      'S1 counts S2’s copy of entry 1: that makes 2, but it needs 3.',
+    ]);
+  });
+
   it.each<[string, readonly StagedMove[], RegExp]>([
     [
       'a returning candidate’s term',
