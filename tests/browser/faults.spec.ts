@@ -361,7 +361,7 @@ test('More changes the timers, and switches requests and faults on and off', asy
       await page.keyboard.press('Escape');
     };
     await chooseStrength('storm');
-    await expect(app.headline).toHaveText(factPattern('random-faults-on'));
+    await expect(app.headline).toHaveText(factPattern('random-faults-storm'));
     await app.advance(3000);
     await app.filterStory();
     await expect(app.feed).toContainText(

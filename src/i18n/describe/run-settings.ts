@@ -1,4 +1,5 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
+import { nameOfFaultStrength } from '../fault-strengths.js';
 import { phrase } from '../phrases.js';
 import { formatMsRange } from '../format-ms.js';
 
@@ -37,7 +38,7 @@ export const runSettingPhrases = {
     ];
   },
   'weather-set': (fact: FactOfKind<'weather-set'>) => [
-    phrase(fact.strength === 0 ? 'random-faults-off' : 'random-faults-on', fact),
+    phrase(`random-faults-${nameOfFaultStrength(fact.strength)}`, fact),
   ],
   'command-refused': (fact: FactOfKind<'command-refused'>) => {
     const values = { ...fact, node: fact.node ?? '' };

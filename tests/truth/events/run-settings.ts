@@ -12,6 +12,9 @@ const isWithoutEffect = ({ before, after }: Scene) =>
   after.settings === before.settings &&
   after.oddities === before.oddities;
 
+const hasStrengthIn = ({ weather }: Scene['after'], above: number, atMost: number) =>
+  weather !== null && weather.strength > above && weather.strength <= atMost;
+
 /** A rejected command with its reason. */
 const claimRefusal = (
   reason: CommandRefusalReason,
@@ -66,7 +69,9 @@ export const runSettingClaims: readonly Claim[] = [
       after.cuts.length === 0 &&
       after.servers.every(({ status }) => status === 'up'),
   ),
-  claim('random-faults-on', ({ after }, { strength }) => after.weather?.strength === strength),
+  claim('random-faults-light', ({ after }) => hasStrengthIn(after, 0, 0.2)),
+  claim('random-faults-rough', ({ after }) => hasStrengthIn(after, 0.2, 0.7)),
+  claim('random-faults-storm', ({ after }) => hasStrengthIn(after, 0.7, 1)),
   claim('no-line-edited', ({ after }) => Object.keys(after.edits).length === 0),
   claim('line-edited', ({ after }) => Object.keys(after.edits).length === 1),
   claim('lines-edited', ({ after }, { count }) => Object.keys(after.edits).length === count),

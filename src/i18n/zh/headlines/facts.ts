@@ -259,7 +259,9 @@ export const zhFactHeadlines = {
     '新的设置：心跳 {heartbeat} 毫秒，选举超时 {timeout} 毫秒，延迟 {latency} 毫秒，丢包 {percent}%',
   'entry-limit': '领导者的每个请求最多带 {count} 个条目。',
   'random-faults-off': '随机故障已停止：所有服务器都在运行，所有链路都通畅',
-  'random-faults-on': '随机故障已开启，强度 {strength}',
+  'random-faults-light': '已开启少量随机故障',
+  'random-faults-rough': '已开启较多随机故障',
+  'random-faults-storm': '已开启大量随机故障',
 
   // Refused actions
   'no-such-node': '没有服务器 {node}',

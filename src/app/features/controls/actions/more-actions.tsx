@@ -2,6 +2,11 @@ import type { ReactNode } from 'react';
 import { CURRENT_LEADER_ALIAS } from '../../../../core/simulation/command.js';
 import { findLeader, rulesOf } from '../../../../core/simulation/world.js';
 import {
+  FAULT_STRENGTHS,
+  nameOfFaultStrength,
+  type FaultStrengthName,
+} from '../../../../i18n/fault-strengths.js';
+import {
   useActivePanelToolName,
   useApp,
   useAppState,
@@ -112,29 +117,20 @@ function RequestStreamPicker() {
   );
 }
 
-const RANDOM_FAULT_STRENGTHS = { off: 0, light: 0.1, rough: 0.4, storm: 1 } as const;
-type StrengthName = keyof typeof RANDOM_FAULT_STRENGTHS;
-
-function nameOfStrength(strength: number): StrengthName {
-  if (strength === 0) return 'off';
-  if (strength <= 0.2) return 'light';
-  return strength <= 0.7 ? 'rough' : 'storm';
-}
-
 function RandomFaultPicker() {
   const words = useFaultWords().more;
   const { raftarium } = useApp();
-  const current = useAppState(({ moment }) => nameOfStrength(moment.world.weather?.strength ?? 0));
-  const names = Object.keys(RANDOM_FAULT_STRENGTHS) as StrengthName[];
+  const current = useAppState(({ moment }) =>
+    nameOfFaultStrength(moment.world.weather?.strength ?? 0),
+  );
+  const names = Object.keys(FAULT_STRENGTHS) as FaultStrengthName[];
   return (
     <MenuPicker
       label={words.randomFaults}
       note={words.randomFaultsNote}
       value={current}
       options={names.map((name) => [name, words.strengths[name]])}
-      onChange={(name) =>
-        raftarium.dispatch({ do: 'weather', strength: RANDOM_FAULT_STRENGTHS[name] })
-      }
+      onChange={(name) => raftarium.dispatch({ do: 'weather', strength: FAULT_STRENGTHS[name] })}
     />
   );
 }
