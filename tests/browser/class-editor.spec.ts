@@ -232,3 +232,14 @@ test('On a phone, the main button leads through every item to the end of the cla
     await expect(app.headlineRegion).toContainText(words.presenter.end, { timeout: 100 });
   }).toPass({ intervals: [20] });
 });
+
+test('On a phone, adding a run closes ☰ and shows the run’s picture', async ({ app, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.openPaused();
+  await app.advance(1000);
+  await page.locator('.to-menu').click();
+  await page.locator('.nav-menu .to-share').click();
+  await button(page, words.share.addToClass(classes.defaultName(1))).click();
+  await expect(page.locator('.class-editor-picture')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(':popover-open')).toHaveCount(0);
+});

@@ -62,6 +62,9 @@ export function MenuButton({
     if (menu.querySelector(':focus-visible') !== null) anchor.current?.focus();
     setOpen(newState === 'open');
   }
+  /** A choice also closes the menu that this one was opened from. */
+  const closeWithParent = () =>
+    (menu?.parentElement?.closest<HTMLElement>('[popover]') ?? menu)?.hidePopover();
   return (
     <>
       <button
@@ -83,7 +86,7 @@ export function MenuButton({
         aria-label={label}
         onBeforeToggle={onBeforeToggle}
       >
-        <Suspense>{isOpen && children(() => menu?.hidePopover())}</Suspense>
+        <Suspense>{isOpen && children(closeWithParent)}</Suspense>
       </div>
     </>
   );

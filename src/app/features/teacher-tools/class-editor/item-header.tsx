@@ -33,6 +33,8 @@ export function ItemHeader({
     if (itemToName !== id) return;
     input.current?.focus();
     input.current?.select();
+    // On a phone, the item's picture would otherwise be below the screen.
+    input.current?.scrollIntoView();
   }, [editor, id, itemToName]);
   const index = order.indexOf(id);
   const hasStops = scratch !== null && stopsOf(scratch).length > 0;
