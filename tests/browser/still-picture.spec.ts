@@ -95,13 +95,20 @@ test('By hand shows nine timers, and inspects a message without a menu', async (
 test.describe('On a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test('By hand opens with a whole message in view', async ({ app, page }) => {
+  test('By hand opens with whole messages in view', async ({ app, page }) => {
     await app.openPaused();
-    for (const nodes of [3, 5, 9]) {
+    for (const [nodes, messages] of [
+      [3, 2],
+      [4, 2],
+      [5, 1],
+      [9, 1],
+    ] as const) {
       await test.step(`With ${nodes} servers`, async () => {
         await page.evaluate(startElectionOf(nodes));
         await page.keyboard.press('h');
-        await expect(page.locator('.manual-mode-panel li').first()).toBeInViewport({ ratio: 1 });
+        await expect(page.locator('.manual-mode-panel li').nth(messages - 1)).toBeInViewport({
+          ratio: 1,
+        });
         await page.keyboard.press('h');
         await expect(page.locator('.manual-mode-panel')).toHaveCount(0);
       });
