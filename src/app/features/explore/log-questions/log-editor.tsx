@@ -70,7 +70,7 @@ export function LogEditor({
   const problem = findInputProblem(input);
   // The rows would show other logs than the refused text, so they wait until it is corrected.
   const showsRows = input.text === undefined || problem === null;
-  const canAdd = showsRows && logs.length < maxServers;
+  const canAdd = logs.length < maxServers;
   const canRemove = logs.length > minServers;
   const removeLabel = canRemove ? words.removeServer : words.clearLog;
 
@@ -140,14 +140,6 @@ export function LogEditor({
         >
           {words.options}
         </button>
-        <button
-          type="button"
-          aria-label={words.addServer}
-          aria-disabled={!canAdd}
-          onClick={() => canAdd && change(withNewServer(question))}
-        >
-          <Plus size="1em" aria-hidden="true" /> <span>{words.server}</span>
-        </button>
       </header>
       {input.text !== undefined && (
         <PastedTextBox
@@ -189,12 +181,24 @@ export function LogEditor({
         />
       )}
       {showsRows && showsOptions && <QuestionOptions question={question} onChange={change} />}
-      <EditFeedback
-        input={input}
-        problem={problem}
-        onChange={onChange}
-        onDiscard={() => changeAndFocus(createLogEditorState(question), 0)}
-      />
+      <div className="log-editor-end">
+        {showsRows && (
+          <button
+            type="button"
+            aria-label={words.addServer}
+            aria-disabled={!canAdd}
+            onClick={() => canAdd && change(withNewServer(question))}
+          >
+            <Plus size="1em" aria-hidden="true" /> {words.server}
+          </button>
+        )}
+        <EditFeedback
+          input={input}
+          problem={problem}
+          onChange={onChange}
+          onDiscard={() => changeAndFocus(createLogEditorState(question), 0)}
+        />
+      </div>
     </section>
   );
 }
