@@ -679,5 +679,6 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     }),
     preset: 'memory-only',
   },
+  'light random faults': ledByS1({ nodes: 3 }, { at: 70, do: 'weather', strength: 0.1 }),
   'old leader asked': runSetupOfRepro(null, oldLeaderAsked),
 };

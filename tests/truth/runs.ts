@@ -201,7 +201,7 @@ export function randomCommand(world: World, random: Random): SimulationCommand {
         ]),
       }),
     ],
-    [0.5, () => ({ do: 'weather', strength: pick([0, 0.1, 0.3, 1]) })],
+    [0.5, () => ({ do: 'weather', strength: pick([0, 0.3, 1]) })],
     [
       0.5,
       () => ({
