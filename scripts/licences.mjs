@@ -1,5 +1,6 @@
 /** Writes the licences of everything that a build contains into one text. Vite finds the bundled packages. */
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 
 const LICENCES_FILE = 'licences.txt';
 const VITE_LIST = 'licences.json';
@@ -14,13 +15,15 @@ const FONTS = {
     'The font Raftarium Text is a subset of Source Serif 4.\n© 2014–2021 Adobe Systems Incorporated, with Reserved Font Name “Source”.',
 };
 
+/** Finds the file as an import does, because a commit that is built for a comparison has no packages of its own. */
+const readPackageFile = (/** @type {string} */ path) =>
+  readFileSync(createRequire(import.meta.url).resolve(path), 'utf8');
+
 /** @returns {BundledPackage[]} */
 const listFonts = () =>
   Object.entries(FONTS).map(([name, note]) => {
-    const { version, license } = JSON.parse(
-      readFileSync(`node_modules/${name}/package.json`, 'utf8'),
-    );
-    const text = `${note}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}`;
+    const { version, license } = JSON.parse(readPackageFile(`${name}/package.json`));
+    const text = `${note}\n\n${readPackageFile(`${name}/LICENSE`).trim()}`;
     return { name, version, identifier: license, text };
   });
 
