@@ -23,11 +23,15 @@ export function* recentFacts(
   }
 }
 
-/** Leaves out the facts after an event, so that a search from that event need not pass them. */
-export function withFactsUpTo({ world, feed }: WorldWithFacts, event: number): WorldWithFacts {
-  const firstLater = binarySearch(1, feed.length + 1, (i) => feed.at(i).event > event);
-  return { world, feed: feed.truncate(firstLater - 1) };
-}
+/** Returns the position of the first fact after an event, or the position after the end if there is none. */
+export const positionAfterEvent = (feed: Moment['feed'], event: number): number =>
+  binarySearch(1, feed.length + 1, (i) => feed.at(i).event > event);
+
+/** Leaves out the facts after an event, so that a search backwards starts at that event. */
+export const withFactsUpTo = ({ world, feed }: WorldWithFacts, event: number): WorldWithFacts => ({
+  world,
+  feed: feed.truncate(positionAfterEvent(feed, event) - 1),
+});
 
 export function findLastFact(
   run: WorldWithFacts,

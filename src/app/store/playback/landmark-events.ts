@@ -1,5 +1,5 @@
 import type { Branch } from '../../../core/history/run-source.js';
-import { binarySearch } from '../../../core/util/binary-search.js';
+import { positionAfterEvent } from '../../../teaching/explain/recent-facts.js';
 
 /** A kind of event that users look for: an election, a commit, or their own actions. */
 export type LandmarkEventKind = 'election' | 'commit' | 'action';
@@ -20,7 +20,7 @@ export function findLandmarkEvent(
   }
   const kind = FACT_KIND_BY_LANDMARK[landmark];
   const { feed } = tip;
-  const after = binarySearch(1, feed.length + 1, (i) => feed.at(i).event > events);
+  const after = positionAfterEvent(feed, events);
   for (let i = direction === 1 ? after : after - 1; ; i += direction) {
     if (i < 1 || i > feed.length) return null;
     const { event, fact } = feed.at(i);
