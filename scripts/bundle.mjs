@@ -34,6 +34,11 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
     ssr: includeLibraries ? { noExternal: true } : {},
     plugins: [
       includeLibraries && licencesPlugin('programs'),
+      // The bundler starts each module with its path. The package has no sources, so ours would lead nowhere.
+      includeLibraries && {
+        name: 'drop-source-paths',
+        renderChunk: (code) => code.replaceAll(/^\/\/(?:#region)? src\/\S+\n/gm, ''),
+      },
       {
         name: 'list-modules',
         buildEnd() {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { LICENCES_FILE } from '../licences.mjs';
 
 const MANIFEST = {
   name: 'Raftarium',
@@ -39,7 +40,9 @@ export const offlinePlugin: Plugin = {
       if (page?.type !== 'asset') return;
       const manifest = JSON.stringify(MANIFEST);
       this.emitFile({ type: 'asset', fileName: 'manifest.webmanifest', source: manifest });
-      const built = Object.values(bundle).filter(({ fileName }) => fileName.startsWith('assets/'));
+      const built = Object.values(bundle).filter(
+        ({ fileName }) => fileName.startsWith('assets/') || fileName === LICENCES_FILE,
+      );
       const { publicDir } = this.environment.config;
       const hashes = JSON.stringify(
         Object.fromEntries([

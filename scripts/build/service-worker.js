@@ -78,7 +78,8 @@ addEventListener('activate', (event) => {
 addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
-  if (request.mode !== 'navigate') event.respondWith(fetchAsset(request));
+  const isLicences = request.url === `${scope}licences.txt`;
+  if (request.mode !== 'navigate' || isLicences) event.respondWith(fetchAsset(request));
   else if (isOwnPage(request.url)) event.respondWith(fetchPage(request));
   else if (registration.waiting !== null) event.respondWith(fetchPageOfNextRelease(request));
 });

@@ -27,12 +27,13 @@ async function packagesWithoutLicence(page: Page): Promise<readonly string[]> {
   const text = await tab.locator('pre').innerText();
   await tab.close();
   // The package d3 only re-exports its parts, such as d3-array.
-  return [...new Set(imported)].filter(
+  // d3-array has the code of internmap in its own file.
+  return [...new Set([...imported, 'internmap'])].filter(
     (name) => !text.includes(name === 'd3' ? '\nd3-' : `\n${name} `),
   );
 }
 
-test('After one visit, scenario URLs, Break it and the other language work offline', async ({
+test('After one visit, scenario URLs, Break it, the licences and the other language work offline', async ({
   app,
   page,
 }) => {
@@ -45,6 +46,8 @@ test('After one visit, scenario URLs, Break it and the other language work offli
   await expect(app.nodes()).toHaveCount(5);
   await page.keyboard.press('m');
   await expect(app.sheet().getByRole('heading').first()).toBeVisible();
+  await page.keyboard.press('Escape');
+  expect(await packagesWithoutLicence(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await app.switchLanguage('中文');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
