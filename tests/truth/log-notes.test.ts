@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import {
+  assumptionPhrases,
   logParseNotePhrase,
   logProblemPhrase,
   possibilityPhrases,
@@ -33,6 +34,11 @@ it.each([
   ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
   ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
   ['Node,Log,Wins?\nS1,1 2,yes\nS2,1,no\nS3,1,no', 'left out: “Wins?”', '1 2 | 1 | 1'],
+  [
+    'Node,Role,Log\nA,Leader,1\nB,Learner,1\nC,,1',
+    'In “Role”, “Learner” was left out',
+    '1 | 1 | 1 | leader: S1',
+  ],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
@@ -103,4 +109,35 @@ it.each([
     'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
   expect(formatPhrases(enLogAnswers, phrases)).toContain(claim);
   for (const corrected of corrections) expect(questionOf(corrected).logs[0]).toEqual([1, 2]);
+});
+
+it.each([
+  'partitioned',
+  'was leader',
+  'isolated',
+  'failed',
+  'our leader',
+  'term 4',
+  'leader in term 4',
+  'old leader, term 2',
+])('the advice on the remark %j after a log works', (remark) => {
+  const parsed = parseLogs(`S1: 1 2 <- ${remark}\nS2: 1`);
+  const phrases =
+    'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
+  const isToMove = formatPhrases(enLogAnswers, phrases).includes('before the colon');
+  const corrected = isToMove ? `S1 (${remark}): 1 2` : 'S1: 1 2 <- crashed';
+  expect(questionOf(`${corrected}\nS2: 1`).logs[0]).toEqual([1, 2]);
+});
+
+it.each([
+  'Node,Log,Wins?\nS4,1 2,yes\nS5,1,no\nS6,1,no',
+  '| Node | Log | Disk |\n|-|-|-|\n| Ann Lee | 1 2 | a |\n| Bo | 1 | b |\n| Cy | 1 | c |',
+  'id=n3 commit=1 log=[1 2]\nid=n1 commit=1 log=[1]\nid=n2 commit=1 log=[1]',
+  'Quiz\n[[1,2],[1],[1]]',
+])('the line that the note on %j proposes marks a crash', (text) => {
+  for (const words of [enLogAnswers, zhLogAnswers]) {
+    const advice = formatPhrases(words, assumptionPhrases(questionOf(text), 'text'));
+    const line = /“(crashed:.*)”/.exec(advice)?.[1];
+    expect(questionOf(`${text}\n${line}`)).toEqual({ ...questionOf(text), crashed: [0] });
+  }
 });

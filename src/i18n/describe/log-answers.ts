@@ -318,14 +318,20 @@ export function logProblemPhrase(problem: LogInputProblem, limits: typeof LOG_QU
   return line === undefined ? cause : phrase('in-line', { line, cause });
 }
 
+const MAX_QUOTED_CELLS = 3;
+const quote = (text: string): string => `“${shorten(text)}”`;
+
 export function logParseNotePhrase(note: LogParseNote) {
   const written = 'text' in note ? shorten(note.text) : '';
+  const columns = 'columns' in note ? note.columns : [];
+  const cells = 'cells' in note ? note.cells.slice(0, MAX_QUOTED_CELLS) : [];
   return phrase(note.kind, {
     written,
     spaced: written.split('').join(' '),
     first: 'first' in note ? note.first : 0,
-    columns: 'columns' in note ? note.columns.map((title) => `“${shorten(title)}”`) : '',
-    count: 'columns' in note ? note.columns.length : 0,
+    columns: columns.map(quote),
+    cells: cells.map(quote),
+    count: cells.length || columns.length,
     given: 'given' in note ? note.given : 0,
     servers: 'names' in note ? namesOf(note, [...note.names.keys()]) : '',
   });
@@ -341,7 +347,7 @@ export const assumptionPhrases = (question: LogQuestion, place: 'sheet' | 'text'
           servers: namesOf(question, crashed),
           count: crashed.length,
         }),
-    phrase(`correct-in-${place}`),
+    phrase(`correct-in-${place}`, { server: namesOf(question, [0]) }),
   ];
 };
 

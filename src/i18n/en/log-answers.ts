@@ -85,7 +85,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'will-be-lost': '{Entries} from term {term} will be lost.',
   'all-servers-have': 'Every server has {count|it|them}, so every winner of an election will too.',
   'all-winners-have':
-    'Only {leaders} can ever win with their present logs, and each has {count|it|them}.',
+    'Only {leaders} can win the next election or a later one with their present logs, and each has {count|it|them}.',
   'holders-cannot-win':
     'Only {holders} {copies|has|have} {count|it|any of them}. Such a log stays less up to date than those of {leaders}, so it never gets {needed} of {size} votes.',
   rival: '{rival} can win the next election without {count|it|them}.',
@@ -179,15 +179,14 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'columns-skipped': '{count|This column was|These columns were} left out: {columns}.',
-  'cells-skipped': 'Only the roles were read in {columns}.',
+  'cells-skipped': 'In {columns}, {cells} {count|was|were} left out.',
   'roles-guessed': 'The roles in {columns} were taken to be those that the servers have now.',
   'assumes-all-run':
-    'The answers assume that every server is running, and that each log starts at index 1.',
+    'The answers rest only on the logs shown, from index 1, with every server running and voting.',
   'assumes-others-run':
-    'The answers assume that only {servers} {count|is|are} down, and that each log starts at index 1.',
-  'correct-in-sheet': 'Mark a crash under “Terms and roles”, and write out any earlier entries.',
-  'correct-in-text':
-    'Mark a crash with a line such as “crashed: S1”, and write out any earlier entries.',
+    'The answers rest only on the logs shown, from index 1, with every server a voter and only {servers} down.',
+  'correct-in-sheet': 'Mark a crash under “Terms and roles”.',
+  'correct-in-text': 'Mark a crash with a line such as “crashed: {server}”.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'remark-skipped': 'The remark “{written}” was skipped.',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',

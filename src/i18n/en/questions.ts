@@ -299,7 +299,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     answer:
       'If several servers change at once, the old and the new members could each form a majority, and elect two leaders in one term. In between, joint consensus requires a majority of both.',
     keywords:
-      'membership change in two phases, old and new configuration, Cold,new, add several servers at once',
+      'membership change in two phases, old and new configuration, Cold,new, two majorities, add several servers at once',
   },
   'remove-leader': {
     question: 'Can a leader remove itself?',

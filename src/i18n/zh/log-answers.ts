@@ -78,7 +78,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'may-be-lost': '任期 {term} 的 {entries} 可能丢失。',
   'will-be-lost': '任期 {term} 的 {entries} 必将丢失。',
   'all-servers-have': '每台服务器都存有这部分日志，所以今后的当选者也都会有。',
-  'all-winners-have': '无论哪次选举，只有 {leaders} 能凭现有的日志当选，而它们都存有这部分日志。',
+  'all-winners-have':
+    '无论是下一次还是以后的选举，只有 {leaders} 能凭现有的日志当选，而它们都存有这部分日志。',
   'holders-cannot-win':
     '这部分日志只出现在 {holders} 上。这样的日志始终比 {leaders} 的旧；共 {size} 票，它永远得不到 {needed} 票。',
   rival: '{rival} 没有这部分日志，却可以赢得下一次选举。',
@@ -161,12 +162,14 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'columns-skipped': '已略去的列：{columns}。',
-  'cells-skipped': '{columns}中只读取了角色。',
+  'cells-skipped': '{columns}中的{cells}已忽略。',
   'roles-guessed': '{columns}中的角色已视为服务器当前的角色。',
-  'assumes-all-run': '答案假定所有服务器都在运行，并且每份日志都从索引 1 开始。',
-  'assumes-others-run': '答案假定只有 {servers} 宕机，并且每份日志都从索引 1 开始。',
-  'correct-in-sheet': '如有宕机，请在“任期与角色”中标出；如有更早的条目，请补写出来。',
-  'correct-in-text': '如有宕机，请加一行“crashed: S1”；如有更早的条目，请补写出来。',
+  'assumes-all-run':
+    '答案只依据所示的日志（从索引 1 开始），并假定所有服务器都在运行、都参与投票。',
+  'assumes-others-run':
+    '答案只依据所示的日志（从索引 1 开始），并假定所有服务器都是投票成员，只有 {servers} 宕机。',
+  'correct-in-sheet': '如有宕机，请在“任期与角色”中标出。',
+  'correct-in-text': '如有宕机，请加一行，例如“crashed: {server}”。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'remark-skipped': '已跳过备注“{written}”。',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',

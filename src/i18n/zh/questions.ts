@@ -258,7 +258,7 @@ export const zhQuestions: QuestionWords = {
       question: '为什么需要联合共识？',
       answer:
         '如果一次变更多台服务器，新旧成员可能各自形成多数派，在一个任期内选出两个领导者。联合共识在过渡期间要求同时得到两边的多数派。',
-      keywords: '两阶段成员变更 新旧配置',
+      keywords: '两阶段成员变更 新旧配置 不相交的多数派',
     },
     'remove-leader': {
       question: '领导者可以移除自己吗？',

@@ -233,15 +233,6 @@ export interface LogInputProblem {
   readonly count?: number;
 }
 
-/** A table's columns were not understood, or only their roles were read, or they were guessed to hold roles. */
-export const COLUMN_NOTE_KINDS = ['columns-skipped', 'cells-skipped', 'roles-guessed'] as const;
-
-export interface ColumnNote {
-  readonly kind: (typeof COLUMN_NOTE_KINDS)[number];
-  /** The titles of the columns. */
-  readonly columns: readonly string[];
-}
-
 /** A choice that was made in reading a text, and that the user should know about. */
 export type LogParseNote =
   /** `112` was read as 1 1 2. */
@@ -264,7 +255,14 @@ export type LogParseNote =
   /** The user's index `first` is index 1 in the answers. */
   | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
-  | ColumnNote
+  /** The columns with these titles were not understood, or were guessed to hold roles. */
+  | { readonly kind: 'columns-skipped' | 'roles-guessed'; readonly columns: readonly string[] }
+  /** A column was read, except for these cells. */
+  | {
+      readonly kind: 'cells-skipped';
+      readonly columns: readonly [string];
+      readonly cells: readonly string[];
+    }
   /** A line that is not a log, such as a title. */
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** A label's words, such as `our leader`, were taken to state a role. */

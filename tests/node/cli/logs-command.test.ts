@@ -28,9 +28,9 @@ describe('raftarium logs', () => {
 
   it('names the columns that it left out beside the verdict', async () => {
     const table = 'Server | Log | Status\nS1 | 1 2 | up to date\nS2 | 1 | behind\nS3 | 1 | behind';
-    const note = 'This column was left out: “Status”.';
+    const note = 'In “Status”, “up to date” and “behind” were left out.';
     const assumption =
-      'The answers assume that every server is running, and that each log starts at index 1. Mark a crash with a line such as “crashed: S1”, and write out any earlier entries.';
+      'The answers rest only on the logs shown, from index 1, with every server running and voting. Mark a crash with a line such as “crashed: S1”.';
     expect((await run(table)).out).toContain(`${note}\n${assumption}\nThese logs can occur.`);
     expect(await jsonOf(table)).toMatchObject({ assumed: [note, assumption] });
   });

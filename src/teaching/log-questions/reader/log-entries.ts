@@ -138,13 +138,10 @@ export function readLogs(
 /** True if all logs count up from the same number, as indexes do. A bare `1 2` is too common to suggest that. */
 export function mayBeIndexes(logs: readonly WrittenLog[]): boolean {
   const [first = 1] = logs.flatMap(({ terms }) => terms);
-  return (
-    logs.every(({ terms }) => terms.every((term, i) => term === first + i)) &&
-    logs.some(
-      ({ row, terms }) =>
-        !/\bt\d/i.test(row.body) && (terms.length > 2 || commandsIn(row).length > 1),
-    )
-  );
+  const isLong = ({ row, terms }: WrittenLog): boolean =>
+    !/\bt\d/i.test(row.body) && (terms.length > 2 || commandsIn(row).length > 1);
+  const countsUp = ({ terms }: WrittenLog): boolean => terms.every((term, i) => term === first + i);
+  return logs.every(countsUp) && logs.some(isLong);
 }
 
 /** Returns an error for a row that ends with a role or a current term, and otherwise null. */
@@ -156,18 +153,16 @@ function findStateAfterTerms(row: Row): LogParseError | null {
 function termsOf(row: Row, cells: readonly string[]): TermLog {
   // Digits typed beyond the entry limit merge into one large number. Accept it here, so that the error reports the
   // log's length.
-  if (
-    cells.length > LOG_QUESTION_LIMITS.maxEntries &&
-    cells.every((cell) => parseTermCell(cell) >= 1)
-  )
-    return cells.map(parseTermCell);
+  const terms = cells.map(parseTermCell);
+  if (terms.length > LOG_QUESTION_LIMITS.maxEntries && terms.every((term) => term >= 1))
+    return terms;
   const invalid = cells.find((cell) => !isBlank(cell) && !isTerm(cell));
   if (invalid !== undefined && isKnownTitle(invalid) && isFreeFormName(row.name))
     throw new LogParseError('unknown-title', row, row.name);
   if (invalid !== undefined)
     throw findStateAfterTerms(row) ?? new LogParseError('not-a-term', row, invalid);
   if (cells.some(isBlank)) throw new LogParseError('hole', row);
-  return cells.map(parseTermCell);
+  return terms;
 }
 
 export const commandsIn = ({ body }: Row): readonly string[] => body.match(COMMAND) ?? [];

@@ -82,10 +82,8 @@ const rowsBetweenBars = (line: Line) => tableCellsOf(line).map((text) => rowOf({
 
 function readTableRow(line: Line): RowsWithNotes {
   const parts = rowsBetweenBars(line);
-  return {
-    rows: areWholeRows(parts) ? parts : [rowOf(line, tableCellsOf(line).join('\t'))],
-    notes: [],
-  };
+  const rows = areWholeRows(parts) ? parts : [rowOf(line, tableCellsOf(line).join('\t'))];
+  return { rows, notes: [] };
 }
 
 /**

@@ -45,12 +45,8 @@ function startUnderLaterCell(logs: readonly Row[], heading: Row): boolean {
   const mayBeAligned = heading.label.length >= TAB_WIDTH && heading.body.includes('\t');
   const start = firstCellOf(heading) + (mayBeAligned ? 1 : 0);
   const end = start + wordsOf(heading).length;
-  return logs.every(
-    (log) =>
-      emptyCellsOf(log) > 0 &&
-      firstCellOf(log) > start &&
-      firstCellOf(log) + countRowEntries(log) <= end,
-  );
+  const fits = (log: Row) => firstCellOf(log) + countRowEntries(log) <= end;
+  return logs.every((log) => emptyCellsOf(log) > 0 && firstCellOf(log) > start && fits(log));
 }
 
 interface Span {

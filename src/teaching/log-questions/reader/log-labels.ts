@@ -12,6 +12,8 @@ export const SERVER_KEYWORD_PATTERN = '(?:server|node|peer|replica|服务器|节
 export const INDEX_KEYWORD_PATTERN = '(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志 ?)?索引)';
 export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
 export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
+/** Matches another word for a crash, if it is a whole cell or remark. In `stopped voting`, it means something else. */
+export const CRASH_SYNONYM = /(?<=^|[(,/] ?)(?:dead|offline|stopped|killed|故障|离线)(?=$|[),/])/i;
 export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期号?');
 export const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
 /** Matches a word that leaves the role after it true, as in `New leader`. */
@@ -109,7 +111,8 @@ export function splitOffLabel(text: string): LabelledText {
   const start = text
     .replace(INDENT, '')
     .replace(WORDS_BEFORE_LEADER, '')
-    .replace(SHORT_LEADER, '(leader)');
+    .replace(SHORT_LEADER, '(leader)')
+    .replace(/\(.*\)/, (remarks) => remarks.replace(CRASH_SYNONYM, 'crashed'));
   const match = LABELS.find((form) => form.test(start))?.exec(start);
   if (!match || STARTS_WITH_COMMAND.test(start) || EMPTY_LOG.test(start))
     return { label: '', name: '', body: start };

@@ -3,6 +3,7 @@ import {
   AFTER_NAME,
   containsKeyword,
   FOLLOWER_KEYWORD_PATTERN,
+  hasServer,
   styleOf,
   isLeaderLabel,
   isFollower,
@@ -13,6 +14,7 @@ import {
   LEADER_KEYWORD_PATTERN,
 } from './log-labels.js';
 import { LOG_QUESTION_LIMITS, type LogParseNote } from '../log-question.js';
+import { serversNamedIn } from './log-roles.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
@@ -201,34 +203,55 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
 /** True for a row like `leader: 2`, which could be a setting or a one-entry log. */
 const looksLikeSetting = ({ label, body }: Row) => isLeaderLabel(label) && /^ *\d *$/.test(body);
 
-export function readNames(logs: readonly Row[]): { names: string[]; notes: LogParseNote[] } {
+/** Returns the servers in a label, remark or title, but not those of a sentence such as `S1 lacks it`. */
+const serversIn = (text: string): readonly string[] =>
+  serversNamedIn(text.replace(/\d (?!and|log)[a-z]{2}[^:]*$|.*\?.*/, ''));
+
+/** Numbers the rows in order, unless the text numbers them differently. Throws if it does that for only some rows. */
+function numberRows(logs: readonly Row[], titles: readonly Row[]): string[] {
+  const usual = logs.map((_, server) => serverName(server));
+  const listed = titles.flatMap(({ text }) => serversIn(text));
+  const given = logs.map((row, server) => {
+    // A Markdown list may number all its items `1.`.
+    const labels = [row.text.replace(row.body.trim(), ' '), row.label === '1.' ? '' : nameOf(row)];
+    const [own = ''] = labels.flatMap(serversIn);
+    return own || (listed.length === logs.length ? listed[server]! : '');
+  });
+  // The second row of S1, S1, S3 has a typing error, because the last name confirms the number of servers.
+  const hasRepeats = repeatedIn(given.filter(Boolean)).size > 0 && given.at(-1) !== usual.at(-1);
+  const isMisplaced = (name: string, i: number) => ![-1, i].includes(given.indexOf(name));
+  if (!hasRepeats && ![...new Set([...usual, 'S2', 'S3'])].some(isMisplaced)) return usual;
+  const at = given.findIndex((name, i) => name === '' || given.indexOf(name) < i);
+  if (at < 0) return given;
+  throw new LogParseError(given[at] ? 'given-twice' : 'no-name', logs[at]!, given[at] || undefined);
+}
+
+const isUsable = (name: string) => name !== '' && name.length <= LOG_QUESTION_LIMITS.maxNameLength;
+
+export function readNames(logs: readonly Row[], titles: readonly Row[]) {
   const stray = logs.find(isStrayWord);
   if (stray) throw new LogParseError('unclear-empty-log', stray);
-  const usualNames = logs.map((_, server) => serverName(server));
   const named = logs.filter(({ name }) => name !== '');
   const typical = named[Math.floor(named.length / 2)];
-  if (!typical || logs.length === 1) return { names: usualNames, notes: [] };
+  if (!typical || logs.length === 1) return { names: numberRows(logs, titles), notes: [] };
 
   const oddRows = named.filter((row) => styleOf(row) !== styleOf(typical));
-  const unclear = oddRows.find(
-    (row) =>
-      !isClearlyLog(row, logs.indexOf(row)) ||
-      named.some(
-        ({ name }) =>
-          name !== row.name && normalizeServerLabel(name) === normalizeServerLabel(row.name),
-      ),
-  );
+  const rowsBesides = (name: string): Row[] => named.filter((row) => row.name !== name);
+  const isRespelled = ({ name }: Row): boolean => hasServer(rowsBesides(name), name);
+  const unclear = oddRows.find((row) => !isClearlyLog(row, logs.indexOf(row)) || isRespelled(row));
   if (unclear) throw new LogParseError('not-a-log', unclear);
   checkOneLogPerRow(logs);
 
   const names = logs.map(nameOf);
-  const isUsable = (name: string, server: number) =>
-    name !== '' &&
-    name.length <= LOG_QUESTION_LIMITS.maxNameLength &&
-    names.indexOf(name) === server;
-  if (!names.every(isUsable)) return { names: usualNames, notes: [{ kind: 'named-by-order' }] };
+  const areUsable = names.every(isUsable) && repeatedIn(names).size === 0;
+  // Labels such as `1:` may only count the rows, as in `1: 1 2 <- server 3`.
+  const mayCountRows = logs.every(({ name }) => /^\W?\d\W?$/.test(name));
+  const numbered = areUsable && !mayCountRows ? names : numberRows(logs, titles);
+  const isInOrder = numbered.every((name, server) => name === serverName(server));
+  if (!areUsable || (mayCountRows && !isInOrder && numbered.includes(names[0]!)))
+    return { names: numbered, notes: isInOrder ? [{ kind: 'named-by-order' } as const] : [] };
   // Add a note that lists the names if one could be a remark, because `Note: 2` looks just like the log `Ann: 2`.
   const mayBeOtherWords =
     isFreeFormName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
-  return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names }] : [] };
+  return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names } as const] : [] };
 }

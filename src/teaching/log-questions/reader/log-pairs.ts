@@ -94,11 +94,9 @@ export function findPairs(written: readonly Line[]): PairedText | null {
     pairs: lines.flatMap(({ line, text }) => [...text.matchAll(form)].map((m) => pairOf(line, m))),
   })).toSorted((a, b) => b.pairs.length - a.pairs.length);
   if (best === undefined || best.pairs.length === 0) return null;
+  const replaced = (text: string): string => text.replaceAll(best.form, ` ${PLACEHOLDER} `);
   return {
-    lines: lines.map((one) => ({
-      ...one,
-      text: one.text.replaceAll(best.form, ` ${PLACEHOLDER} `),
-    })),
+    lines: lines.map((one) => ({ ...one, text: replaced(one.text) })),
     pairs: best.pairs,
     heading: theOnly(written.flatMap(headingsIn)),
   };

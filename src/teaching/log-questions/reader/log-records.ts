@@ -11,7 +11,7 @@ type Pair = readonly [key: string, value: string];
 const LOG_KEY = 'log';
 /** Matches a key and its `=` or `:`. No single letter but `t` is a key, because `x=3` is a command. */
 const KEY = new RegExp(
-  String.raw`(?<![\p{L}\d_])(?:(?:rf|self|this|raft|node)\.)?((?:${START_OF_TITLE} )*\p{L}(?:[\p{L}\d_]|(?<!\d)[.-])+|t) *([=:])(?!:)`,
+  String.raw`(?<![\p{L}\d_])(?:(?:rf|self|this|raft|node)\.)?((?:(?<!=)${START_OF_TITLE} )*\p{L}(?:[\p{L}\d_]|(?<!\d)[.-])+|t) *([=:])(?!:)`,
   'iu',
 );
 /** Matches what follows a value: separators, the start of a record such as `Node{`, and the brackets that end one. */

@@ -7,6 +7,7 @@ import {
   styleOf,
   CLOSE,
   COMPARISON,
+  CRASH_SYNONYM,
   isFollower,
   isLogLabel,
   isSettingLabel,
@@ -28,6 +29,7 @@ import {
   isOnlyRole,
   mayChangeAnswers,
   NON_LOG_STATE_REGEX,
+  notesForLabel,
   withoutMentions,
 } from './log-roles.js';
 import { hasNoEntries, LogParseError, wordsOf, type Row, type RowsWithNotes } from './log-rows.js';
@@ -205,10 +207,14 @@ export function splitOffRemarks(logs: readonly Row[], forms: readonly RegExp[]):
       ENTRY_IN_BRACKETS.test(body);
     const hasEntry = ENTRY_IN_REMARK.test(text) && !/^\s+(?:<-|←|#|\/\/) \d/.test(match[0]);
     if (isLikeEntries || hasEntry || LOG_IN_REMARK.test(text)) return log;
-    const roles = `(${text.replace(/^[^\p{L}\d]+/u, '')})`;
+    const roles = `(${text.replace(/^[^\p{L}\d]+/u, '').replace(CRASH_SYNONYM, 'crashed')})`;
     if (body === before && TRAILING_ROLES_REGEX.test(roles))
       return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
-    if (mayChangeAnswers(text)) throw new LogParseError('after-terms', log, text);
+    if (mayChangeAnswers(text)) {
+      // Advise moving the remark into the label only if it is accepted there.
+      notesForLabel({ ...log, name: '', label: roles });
+      throw new LogParseError('after-terms', log, text);
+    }
     // Different single words after the same entries may be commands, which would make the logs impossible.
     if (form !== MARKED_REMARK && !text.includes(' ')) {
       if ((wordAfterEntries.get(before.trim()) ?? text) !== text)

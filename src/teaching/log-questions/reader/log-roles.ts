@@ -1,6 +1,7 @@
 /* Tells words that state a role from words that only mention or deny one. */
 import {
   containsKeyword,
+  CRASH_SYNONYM,
   CRASHED_KEYWORD_PATTERN as CRASHED,
   FOLLOWER_KEYWORD_PATTERN as FOLLOWER,
   LEADER_KEYWORD_PATTERN as LEADER,
@@ -41,6 +42,14 @@ const AFFIRMING = new RegExp(
   'gi',
 );
 
+/** Matches the number in `S3` and `node-3`, unless the text only refers to that server, as in `behind S3`. */
+const SERVER_NUMBER = new RegExp(
+  String.raw`(?<![a-z\d]|(?<!(?:logs?|state) )(?:${RELATION}|\b(?:as|for) ))(?:[snp]|(?:${SERVER}|voter)[ _#-]*)(\d\d?)(?!\w)`,
+  'gi',
+);
+
+export const serversNamedIn = (text: string): readonly string[] =>
+  [...text.matchAll(SERVER_NUMBER)].map(([, number]) => `S${Number(number)}`);
 export const withoutMentions = (text: string): string => text.replaceAll(MENTION, ' ');
 const hasOtherWords = (text: string): boolean => /[\p{L}*]/u.test(text.replaceAll(KEYWORDS, ''));
 
@@ -60,14 +69,13 @@ export function rolesInCell(cell: string): readonly string[] | null {
   const words = cell
     .replaceAll(AROUND_CONSTANT, '')
     .replace(/^l$/i, 'leader')
+    .replace(CRASH_SYNONYM, 'crashed')
     .replace(/\b(?:dead|offline)\b|故障|离线/i, 'crashed')
     .replaceAll(ORDINARY_ROLE, '');
   if (/^[\s,/()]*$/.test(words)) return [];
   if (!isOnlyRole(words) || /[\d?]/.test(words)) return null;
-  return [
-    ...(containsKeyword(LEADER, words) ? ['leader'] : []),
-    ...(containsKeyword(CRASHED, words) ? ['crashed'] : []),
-  ];
+  const roles = Object.entries({ leader: LEADER, crashed: CRASHED });
+  return roles.flatMap(([role, pattern]) => (containsKeyword(pattern, words) ? role : []));
 }
 
 /** Matches the subject of a sentence about the labelled server itself. */

@@ -1,6 +1,13 @@
 /* Gives each row one kind, by the rules in docs/reference/log-formats.md. */
-import { findCommandRows } from './log-command-rows.js';
-import { commandsIn, isBlank, parseTermCell, withBareCommandsMarked } from './log-entries.js';
+import {
+  commandsIn,
+  isBlank,
+  parseTermCell,
+  withBareCommandsMarked,
+  ASSIGNMENT_COMMAND_REGEX,
+  filledCellsOf,
+  RAFT_KEYWORD_REGEX,
+} from './log-entries.js';
 import {
   hasServer,
   INDEX_KEYWORD_PATTERN,
@@ -13,6 +20,9 @@ import {
   TRAILING_ROLES_REGEX,
   SERVER_KEYWORD_PATTERN,
   isTermLabel,
+  isFreeFormName,
+  styleOf,
+  containsKeyword,
 } from './log-labels.js';
 import {
   isSubfigureLabel,
@@ -20,6 +30,7 @@ import {
   isTitle,
   MARKED_REMARK,
   STARTS_WITH_WORD_REGEX,
+  isStatementAboutCluster,
 } from './log-remarks.js';
 import { NON_LOG_STATE_REGEX } from './log-roles.js';
 import {
@@ -30,7 +41,12 @@ import {
   LogParseError,
   wordsOf,
   type Row,
+  noteSkipped,
+  repeatedIn,
+  rowOf,
+  type RowsWithNotes,
 } from './log-rows.js';
+import { isRoleName } from './log-names.js';
 
 type RowKind = 'empty' | 'title' | 'setting' | 'heading' | 'log';
 type RowsByKind = Readonly<Record<RowKind, Row[]>>;
@@ -137,11 +153,112 @@ const hasEntriesWithCommands = (row: Row, rows: readonly Row[]): boolean =>
 
 export const isIndexLabel = (label: string): boolean =>
   matchesWholeText(`(?:${INDEX_KEYWORD_PATTERN}|i)`, label);
-export const isHeading = ({ label }: Row) =>
+const isHeading = ({ label }: Row) =>
   isIndexLabel(label) || matchesWholeText(`(?:${SERVER_KEYWORD_PATTERN}|id|name|#)`, label);
 
 /** A log starts with a label or with its first entry. */
 function isLog({ label, name, text }: Row): boolean {
   if (label !== '') return !NON_LOG_STATE_REGEX.test(name);
   return isBlank(text) || !STARTS_WITH_WORD_REGEX.test(text);
+}
+
+const EMPTY_CELLS = /(?<![\s,;])\s*[,;][\s,;]*$/;
+const withoutEmptyCells = (row: Row): Row =>
+  rowOf({ ...row, text: row.text.replace(EMPTY_CELLS, '') });
+
+/**
+ * True if a row could be a title: words followed by empty cells. Roles do not count, and neither do names in a series
+ * such as `host-0`, `host-1`.
+ */
+function mayBeTitle(row: Row, sharedStyles: ReadonlySet<string>): boolean {
+  const { text, label, name } = row;
+  if (!EMPTY_CELLS.test(text) || isRoleName(name) || isFollower(label)) return false;
+  const isInSeries = name !== '' && !isFreeFormName(name) && sharedStyles.has(styleOf(row));
+  return !isInSeries && isTitle(withoutEmptyCells(row), []);
+}
+
+/** Separates a spreadsheet's padded titles, such as `Report,,,`, from the rows below, unless they may be empty logs. */
+export function splitOffSheetTitles(rows: readonly Row[]): RowsWithNotes {
+  const sharedStyles = repeatedIn(rows.map(styleOf));
+  const start = rows.findIndex((row) => !isEmpty(row) && !mayBeTitle(row, sharedStyles));
+  const first = rows[start];
+  if (first === undefined) return { rows, notes: [] };
+  const top = rows.slice(0, start);
+  const table = rows.slice(start, rows.findLastIndex((row) => !isEmpty(row)) + 1);
+  const startsTable =
+    isHeading(first) ||
+    first.label === '' ||
+    /^(?:\D*[01]|a)$/.test(normalizeServerLabel(first.name));
+  // If servers have names like Alice and Bob, a title looks like a name, so require an empty row below the title.
+  const gap = table.length > 1 && !table.some(isEmpty) ? top.findLastIndex(isEmpty) : -1;
+  const titles = top.filter(
+    (row, i) =>
+      !isEmpty(row) && (startsTable || (i < gap && isFreeFormName(first.name)) || row.label === ''),
+  );
+  const notes = titles.map((title) => noteSkipped(withoutEmptyCells(title).text));
+  return { rows: rows.filter((row) => !titles.includes(row)), notes };
+}
+
+const COMMAND_LABEL =
+  /^[\s,;|]*(?:[a-z]\d(?: |(?=命令)))?(?:(?:command|cmd|op|operation|value)s?\b|命令) *[:=]?/i;
+const EMPTY_FIRST_CELL = /^(?:[,;]|\| *\|)/;
+const VERB = '(?:set|put|write) ';
+const STARTS_WITH_VERB = new RegExp(String.raw`^\W*${VERB}`, 'i');
+const ONE_COMMAND = new RegExp(String.raw`(?:${VERB})?${ASSIGNMENT_COMMAND_REGEX}|\S+`, 'giu');
+
+function termsIn(row: Row): readonly number[] {
+  const numbers = filledCellsOf(row).map(parseTermCell);
+  return Number.isNaN(numbers[0]) ? [] : numbers.filter((term) => term > 0);
+}
+
+const isCommand = (cell: string): boolean =>
+  /^\p{L}[^:]*$/u.test(cell.replace(':=', '=')) &&
+  !isBlank(cell) &&
+  Number.isNaN(parseTermCell(cell)) &&
+  !containsKeyword(RAFT_KEYWORD_REGEX, cell);
+
+/**
+ * True if `row` may be another log instead of the commands of `log`. For example, `Bob,` under `Ann,1` is an empty log,
+ * but `add,` under `S1,1` is not.
+ */
+function mayBeNextLog(log: Row, row: Row): boolean {
+  const { text, name, indent } = row;
+  if (name === '') return false;
+  if (isServerName(name) || (wordsOf(row).length === 1 && termsIn(row).length === 1)) return true;
+  if (indent > log.indent || EMPTY_FIRST_CELL.test(text)) return false;
+  return !isFreeFormName(name) || (log.label !== '' && !isServerName(log.name));
+}
+
+/** Returns a command for each term of `log`, or null if `row` may be something else. */
+function commandsUnder(log: Row, row: Row): readonly string[] | null {
+  const count = termsIn(log).length;
+  const isMarked = COMMAND_LABEL.test(row.text) || STARTS_WITH_VERB.test(row.text);
+  if (count === 0 || isStatementAboutCluster(row) || (!isMarked && mayBeNextLog(log, row)))
+    return null;
+  const cells = row.text
+    .replace(COMMAND_LABEL, '')
+    .split(/[\t,;|[\]]/)
+    .flatMap((cell) => cell.trim() || []);
+  const hasOneInEachCell = cells.length > 1 || (count === 1 && isMarked);
+  const commands = hasOneInEachCell ? cells : (cells[0]?.match(ONE_COMMAND) ?? []);
+  return commands.length === count && commands.every(isCommand) ? commands : null;
+}
+
+/**
+ * Returns the rows that list commands under a row of terms, each with its log. If some non-empty log has no such row, only rows with a
+ * label such as `cmd:` count.
+ */
+function findCommandRows(rows: readonly Row[]) {
+  const found = rows.flatMap((log, i) => {
+    const row = rows[i + 1];
+    const commands = row && row.line > log.line ? commandsUnder(log, row) : null;
+    return row && commands ? { log, row, commands } : [];
+  });
+  const paired = new Set(found.flatMap(({ log, row }) => [log, row]));
+  const lacksCommands = (row: Row, i: number): boolean =>
+    !paired.has(row) && !(i === 0 && areConsecutiveNumbers(wordsOf(row)));
+  const withTerms = rows.filter((row) => termsIn(row).length > 0);
+  return withTerms.some(lacksCommands)
+    ? found.filter(({ row }) => COMMAND_LABEL.test(row.text))
+    : found;
 }

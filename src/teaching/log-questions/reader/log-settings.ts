@@ -13,10 +13,12 @@ import {
   type GuessedLeader,
   type LogParseNote,
   type LogQuestion,
+  type ParsedLogs,
 } from '../log-question.js';
 import { numbersToCurrentTerms } from '../question-of.js';
-import { declaresRole, notesForLabel, withoutMentions } from './log-roles.js';
+import { declaresRole, notesForLabel, serversNamedIn, withoutMentions } from './log-roles.js';
 import { LogParseError, wordsOf, type Row } from './log-rows.js';
+import { findTenuresProducingLogs } from '../solver/log-history.js';
 
 interface Table {
   readonly logs: readonly Row[];
@@ -81,14 +83,15 @@ const namesIn = (setting: Row, names: readonly string[]): readonly string[] =>
 
 /**
  * Returns the position of the server that a setting names, or throws. If no log is named S2, `S2` falls back to the
- * second log. There is no fallback if the second log has a numbered name such as S5.
+ * second log. There is no fallback if the second log has a numbered name such as S5 or n3.
  */
 function findServer(name: string, setting: Row, names: readonly string[]): number {
   const named = indexOfName(name, names);
   if (named >= 0) return named;
   const server = Number(/^s([1-9])$/i.exec(name)?.[1]) - 1;
   const exists = server < Math.max(names.length, LOG_QUESTION_LIMITS.minServers);
-  if (exists && !/^\d\d?$/.test(normalizeServerLabel(names[server] ?? ''))) return server;
+  const [own] = serversNamedIn(names[server] ?? '');
+  if (exists && (own === undefined || own === name.toUpperCase())) return server;
   throw new LogParseError('unknown-server', setting, name);
 }
 
@@ -132,4 +135,25 @@ function currentTermsOf({ logs, settings }: Table, leader = -1): readonly (numbe
     server !== leader && (byServer[server]! >= 0 || hasInLabel('term unknown', row));
   const terms = byServer.map((term) => (term >= 0 ? term : null));
   return logs.some(hasOwnTerm) ? terms : terms.filter((term) => term !== null);
+}
+
+export const canOccur = (question: LogQuestion): boolean =>
+  !('kind' in findTenuresProducingLogs(question));
+
+function withoutGuess({ leader, ...question }: LogQuestion, guess: GuessedLeader): LogQuestion {
+  const { logs, currentTerms: term } = question;
+  if (!guess.givesAllTerms || typeof term !== 'number') return question;
+  const currentTerms = logs.map((_, server) =>
+    server === leader ? term : LOG_QUESTION_LIMITS.maxTerm,
+  );
+  return { ...question, currentTerms };
+}
+
+/** Refuses logs that can occur only without their guessed leader. A guessed crash never makes logs impossible. */
+export function checkGuessedLeader(parsed: ParsedLogs): ParsedLogs {
+  if ('problem' in parsed) return parsed;
+  const { question, notes, guessedLeader: guess } = parsed;
+  return guess && !canOccur(question) && canOccur(withoutGuess(question, guess))
+    ? { problem: { kind: 'unclear-leader', line: guess.line, text: guess.text } }
+    : { question, notes };
 }

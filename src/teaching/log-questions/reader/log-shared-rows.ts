@@ -35,10 +35,8 @@ export function withSharedRowsRepeated(lines: readonly Line[]): readonly Line[] 
     const match = SHARED_ROW.exec(line.text);
     if (match === null) return [line];
     const { names = '', log = '' } = match.groups ?? {};
-    const [before, after] = [
-      line.text.slice(0, match.index),
-      line.text.slice(match.index + match[0].length),
-    ];
+    const before = line.text.slice(0, match.index);
+    const after = line.text.slice(match.index + match[0].length);
     const servers = namesIn(names);
     // In `S1, x: 1`, the second name is probably no server.
     if (new Set(servers.map((name) => name.slice(0, -1).toLowerCase())).size > 1) return [line];

@@ -97,14 +97,8 @@ function isServerRow({ cells, isLoose }: SplitRow, hasNumberedServers: boolean):
   const isSetting =
     isTermLabel(label) ||
     (isLoose && isSettingLabel(label) && text.includes(':') && !cells.some(isList));
-  if (
-    cells.length < 2 ||
-    text === '' ||
-    isSetting ||
-    isIndexLabel(label) ||
-    NON_LOG_STATE_REGEX.test(name)
-  )
-    return false;
+  const isAboutAll = isSetting || isIndexLabel(label) || NON_LOG_STATE_REGEX.test(name);
+  if (cells.length < 2 || text === '' || isAboutAll) return false;
   if (TERM_SEQUENCE_REGEX.test(text) || cells.some(isList)) return true;
   if (!isLoose && cells.filter(Boolean).length > 1)
     return isServerName(name) || !/^[^\d(]+:/.test(text);

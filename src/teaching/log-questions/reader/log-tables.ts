@@ -73,12 +73,8 @@ function withOneLogColumn(heading: Heading): Omit<ServerTable, 'otherLines'> {
       ? row.cells.toSpliced(start, end - start, row.cells.slice(start, end).join('\t'))
       : null,
   );
-  const contents = titles.map((title, i) =>
-    contentOf(
-      title,
-      kept.map((cells) => cells?.[i] ?? ''),
-    ),
-  );
+  const keptCellsOf = (column: number): string[] => kept.map((cells) => cells?.[column] ?? '');
+  const contents = titles.map((title, i) => contentOf(title, keptCellsOf(i)));
   const withCells = rows.map((row, i) => {
     const cells = kept[i] ?? findCells(row.cells, contents, start, hasLists);
     if (!cells) throw new LogParseError('unclear-entries', row);
@@ -122,10 +118,8 @@ export function findTable(text: string): ServerTable | null {
         : [];
     const filled = cellsOf(written, separator).filter(Boolean);
     if (filled.length === 0 || rows.some((row) => row.line === line)) return [];
-    return {
-      line,
-      text: filled.join(line < heading.line && !/\d/.test(written) ? ' ' : separator),
-    };
+    const isTitle = line < heading.line && !/\d/.test(written);
+    return { line, text: filled.join(isTitle ? ' ' : separator) };
   });
   return { ...withOneLogColumn(heading), otherLines };
 }

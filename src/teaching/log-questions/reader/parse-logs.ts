@@ -10,29 +10,35 @@
  * (log-records.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
  */
-import { withAssumedTerms, withoutPlaceholders } from './log-assumptions.js';
+import {
+  withAssumedTerms,
+  withoutPlaceholders,
+  notesForDoubtfulNumbers,
+} from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
 import { rewriteTable, type ServerTable } from './log-columns.js';
-import { withoutCommentMarks } from './log-comments.js';
-import { givesOnlyCommitIndex } from './log-commit-index.js';
+import { withoutCommentMarks, LINE_BREAK, linesOf } from './log-lines.js';
+import { givesOnlyCommitIndex, findPointerLines } from './log-pointers.js';
 import {
   findDifferentCommands,
   mayBeIndexes,
   readLogs,
   withBareCommandsMarked,
 } from './log-entries.js';
-import { notesForDoubtfulNumbers } from './log-doubtful-numbers.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
-import { canOccur, checkGuessedLeader } from './log-guessed-leader.js';
+import {
+  canOccur,
+  checkGuessedLeader,
+  findGuessedLeader,
+  readSettings,
+  settingNotes,
+} from './log-settings.js';
 import { splitOffHeading } from './log-heading.js';
-import { withIndexRowsAsHeading } from './log-index-rows.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
-import { LINE_BREAK, linesOf } from './log-lines.js';
 import { readNamedEntries, withoutSkippedEntries } from './log-named-entries.js';
 import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
 import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
-import { findPointerLines } from './log-pointers.js';
 import {
   LOG_QUESTION_LIMITS,
   type LogParseNote,
@@ -42,11 +48,9 @@ import {
 import { findRecords } from './log-records.js';
 import { splitOffRemarks, REMARK_FORMS } from './log-remarks.js';
 import { notesForLabel } from './log-roles.js';
-import { classifyRows } from './log-row-kinds.js';
+import { classifyRows, splitOffSheetTitles } from './log-row-kinds.js';
 import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
-import { findGuessedLeader, readSettings, settingNotes } from './log-settings.js';
 import { withSharedRowsRepeated } from './log-shared-rows.js';
-import { splitOffSheetTitles } from './log-sheet-titles.js';
 import { findTable } from './log-tables.js';
 import { serverName } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
@@ -180,9 +184,7 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
 
 /** Reads the lines, and skips with a note those that only point at an entry or give the commit index. */
 function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
-  // Bars may separate logs, so `readRows` decides about such lines.
-  const commitLines = lines.filter((line) => !/[|;]/.test(line.text) && givesOnlyCommitIndex(line));
-  const pointers = new Set([...findPointerLines(lines), ...commitLines]);
+  const pointers = new Set(findPointerLines(lines));
   const parsed = readTermsOrPairs(lines.filter((line) => !pointers.has(line)));
   if ('problem' in parsed) return parsed;
   const skipped = new Set([...pointers].map(({ text }) => text.trim()));
@@ -250,11 +252,8 @@ function readRows(lines: readonly Line[]) {
 /** Separates the logs from their indexes, and rewrites entries that are not plain terms. */
 function readTable(headings: readonly Row[], logs: readonly Row[]) {
   const written = withoutPlaceholders([...headings, ...logs]);
-  const indexed = withIndexRowsAsHeading({
-    headings: written.rows.slice(0, headings.length),
-    logs: withBareCommandsMarked(written.rows.slice(headings.length)),
-  });
-  const table = splitOffHeading(indexed.headings, indexed.logs);
+  const marked = withBareCommandsMarked(written.rows.slice(headings.length));
+  const table = splitOffHeading(written.rows.slice(0, headings.length), marked);
   const { rows, notes } = withAssumedTerms(table.rows);
   return { ...table, rows, notes: [...written.notes, ...table.notes, ...notes] };
 }
@@ -273,8 +272,9 @@ function readQuestion(
   const logs = entries.logs.map(({ terms }) => terms);
   const commands = entries.logs.map((log) => log.commands.map((one) => tidyCommand(one)));
   const differentCommands = findDifferentCommands(entries.logs);
-  const { names, notes: nameNotes } = readNames(logRows);
+  const { names, notes: nameNotes } = readNames(logRows, rows.title);
   const table = { logs: logRows, names, settings: rows.setting };
+  const mayCountEntries = tableNotes.length === 0 && mayBeIndexes(written.logs);
   const notes: LogParseNote[] = [
     ...rows.notes,
     ...rows.title.map(({ text }) => noteSkipped(text)),
@@ -284,9 +284,7 @@ function readQuestion(
     ...marginNotes,
     ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
     ...entries.notes,
-    ...(tableNotes.length === 0 && mayBeIndexes(written.logs)
-      ? [{ kind: 'numbers-as-terms' } as const]
-      : []),
+    ...(mayCountEntries ? [{ kind: 'numbers-as-terms' } as const] : []),
     ...(paired === null ? notesForDoubtfulNumbers(written.logs) : []),
     ...nameNotes,
     ...settingNotes(table),

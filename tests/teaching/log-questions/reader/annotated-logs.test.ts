@@ -158,12 +158,15 @@ describe('A remark after the last entry', () => {
     );
   });
 
-  it.each(['<- old leader', '(offline)', '# now in term 4', '<- 旧领导者', 'was leader'])(
-    'is refused if it could change the answers, as %j could',
-    (remark) => {
-      expect(read(`S1: 1\nS2: 1 1 ${remark}\nS3: 1`)).toBe('after-terms in line 2');
-    },
-  );
+  it.each([
+    ['<- old leader', 'unclear-label'],
+    ['(partitioned)', 'unclear-label'],
+    ['# now in term 4', 'after-terms'],
+    ['<- 旧领导者', 'unclear-label'],
+    ['was leader', 'unclear-label'],
+  ])('is refused if it could change the answers, as %j could', (remark, problem) => {
+    expect(read(`S1: 1\nS2: 1 1 ${remark}\nS3: 1`)).toBe(`${problem} in line 2`);
+  });
 });
 
 it.each([

@@ -16,7 +16,7 @@ const table = (...rows: readonly string[]): string => rows.join('\n');
 describe('A cell with a role', () => {
   it.each([
     ['Status', 'cells-skipped'],
-    ['Notes', 'roles-guessed'],
+    ['Notes', 'cells-skipped; roles-guessed'],
   ])('counts under %s, although its neighbours are not understood', (title, note) => {
     const text = table(
       `Server | Log | ${title}`,
@@ -140,11 +140,62 @@ describe('A refusal', () => {
 });
 
 it.each([
-  ['1 | 1 | 1', 'every server is running'],
-  ['1 | 1 | 1 | crashed: S2', 'only S2 is down'],
-  ['Ann: 1 | Bo: 1 | Cy: 1 | crashed: Ann Cy', 'only Ann and Cy are down'],
-])('The assumption about %j is that %s', (text, assumed) => {
+  ['1 | 1 | 1', 'every server running and voting'],
+  ['1 | 1 | 1 | crashed: S2', 'every server a voter and only S2 down'],
+  ['Ann: 1 | Bo: 1 | Cy: 1 | crashed: Ann Cy', 'every server a voter and only Ann and Cy down'],
+])('The assumption about %j is %s', (text, assumed) => {
   expect(formatPhrases(enLogAnswers, assumptionPhrases(questionOf(text), 'text'))).toContain(
-    `The answers assume that ${assumed}, and that each log starts at index 1.`,
+    `The answers rest only on the logs shown, from index 1, with ${assumed}.`,
   );
 });
+
+const readColumn = (title: string, ...cells: readonly string[]): string =>
+  summarizeReading(table(`Server,Log,${title}`, ...cells.map((cell, i) => `S${i + 1},1,${cell}`)));
+
+describe('A word that can mean other things', () => {
+  it.each([
+    ['Link to S1', 'n/a', 'down', 'slow'],
+    ['Disk', 'ok', 'dead', 'ok'],
+    ['Trend', 'up', 'down', 'up'],
+    ['Zone', 'L', 'F', 'C'],
+    ['Type', 'L', 'M', 'S'],
+    ['链路', '正常', '故障', '正常'],
+  ])('is not a role under %s', (...column) => {
+    expect(readColumn(...column)).toBe('1 | 1 | 1; columns-skipped');
+  });
+
+  it('is not a role under a title about a link, even beside a clear role', () => {
+    expect(readColumn('Link to leader', 'leader', 'down', 'up')).not.toContain('crashed');
+  });
+
+  it.each([
+    ['State', 'L', 'stopped', 'F'],
+    ['Type', 'L', 'down', 'F'],
+    ['Notes', 'leader', 'down', 'behind'],
+    ['Today', 'leader', 'down', 'follower'],
+  ])('is a role under %s, where the title or the other cells make it clear', (...column) => {
+    expect(readColumn(...column)).toMatch(/^1 \| 1 \| 1 \| leader: S1 \| crashed: S2/);
+  });
+});
+
+it.each(['100', '3?', 'three'])('A column of terms is read without its odd cell %j', (cell) => {
+  expect(
+    parseLogs(table('Server,Term,Log', 'S1,1,1 2', `S2,${cell},1 2`, 'S3,2,1 2')),
+  ).toMatchObject({
+    question: { currentTerms: [1, null, 2] },
+    notes: [{ kind: 'cells-skipped', columns: ['Term'], cells: [cell] }],
+  });
+});
+
+it.each(['dead', 'offline', 'stopped', 'killed', '离线'])(
+  '%j is a crash in every notation',
+  (word) => {
+    const texts = [
+      `S1: 1\nS2 (${word}): 1`,
+      `S1: 1\nS2: 1 <- ${word}`,
+      `S1: 1\nS2: 1 (${word})`,
+      `Server,Log,Status\nS1,1,up\nS2,1,${word}`,
+    ];
+    expect(texts.map((text) => questionOf(text).crashed)).toEqual([[1], [1], [1], [1]]);
+  },
+);

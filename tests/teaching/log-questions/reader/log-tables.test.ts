@@ -15,24 +15,32 @@ const tableWith = (title: string, cells: readonly string[]): string =>
 
 describe('A column', () => {
   it.each([
-    ['Status', ['up to date', 'behind', 'behind']],
     ['Can be leader?', ['yes', 'yes', 'no']],
     ['Latest term', ['2', '1', '1']],
     ['Term (last entry)', ['2', '1', '1']],
-    ['Term', ['3', 'stale', '2']],
     ['Note', ['was leader', 'crashed in term 2', '']],
     ['Could become', ['leader', 'leader', 'follower']],
     ['Committed log', ['1 1', '1 1', '1']],
     ['Term 1', ['2', '0', '0']],
-    ['Role', ['leader', 'leader', 'follower']],
-    ['Role', ['leader?', 'follower', 'follower']],
-    ['Role', ['leader 2', 'follower', 'follower']],
     ['Note', ['-', '-', '-']],
     ['是否最新', ['是', '否', '否']],
   ])('is left out with a note if it is called %j and has %j', (title, cells) => {
     expect(parseLogs(tableWith(title, cells))).toEqual({
       question: questionOf(LOGS),
       notes: [{ kind: 'columns-skipped', columns: [title] }],
+    });
+  });
+
+  it.each([
+    ['Status', ['up to date', 'behind', 'behind'], ['up to date', 'behind']],
+    ['Term', ['stale', '-', '-'], ['stale']],
+    ['Role', ['leader', 'leader', 'follower'], ['leader']],
+    ['Role', ['leader?', 'follower', 'follower'], ['leader?']],
+    ['Role', ['leader 2', 'follower', 'follower'], ['leader 2']],
+  ])('called %j with %j gets a note that quotes %j', (title, cells, quoted) => {
+    expect(parseLogs(tableWith(title, cells))).toEqual({
+      question: questionOf(LOGS),
+      notes: [{ kind: 'cells-skipped', columns: [title], cells: quoted }],
     });
   });
 
@@ -143,7 +151,7 @@ it.each([
     ),
   ).toEqual({
     question: questionOf(`1 | 1 | 1 | ${reading}`),
-    notes: [{ kind: 'columns-skipped', columns: [other] }],
+    notes: [expect.objectContaining({ columns: [other] })],
   });
 });
 

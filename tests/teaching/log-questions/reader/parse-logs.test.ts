@@ -336,7 +336,7 @@ describe('parseLogs', () => {
     ['1 1 2\nAssume S2 fails', 'not-a-log', 2],
     ['x=1\nx=2\ny=1', 'unclear-commands', 1],
     ['A: 1\nB: 1\nC: 1\nx=2', 'unclear-commands', 4],
-    ['S1: 1 1 2 old leader', 'after-terms', 1],
+    ['S1: 1 1 2 old leader', 'unclear-label', 1],
     ['[[null,1,2],[1,1],[1,3]]', 'several-lists', 1],
     ['S1: 1 2\nx←1 y←1 z←1', 'unclear-commands', 2],
     ['S1,1,2\n,leader,down', 'unclear-empty-log', 2],
@@ -349,7 +349,7 @@ describe('parseLogs', () => {
     ['Assume S2 is down\n1|1|1', 'not-a-log', 1],
     ['Assume Node 2 is down\n1|1|1', 'not-a-log', 1],
     ['1|1|1\nWho wins if S2 is down?', 'not-a-log', 2],
-    ['S1 (offline): 1\nS2: 1', 'unclear-label', 1],
+    ['S1 (partitioned): 1\nS2: 1', 'unclear-label', 1],
     ['Servers: 3\nS1: 1\nS2: 1', 'not-a-log', 1],
     ['S1: 1 1\n1 3\nS2: 1', 'no-name', 2],
     ['S1: 1\nS2: 1\nS2: 1', 'given-twice', 3],
@@ -365,7 +365,7 @@ describe('parseLogs', () => {
     [JSON.stringify({ S1: [{ index: 1, term: 1 }] }, null, 2), 'entries-as-objects', 3],
     ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
     ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
-    ['1 2 3 <- old leader\n1 2', 'after-terms', 1],
+    ['1 2 3 <- old leader\n1 2', 'unclear-label', 1],
   ])('rejects invalid input %#', (text, kind, line) => {
     expect(read(text)).toMatchObject({ kind, ...(line && { line }) });
   });
