@@ -20,7 +20,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '352f42d0' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: 'ce63423b' } },
   allowPositionals: true,
 });
 

@@ -73,7 +73,7 @@ const AREAS = {
   draft: {
     mutate: ['src/teaching/story/{choose-steps,faults,opening,subject-kinds}.ts'],
     testFiles: [
-      'tests/teaching/story/opening.test.ts',
+      'tests/teaching/story/{choose-steps,opening}.test.ts',
       'tests/app/features/presenting/class/drafted-stops.test.ts',
     ],
   },

@@ -4,7 +4,7 @@ import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { enScenarios } from '../src/i18n/en/scenarios.js';
 import { expectationDeadline } from '../src/teaching/scenarios/expectation.js';
-import { LESSON_NAMES } from '../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../src/teaching/scenarios/lesson-names.js';
 import { expectationsFromMetadata, loadScenario } from '../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../src/teaching/scenarios/scenario-names.js';
 import { findChromium, launchOptions } from './browser.mjs';

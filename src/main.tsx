@@ -4,7 +4,6 @@ import { parseUrlOptions } from './app/store/state/url-options.js';
 import { createAnnouncer } from './app/ui/screen-reader-announcer.js';
 import { runWhenIdle } from './app/ui/idle.js';
 import { lessonNameInUrl, remoteLessonUrl, scenarioNameInUrl } from './app/urls/page-urls.js';
-import { finishSetupWhenIdle } from './app/shell/idle-setup.js';
 import { installKeyboardShortcuts } from './app/shell/keyboard-listeners.js';
 import { installTapFeedback } from './app/shell/tap-feedback.js';
 import { installUndoKeys } from './app/shell/undo-keys.js';
@@ -47,5 +46,6 @@ async function startApp(): Promise<void> {
   installUndoKeys(raftarium);
   const notLoaded = isOpen ? null : nameInUrl;
   await new Promise<void>(runWhenIdle);
+  const { finishSetupWhenIdle } = await import('./app/shell/idle-setup.js');
   await finishSetupWhenIdle(raftarium, announcer, firstHash, notLoaded);
 }

@@ -26,6 +26,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'spans',
     'replication',
     'story',
+    'headline',
     'bug-lab',
     'model-check',
     'timeouts',

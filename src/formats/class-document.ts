@@ -5,7 +5,7 @@ import {
   type LogSheet,
   type LogAnswerName,
 } from '../teaching/log-questions/log-sheet.js';
-import { LESSON_NAMES, type LessonName } from '../teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES, type LessonName } from '../teaching/scenarios/lesson-names.js';
 import {
   parseScenario,
   scenarioToJson,

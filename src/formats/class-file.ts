@@ -25,7 +25,7 @@ import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
 import { fileVersionOfScenarioName } from '../teaching/scenarios/file-versions.js';
-import { INTRODUCTION_NAME, LESSON_NAMES } from '../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME, LESSON_NAMES } from '../teaching/scenarios/lesson-names.js';
 import type { DoubleTitle, LoadWarnings } from '../teaching/scenarios/load-warnings.js';
 import { parseScenario } from '../teaching/scenarios/scenario-document.js';
 import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';

@@ -1,12 +1,11 @@
-import type { EditableLineName } from '../core/edits/editable-lines.js';
 import type { StoryEvent } from '../teaching/scenarios/story-items.js';
+import { correctConductPhrase } from './describe/deviations.js';
 import { isCountLimitedToVoters } from './describe/phrase-parts.js';
 import { readResultPhrase } from './describe/read-results.js';
 import type { StoryWords } from './en/story.js';
-import { formatFactHeadline } from './format-headlines.js';
+import { formatFactTitle } from './format-headlines.js';
 import { formatPhrase, type PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';
-import { mayMiscountCopies, mayMiscountVotes } from './without-broken-rules.js';
 
 /** A short sentence without its full stop, and a detail that is shown in grey. */
 export interface StoryLine {
@@ -15,19 +14,19 @@ export interface StoryLine {
 }
 
 /**
- * Formats a row of the Story tab. Most events reuse their headline, but frequent events have a shorter sentence. If the
- * edited rules in `editedLines` can make a server miscount votes or copies, the row presents the count as that server's
+ * Formats a row of the Story tab. Most events reuse their headline, but frequent events have a shorter sentence. If an
+ * edited rule can make a server miscount votes or copies, `doubts` says so, and the row presents the count as that server's
  * belief.
  */
 export function formatStoryEvent(
   item: StoryEvent,
   words: StoryWords,
   facts: PhraseTemplates,
-  editedLines: readonly EditableLineName[] = [],
+  doubts: Readonly<Record<'votes' | 'copies', boolean>> = { votes: false, copies: false },
 ): StoryLine {
   if (item.fact.kind === 'deviated') {
-    const { title, why = '' } = formatFactHeadline(facts, item.fact);
-    return { text: withoutFullStop(title), detail: withoutFullStop(why) };
+    const text = withoutFullStop(formatFactTitle(facts, item.fact));
+    return { text, detail: withoutFullStop(formatPhrase(facts, correctConductPhrase(item.fact))) };
   }
   if (item.read !== undefined) {
     const text = withoutFullStop(formatPhrase(facts, readResultPhrase(item.read)));
@@ -39,11 +38,9 @@ export function formatStoryEvent(
     return { text, detail };
   }
   return (
-    entriesLine(item, words, mayMiscountCopies(editedLines)) ??
-    (item.count > 1
-      ? runLine(item, words)
-      : shortLine(item, words, mayMiscountVotes(editedLines))) ?? {
-      text: withoutFullStop(formatFactHeadline(facts, item.fact).title),
+    entriesLine(item, words, doubts.copies) ??
+    (item.count > 1 ? runLine(item, words) : shortLine(item, words, doubts.votes)) ?? {
+      text: withoutFullStop(formatFactTitle(facts, item.fact)),
     }
   );
 }

@@ -77,17 +77,14 @@ function formatValue(table: PhraseTemplates, value: PlaceholderValue): string {
   return table.grammar.list(value.map((item) => formatValue(table, item)));
 }
 
-/** A sentence that stands alone, and optionally its reasons. */
+/** A sentence that stands alone, and optionally its reason. */
 export interface Headline {
   readonly title: string;
   readonly why?: string;
 }
 
 export const formatPhrases = (table: PhraseTemplates, phrases: readonly Phrase[]): string =>
-  phrases
-    .map((item) => formatPhrase(table, item))
-    .filter((text) => text !== '')
-    .join(table.grammar.gap);
+  phrases.map((item) => formatPhrase(table, item)).join(table.grammar.gap);
 
 /** Joins titles and reasons as sentences. */
 export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly string[]): string =>
@@ -95,10 +92,6 @@ export const joinSentences = ({ grammar }: PhraseTemplates, texts: readonly stri
     .filter((text) => text !== '')
     .map((text) => grammar.endSentence?.(text) ?? text)
     .join(grammar.gap);
-
-/** Joins sentences as one title. A Chinese title has no final full stop. */
-export const joinTitle = (table: PhraseTemplates, texts: readonly string[]): string =>
-  texts.length === 1 ? (texts[0] ?? '') : joinSentences(table, texts).replace(/。$/, '');
 
 /** Formats the first phrase as the headline's title, and the others as its reasons. */
 export function formatHeadline(

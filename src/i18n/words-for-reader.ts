@@ -29,7 +29,6 @@ const IMPERSONAL_KEYS: Readonly<Record<Extract<Key, `you-${string}`>, Key>> = {
   'you-set-timer': 'timer-is-set',
   'you-set': 'is-set',
   'you-compact': 'is-to-compact',
-  'you-broke-lease': 'lease-was-broken',
 };
 
 const cache = new WeakMap<Words, Words>();

@@ -1,7 +1,13 @@
 import { enAnnouncements } from '../../src/i18n/en/screen-reader-announcements.js';
 import { zhAnnouncements } from '../../src/i18n/zh/screen-reader-announcements.js';
 import { zh } from '../../src/i18n/zh/words.js';
-import { factPattern, lessonTitle, situationPattern, words } from '../support/words.js';
+import {
+  factPattern,
+  lessonTitle,
+  situationPattern,
+  votePattern,
+  words,
+} from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 
 test('A screen reader hears each lesson step, its answers and the feedback, each of them once', async ({
@@ -40,7 +46,7 @@ test('A screen reader that lags behind the page still finds the feedback to an a
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await app.open('/lesson/five-logs/');
+  await app.open('/lesson/five-logs/?speed=1');
   const liveRegion = page.getByRole('status').first();
   // An atomic region would be read in full for each announcement.
   await expect(liveRegion).toHaveAttribute('aria-atomic', 'false');
@@ -289,3 +295,26 @@ for (const [locale, { modes, top, actions }, aloud] of [
     });
   });
 }
+
+test('A screen reader hears the decisions of a step that its headline leaves to the picture', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await page.evaluate(`raftarium.dispatch({ do: 'configure', settings: { latency: [10, 10] } });
+    raftarium.dispatch({ do: 'time-out', node: 'S1' })`);
+  await app.advance(50);
+  // Only S1 gets the write, so it denies S3 its vote in the step in which S2 grants it.
+  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S2' });
+    raftarium.dispatch({ do: 'kill', node: 'S3' });
+    raftarium.dispatch({ do: 'request', to: 'S1', command: 'SET x = 1' })`);
+  await app.advance(25);
+  await page.evaluate(`raftarium.dispatch({ do: 'kill', node: 'S1' });
+    for (const node of ['S1', 'S2', 'S3']) raftarium.dispatch({ do: 'restart', node });
+    raftarium.dispatch({ do: 'time-out', node: 'S3' })`);
+  await app.step();
+  const vote = votePattern({ node: 'S2', candidate: 'S3', term: 2 });
+  await expect(app.headline).toHaveText(/^S1 .* S3/);
+  await expect(app.headlineRegion).not.toContainText(vote);
+  await expect(app.announcements.last()).toContainText(vote);
+});

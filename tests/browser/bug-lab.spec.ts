@@ -10,6 +10,7 @@ import type { RaftariumPage } from './support/raftarium-page.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import { storyPattern } from './support/story-pattern.js';
+import { playToHarm } from './support/play-to-harm.js';
 import { showCauses } from './support/show-causes.js';
 
 const lab = (page: Page) => page.locator('.break-it');
@@ -25,8 +26,7 @@ async function playUntilViolation(app: RaftariumPage, bug: BugName): Promise<voi
   const bugCard = await app.pickBug(bug);
   await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
   await expect(lab(page)).toHaveCount(0);
-  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
-  await expect(app.headlineRegion).toContainText(words.page.safety.violatedAt(''));
+  await playToHarm(app);
 }
 
 test('Break it describes the known bugs', async ({ app, page }) => {
@@ -133,7 +133,7 @@ test('A node whose code throws goes down with its error, and the others keep run
   await app.filterStory();
   await expect(app.feed).toContainText(storyPattern('panics-on-empty-log', { node: 'S3' }));
   await app.selectNode('S3');
-  await expect(app.panel).toContainText(/prevLogIndex\s1/);
+  await expect(app.panel).toContainText(factPattern('raft-checks-length', { prevLogIndex: 1 }));
   await expect(app.node('S1')).toHaveAccessibleName(textPattern(nodeName('S1', 'leader')));
 
   await expect(app.modeName).toContainText(words.page.modes.counterexample);
@@ -159,7 +159,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
     await bugCard.getByRole('button', { name: words.bugLab.showIt }).click();
 
     // It starts and stops by itself, at a higher speed than for viewers.
-    for (let i = 0; i < 4; i++) await page.keyboard.press('+');
+    await playToHarm(app);
     await expect(app.headline).toHaveText(
       factPattern('two-leaders', { a: 'S1', b: 'S2', term: 1 }),
     );
@@ -202,7 +202,7 @@ test('A violation shows its proof, and does not recur when the run is repeated w
       `${words.page.stage.countedTwice}S3`,
     ]);
     await app.openTab('votes');
-    await expect(app.votes).toContainText(words.log.votes.rivals);
+    await expect(app.votes).toContainText(words.votes.rivals);
     await app.openTab('inspect');
 
     // Each line is a link to its moment, and the proof stays until the user returns.

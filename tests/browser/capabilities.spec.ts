@@ -1,5 +1,5 @@
 import { enCapabilityComparisons } from '../../src/i18n/en/capability-comparisons.js';
-import { enVotesAndLogAnnotations as log } from '../../src/i18n/en/votes-and-log-annotations.js';
+import { enVotes } from '../../src/i18n/en/votes.js';
 import { enCapabilities as which } from '../../src/i18n/en/capabilities.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
@@ -91,9 +91,7 @@ test('In the table of votes, each set of voters has its own tally', async ({ app
   })()`);
   await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S2' }); raftarium.advance(60)`);
   await app.openTab('votes');
-  await expect(
-    app.votes.getByRole('img', { name: log.votes.inSet('S2', next, 1, 2) }),
-  ).toBeVisible();
+  await expect(app.votes.getByRole('img', { name: enVotes.inSet('S2', next, 1, 2) })).toBeVisible();
 });
 
 test('A comparison has a URL, survives a reload, and can be part of a class', async ({

@@ -243,3 +243,12 @@ test('On a phone, adding a run closes ☰ and shows the run’s picture', async 
   await expect(page.locator('.class-editor-picture')).toBeInViewport({ ratio: 1 });
   await expect(page.locator(':popover-open')).toHaveCount(0);
 });
+
+test('In presenter mode, Share adds the improvised run to the class', async ({ app, page }) => {
+  await app.open('/?present=yes&play=no');
+  await app.advance(1000);
+  await app.openShare();
+  await button(page, words.share.addToClass(classes.defaultName(1))).click();
+  await expect(page.locator('.class-editor-picture')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.class-editor-items li')).toHaveCount(1);
+});

@@ -1,6 +1,6 @@
 import { randomLcg, range, shuffler } from 'd3';
 import { factPriority } from '../../src/core/history/fact-priority.js';
-import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import {
   isBuiltInChallenge,
   SCENARIO_NAMES,

@@ -40,7 +40,7 @@ test('A leader is elected, commits a request, crashes and is replaced', async ({
     factPattern('stores-command', { node: 'S3', command: 'x = 7', index: 1 }),
   );
   await visitor.stepUntilHeadline(factPattern('commits-entry', { node: 'S3', to: 1 }));
-  await visitor.expectText('.headline', clientReplyText('7'));
+  await visitor.expectText('.stage .in-words', clientReplyText('7'));
   await expectReadableLayout(visitor);
 
   await visitor.click('[data-node=S3] .disc');

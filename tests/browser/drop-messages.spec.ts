@@ -66,7 +66,7 @@ test('In By hand mode, the list starts scrolled to the top, even after a long St
   await page.keyboard.press('h');
   await expect(hand).toBeVisible();
   await page.keyboard.press('h');
-  for (let i = 0; i < 4; i++) {
+  for (let i = 0; i < 6; i++) {
     await app.advance(400);
     await app.sendButton.click();
   }

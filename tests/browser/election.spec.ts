@@ -16,7 +16,7 @@ test.describe('With steps of single events', () => {
     }
     await expect(app.inFlight()).toHaveCount(0);
     await app.openTab('votes');
-    await expect(app.votes).toContainText(words.log.votes.none);
+    await expect(app.votes).toContainText(words.votes.none);
 
     // The first expired timer makes a candidate.
     await app.step();
@@ -59,17 +59,15 @@ test.describe('With steps of single events', () => {
     await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
     await expect(app.cluster.locator('.in-words')).toContainText(oneVoteLabel);
     const ballots = app.votes.getByRole('row', { name: /^.* 1 / });
-    await expect(ballots).toContainText(words.log.votes.open);
-    await expect(ballots).toContainText(words.log.votes.tally(new Map([[candidate, 1]])));
+    await expect(ballots).toContainText(words.votes.open);
+    await expect(ballots).toContainText(words.votes.tally(new Map([[candidate, 1]])));
     await expect(
       ballots.getByRole('img', {
-        name: words.log.votes.cell(candidate, candidate, words.log.votes.states.counted),
+        name: words.votes.cell(candidate, candidate, words.votes.states.counted),
       }),
     ).toBeVisible();
     for (const voter of voters) {
-      await expect(
-        ballots.getByRole('img', { name: words.log.votes.notVoted(voter) }),
-      ).toBeVisible();
+      await expect(ballots.getByRole('img', { name: words.votes.notVoted(voter) })).toBeVisible();
     }
 
     // The first request arrives. The vote is given, but not counted yet.
@@ -78,7 +76,7 @@ test.describe('With steps of single events', () => {
     const first = (await app.headline.innerText()).slice(0, 2);
     await expect(
       ballots.getByRole('img', {
-        name: words.log.votes.cell(first, candidate, words.log.votes.states.granted),
+        name: words.votes.cell(first, candidate, words.votes.states.granted),
       }),
     ).toBeVisible();
     await expect(tallyNote.locator('.ballot.counted')).toHaveCount(1);
@@ -95,9 +93,7 @@ test.describe('With steps of single events', () => {
     await expect(ballots).toContainText(new RegExp(`${candidate} won\\s*with 2 of 3`));
     await expect(
       ballots.getByRole('img', {
-        name: textPattern(
-          words.log.votes.cell(ANY_VALUE, candidate, words.log.votes.states.counted),
-        ),
+        name: textPattern(words.votes.cell(ANY_VALUE, candidate, words.votes.states.counted)),
       }),
     ).toHaveCount(2);
     await expect(app.cluster.locator('.in-words')).toContainText(

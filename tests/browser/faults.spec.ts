@@ -177,7 +177,7 @@ test('Messages to a frozen node wait, and arrive when it is thawed', async ({ ap
   await page.keyboard.press('Escape');
   await app.sendCommand('SET x = 5');
   await app.commandField.blur();
-  await app.stepUntil('sentence', clientReplyText('5'));
+  await app.stepUntil('clients', clientReplyText('5'));
   await expect(app.entries(frozen)).toHaveCount(0);
   await app.filterStory();
   await expect(app.feed).toContainText(storyPattern('is-held', { receiver: frozen }));
@@ -277,11 +277,10 @@ test('Delivering messages by hand elects a leader and commits an entry while tim
   await pressFirst(deliverThis(`S3 → S2, ${confirms(heartbeat)}`));
   await pressFirst(deliverThis(`S2 → S3, ${sends(entries(1, 1))}`));
   await pressFirst(deliverThis(`S3 → S2, ${confirms(entries(1, 1))}`));
-  await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+  await expect(app.clients).toContainText(clientReplyText('5'));
   await expect(app.entry('S2', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
   await pressFirst(words.faults.hand.runOutThis('S2', words.faults.hand.kinds.heartbeat));
   await expect(app.headline).toContainText(factPattern('heartbeats-with-range', { node: 'S2' }));
-  await expect(app.headlineRegion).toContainText(factPattern('you-made-beat', { node: 'S2' }));
   expect(await app.time()).toBe(0);
 
   await app.playButton.click();

@@ -214,7 +214,7 @@ test('Votes and Inspect describe a finished election', async ({ app, page }) => 
     await app.openTab('votes');
     await expect(app.headline).toContainText(factPattern('wins', { votes: 2 }));
     await app.advance(60);
-    await expect(app.votes).toContainText(words.log.votes.wonWith(2, 3, 1));
+    await expect(app.votes).toContainText(words.votes.wonWith(2, 3, 1));
   });
 
   await test.step('Inspect stays open while a server is selected, and then Votes returns', async () => {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';
@@ -252,5 +253,40 @@ test('A learner picks two majorities, and is told what they share', async ({ app
   await page.locator('.member-picks').getByRole('button', { name: 'S4' }).press('Enter');
   await expect(page.locator('.member-result')).toContainText(
     words.members.majorities.shared(['S4']),
+  );
+});
+
+test('On a phone, the rule of Figure 8 stands out and is read to its end after a wrong answer', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  const progress = { 'own-term@2': { step: 5, began: 1, done: false, answers: {} } };
+  await page.addInitScript(
+    (saved) => localStorage.setItem('raftarium.lessons', saved),
+    JSON.stringify(progress),
+  );
+  await app.open('/lesson/own-term/');
+  await page.locator('.answers button').first().click();
+  await advanceUntil(page, '.seen.key-point');
+  await expect(page.locator('.answer-feedback .right')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.seen')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('Share offers the address of the introduction that an earlier release left in a tab', async ({
+  app,
+  page,
+}) => {
+  const sample = readFileSync('tests/compat/stored-c7e6b734/introduction-middle.json', 'utf8');
+  const saved = (JSON.parse(sample) as { sessionStorage: Record<string, string> }).sessionStorage;
+  await page.addInitScript(
+    (run) => sessionStorage.setItem('raftarium.run', run),
+    saved['raftarium.run'],
+  );
+  await app.open('/');
+  await page.locator('.lesson-card').waitFor();
+  await button(page, 'Share').click();
+  await expect(page.getByLabel(words.share.link, { exact: true })).toHaveValue(
+    /lesson\/30-minutes\/$/,
   );
 });

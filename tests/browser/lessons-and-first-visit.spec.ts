@@ -97,6 +97,8 @@ test('Time runs during a detour from a lesson, a pause survives a reload, and th
   await app.open('/lesson/leader-dies/');
   await page.getByRole('button', { name: words.lesson.experiment }).click();
   await page.getByRole('button', { name: words.page.actions.names.crashLeader }).click();
+  // The step has a Pause button of its own until the detour begins.
+  await expect(page.locator('.lesson-card')).toContainText(words.lesson.away);
   await app.pauseButton.click();
   await page.reload();
   await expect(page.locator('.lesson-card')).toContainText(words.lesson.away);

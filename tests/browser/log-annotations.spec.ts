@@ -88,7 +88,7 @@ for (const [index, [width, height]] of WINDOWS.entries()) {
   });
 }
 
-test('Early in its animation, a new entry is transparent unless the user prefers reduced motion', async ({
+test('Early in its animation, a new entry and its highlight are transparent unless the user prefers reduced motion', async ({
   app,
   page,
 }) => {
@@ -106,6 +106,7 @@ test('Early in its animation, a new entry is transparent unless the user prefers
       await page.evaluate('raftarium.play()');
       await page.clock.runFor(400);
       await expect(page.locator('.landing')).toHaveCSS('opacity', opacity);
+      await expect(page.locator('.log .gained')).toHaveCSS('opacity', opacity);
       await page.evaluate('raftarium.pause()');
       await page.clock.runFor(100);
       await expect(page.locator('.landing')).toHaveCount(0);

@@ -16,7 +16,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   const { leader: oldLeader } = await app.stepUntilLeader();
   await app.advanceUntilQuiet();
   await app.sendCommand('SET x = 5');
-  await app.stepUntil('sentence', factPattern('replies-value'));
+  await app.stepUntil('clients', clientReplyText('5'));
 
   // Killed with the keyboard.
   await app.node(oldLeader).click();
@@ -25,6 +25,7 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   await expect(app.headline).toHaveText(factPattern('you-crashed', { node: oldLeader }));
   await expect(app.node(oldLeader)).toHaveAccessibleName(nodeName(oldLeader, 'down', 1));
   await expect(app.entry(oldLeader, logCellName(1, 'SET x = 5', 1, 'kept'))).toBeVisible();
+  await app.openTab('inspect');
   await expect(app.panel).toContainText(words.inspector.titles.down(oldLeader));
 
   // A request to it is rejected with a reason.
@@ -39,10 +40,10 @@ test('A leader that is killed is replaced in a higher term, and catches up once 
   expect(term).toBeGreaterThan(1);
   await app.openTab('votes');
   await expect(app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) })).toContainText(
-    words.log.votes.won(leader),
+    words.votes.won(leader),
   );
   await app.sendCommand('SET x = 7');
-  await app.stepUntil('sentence', clientReplyText('7'));
+  await app.stepUntil('clients', clientReplyText('7'));
 
   // It returns as a follower with its old log.
   await app.selectNode(oldLeader);
@@ -85,5 +86,5 @@ test('Buttons crash a node, restart it, and expire its election timer', async ({
   // The headline gives the user's action as the reason, not the missing leader.
   const headline = page.locator('.headline');
   await expect(headline).toHaveText(factPattern('starts-election', { node: oldLeader, term: 2 }));
-  await expect(headline).toHaveText(factPattern('you-expired-timer', { node: oldLeader }));
+  await expect(headline).toHaveText(factPattern('timer-was-forced', { node: oldLeader }));
 });

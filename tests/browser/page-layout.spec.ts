@@ -131,7 +131,7 @@ test('Presenter mode shows the same page, large enough for the back row, and can
   expect(await app.time()).toBe(time);
 });
 
-test('An open tool gets at least 320 px of a laptop’s panel, and the logs have one height for all tools', async ({
+test('An open tool gets at least 320 px of a laptop’s panel, and the logs have one height for all tabs', async ({
   app,
   page,
 }) => {
@@ -139,10 +139,7 @@ test('An open tool gets at least 320 px of a laptop’s panel, and the logs have
   await app.openPaused();
   await app.advance(652);
   const heightOf = async (selector: string) => (await boundingBoxOf(page.locator(selector))).height;
-  const roomyLogs = await heightOf('.log-view');
-  await app.openTab('rules');
-  const compactLogs = await heightOf('.log-view');
-  expect(compactLogs).toBeLessThan(roomyLogs);
+  const logsHeight = await heightOf('.log-view');
   for (const [name, open, sign] of [
     ['Rules', () => app.openTab('rules'), '.code'],
     ['Inspect', () => app.openTab('inspect'), '.inspector'],
@@ -153,11 +150,9 @@ test('An open tool gets at least 320 px of a laptop’s panel, and the logs have
     await open();
     await page.locator(sign).waitFor();
     expect.soft(await heightOf('.panel'), name).toBeGreaterThanOrEqual(320);
-    expect.soft(await heightOf('.log-view'), name).toBe(compactLogs);
+    expect.soft(await heightOf('.log-view'), name).toBe(logsHeight);
     await expect(app.feed).toHaveCount(0);
   }
-  await app.exitButton.click();
-  await expect.poll(() => heightOf('.log-view')).toBe(roomyLogs);
 });
 
 test.describe('On a touch screen', () => {

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
+import { playToHarm } from './support/play-to-harm.js';
 import { showCauses } from './support/show-causes.js';
 
 const button = (page: Page, name: string) =>
@@ -45,7 +46,7 @@ test('The lecturer’s window explains a violation, and fixes its bug', async ({
   const bug = await app.pickBug('half-is-majority');
   await bug.getByRole('button', { name: words.bugLab.showIt }).click();
   await expect(bug).toHaveCount(0);
-  for (let faster = 0; faster < 4; faster++) await page.keyboard.press('+');
+  await playToHarm(app);
   await expect(button(page, words.violationProof.rerunFixed)).toBeVisible();
   const laptop = await openLecturersWindow(app);
   await showCauses(laptop);

@@ -43,7 +43,7 @@ test.describe('With steps of single events', () => {
     await app.stepUntil('headline', factPattern('commits-entry', { node: leader, to: 1 }));
     await expect(app.entry(leader, logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
     await expect(app.entry(first, logCellName(1, 'SET x = 5', 1, 'stored'))).toBeVisible();
-    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+    await expect(app.clients).toContainText(clientReplyText('5'));
     await expect(app.panel.getByRole('definition')).toHaveText('5');
     await expect(app.panel.getByRole('term')).toHaveText(/^x/);
     await expect(app.variable('commitIndex', leader)).toHaveText('0→1');

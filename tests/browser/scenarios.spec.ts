@@ -383,6 +383,7 @@ for (const [language, texts, answerable, topic, offTopic, claim] of [
       await expect(sheet.getByRole('status')).toHaveText(claim);
       await expect(results).not.toContainText(query);
     }
-    await expect(results.getByRole('listitem').first()).toContainText(topic);
+    // The definition of the query's main word may come first.
+    await expect(results.locator('li:nth-child(-n + 2)').filter({ hasText: topic })).toBeVisible();
   });
 }

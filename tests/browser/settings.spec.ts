@@ -1,12 +1,12 @@
 import { boundingBoxOf } from './support/bounding-box.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
-import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { clientReplyText, logCellName } from './support/accessible-names.js';
 import { expectNoAxeViolations } from './support/axe.js';
 import { chooseMemoryOnly } from './support/memory-only.js';
 import { expect, test } from './support/fixtures.js';
+import { enVotes } from '../../src/i18n/en/votes.js';
 
 test('Memory only is labelled unsafe, and a new run keeps it and the node count but has another seed', async ({
   app,
@@ -133,9 +133,9 @@ test('The smallest and the largest cluster elect a leader and commit', async ({ 
   await test.step('A single node elects itself at once and commits alone', async () => {
     await app.changeSetting(words.settings.servers, '1');
     await expect(app.nodes()).toHaveCount(1);
-    await app.stepUntil('headline', factPattern('clause-becomes-leader', { term: 1 }));
+    await app.stepUntil('headline', factPattern('wins', { term: 1, votes: 1, clusterSize: 1 }));
     await app.sendCommand('SET x = 5');
-    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+    await expect(app.clients).toContainText(clientReplyText('5'));
     await expect(app.entry('S1', logCellName(1, 'SET x = 5', 1, 'committed'))).toBeVisible();
     await expect(app.inFlight()).toHaveCount(0);
   });
@@ -152,16 +152,10 @@ test('The smallest and the largest cluster elect a leader and commit', async ({ 
     );
     await app.openTab('votes');
     const ballots = app.votes.getByRole('row', { name: new RegExp(`^term ${term} `) });
-    await expect(ballots).toContainText(enVotesAndLogAnnotations.votes.won(leader));
+    await expect(ballots).toContainText(enVotes.won(leader));
     await expect(
       ballots.getByRole('img', {
-        name: textPattern(
-          enVotesAndLogAnnotations.votes.cell(
-            ANY_VALUE,
-            leader,
-            enVotesAndLogAnnotations.votes.states.counted,
-          ),
-        ),
+        name: textPattern(enVotes.cell(ANY_VALUE, leader, enVotes.states.counted)),
       }),
     ).toHaveCount(needed);
 
@@ -170,7 +164,7 @@ test('The smallest and the largest cluster elect a leader and commit', async ({ 
     await expect(app.cluster).toContainText(words.page.stage.noMessages);
     await app.sendCommand('SET x = 5');
     await app.stepUntil('headline', factPattern('commits-entry', { to: 1 }));
-    await expect(app.headlineRegion).toContainText(clientReplyText('5'));
+    await expect(app.clients).toContainText(clientReplyText('5'));
   });
 });
 

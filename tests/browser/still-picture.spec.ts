@@ -45,7 +45,7 @@ test('On a laptop, the steps of a write change neither the title’s size nor th
   app,
   page,
 }) => {
-  await page.setViewportSize({ width: 1200, height: 640 });
+  await page.setViewportSize({ width: 1024, height: 625 });
   await app.openEmptyRun(7);
   await app.advance(600);
   await app.sendCommand('x = 1');
@@ -54,13 +54,14 @@ test('On a laptop, the steps of a write change neither the title’s size nor th
     diagram: await boundingBoxOf(page.locator('.main-view')),
   });
   const before = await measure();
-  await expect(async () => {
+  // The write ends with an explanation that takes a second line.
+  const dense = page.locator('.headline[data-dense]');
+  for (let steps = 0; steps < 10 && !(await dense.isVisible()); steps++) {
     await page.getByRole('main').press('ArrowRight');
     await app.waitForFrame();
-    expect(await app.headline.textContent()).toContain('commits');
-  }).toPass({ intervals: [100] });
-  await expect(page.locator('.headline[data-dense]')).toBeVisible();
-  expect(await measure()).toEqual(before);
+    expect(await measure()).toEqual(before);
+  }
+  await expect(dense).toBeVisible();
 });
 
 test('A click on an entry changes the headline, and Restart stays Restart', async ({

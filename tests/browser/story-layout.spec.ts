@@ -1,8 +1,5 @@
-import {
-  INTRODUCTION_NAME,
-  LESSON_NAMES,
-  QUESTION_SET_LOADERS,
-} from '../../src/teaching/scenarios/lesson-loaders.js';
+import { QUESTION_SET_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME, LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { IS_SOAK, shareUnlessSoak } from '../support/sample-size.js';
 import { factPattern, lessonActionLabel, words } from '../support/words.js';

@@ -201,7 +201,7 @@ test.describe('Sharing and saving', () => {
     await app.stepUntilLeader();
     await app.advanceUntilQuiet();
     await app.sendCommand('SET x = 5');
-    await app.stepUntil('sentence', factPattern('replies-value'));
+    await app.stepUntil('headline', factPattern('commits-entry'));
     const sentence = await app.headline.innerText();
     const time = await app.time();
     await app.openShare();

@@ -1,4 +1,4 @@
-import { enVotesAndLogAnnotations as log } from '../../src/i18n/en/votes-and-log-annotations.js';
+import { enLogAnnotations as log } from '../../src/i18n/en/log-annotations.js';
 import { enStateMachine as values } from '../../src/i18n/en/state-machine.js';
 import { words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';

@@ -8,7 +8,7 @@ import { runLogsCommand } from '../../src/node/cli/logs-command.js';
 import type { CliOutput } from '../../src/node/cli/output.js';
 import { runScenarioCommand } from '../../src/node/cli/scenario-command.js';
 import { runModelCheckCommand } from '../../src/node/cli/model-check-command.js';
-import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { identityRecord, putRecord, stateRecord, writeWal } from '../node/etcd/wal-writer.js';
 import { createTempFolder } from '../node/http/in-process-cluster.js';

@@ -1,7 +1,7 @@
 // @module-tag slow
 /*
- * Opens every class that a release has saved. `snapshots/edited-classes.txt` was recorded with 352f42d0, and must not
- * change. Stops that the page drafts at each opening are not stored work, so only their start is listed.
+ * Opens every class that a release has saved. `snapshots/edited-classes.txt` was recorded with 352f42d0 and ce63423b,
+ * and must not change. Stops that the page drafts at each opening are not stored work, so only their start is listed.
  */
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
@@ -32,6 +32,7 @@ const SAMPLES = [
   '0789de0e/browser-storage.json',
   'c7e6b734/class-version-14.json',
   '352f42d0/class-version-15.json',
+  'ce63423b/class-storage.json',
 ];
 
 async function itemsOf(sample: string): Promise<readonly ClassItem[]> {

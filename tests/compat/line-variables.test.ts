@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import {
   EDITABLE_LINES,
-  fileVersionOfVariables,
   variablesOfEditableLine,
   type EditableLineName,
 } from '../../src/core/edits/editable-lines.js';
+import { fileVersionOfVariables } from '../../src/core/edits/edit-requirements.js';
 
 /** The variables other than `n` that each line has in releases of file version 6. */
 const RELEASED: Partial<Record<EditableLineName, string>> = {

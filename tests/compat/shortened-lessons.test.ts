@@ -15,7 +15,7 @@ import {
   loadCourseLessons,
   loadLessonFile,
 } from '../../src/app/features/course/progress/syllabus.js';
-import { buildLessonResult } from '../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../src/app/features/course/submit-result/build-result.js';
 import { describeAnswers } from '../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { textDraftKey } from '../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';

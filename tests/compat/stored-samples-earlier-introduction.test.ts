@@ -86,7 +86,7 @@ const PROGRESS_BY_SAMPLE: Readonly<Record<string, ExpectedProgress>> = {
       questions: 6,
     },
     'leader-dies': { step: 7, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 1, 4: 0 } },
-    'two-leaders': { step: 6, steps: 7, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 0, 4: 1 } },
+    'two-leaders': { step: 7, steps: 8, done: false, answers: { 0: 0, 1: 1, 2: 0, 3: 0, 4: 1 } },
     // Every question that this student answered there has been replaced.
     'five-logs': { step: 0, done: false, answers: {} },
   },

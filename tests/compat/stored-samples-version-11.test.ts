@@ -114,7 +114,7 @@ it.each([
       [107, 7, GENERATED, GENERATED],
       [300, 19, GENERATED, GENERATED],
       [300, 20, GENERATED, '“Stored” isn’t committed: 1/3, {x}, 多数.'],
-      [360, 26, GENERATED, GENERATED],
+      [360, 26, GENERATED, ''],
       [407, 27, 'Запись уже в пути', ''],
       [428, 28, GENERATED, GENERATED],
       [439, 29, GENERATED, GENERATED],

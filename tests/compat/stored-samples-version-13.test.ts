@@ -153,7 +153,7 @@ describe('a student who began the course in aa3d412d', () => {
 
   // Steps are stored counted from 0. These lessons have changed since, so each continues at its first new question.
   it.each([
-    ['two-leaders', { step: 6, steps: 7, done: true, right: 2, questions: 5 }],
+    ['two-leaders', { step: 7, steps: 8, done: true, right: 2, questions: 5 }],
     ['five-logs', { step: 0, done: false }],
     ['own-term', { step: 2, done: false }],
     ['figure-2', { step: 4, done: true }],

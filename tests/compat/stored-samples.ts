@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
-import { buildLessonResult } from '../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../src/app/features/course/submit-result/build-result.js';
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
 import { ClassLibrary } from '../../src/app/features/presenting/my-classes/class-library.js';
 import { migrateLegacyClass } from '../../src/app/features/presenting/my-classes/legacy-class.js';

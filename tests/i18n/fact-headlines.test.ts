@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
+import { createFirstMoment } from '../../src/core/history/moment.js';
+import { formatFactHeadline } from '../../src/app/ui/fact-headline.js';
 import type { Language } from '../../src/i18n/languages.js';
 import type { Fact, CommandRefusalReason } from '../../src/core/simulation/facts.js';
 import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
@@ -494,9 +495,12 @@ const facts = Object.entries(FACTS).flatMap(([kind, examples]) =>
   examples.map((fact) => ({ kind, ...fact }) as Fact),
 );
 
+/** A run without bugs or edits, in which every reason may apply. */
+const MOMENT = createFirstMoment({ seed: 1 });
+
 function headlinesIn(language: Language): readonly string[] {
   return facts.map((fact) => {
-    const { title, why } = formatFactHeadline(languages[language].facts, fact);
+    const { title, why } = formatFactHeadline(languages[language].facts, fact, MOMENT);
     return `${fact.kind}: ${title}${why === undefined ? '' : ` — ${why}`}`;
   });
 }
@@ -504,7 +508,7 @@ function headlinesIn(language: Language): readonly string[] {
 describe('The headline of every kind of fact', () => {
   it('ends its title and its reason with a full stop in English', () => {
     for (const fact of facts) {
-      const { title, why = '.' } = formatFactHeadline(languages.en.facts, fact);
+      const { title, why = '.' } = formatFactHeadline(languages.en.facts, fact, MOMENT);
       expect(title).toMatch(/^\S.*[^.]\.$/);
       expect(why).toMatch(/[^\s]?\.$/);
     }
@@ -512,7 +516,7 @@ describe('The headline of every kind of fact', () => {
 
   it('ends its reason but not its title with a full stop in Chinese', () => {
     for (const fact of facts) {
-      const { title, why = '。' } = formatFactHeadline(languages.zh.facts, fact);
+      const { title, why = '。' } = formatFactHeadline(languages.zh.facts, fact, MOMENT);
       expect(title).toMatch(/^\S.*[^。\s]$/);
       expect(why).toMatch(/。$/);
     }
@@ -531,7 +535,7 @@ describe('The headline of every kind of fact', () => {
       // Rejected commands and clients' replies may name no node.
       if (fact.kind === 'command-refused' || fact.kind === 'client-answered') return false;
       return Object.values(languages).some((words) => {
-        const { title, why = '' } = formatFactHeadline(words.facts, fact);
+        const { title, why = '' } = formatFactHeadline(words.facts, fact, MOMENT);
         const ids = names.map((name) => (fact as Record<string, unknown>)[name]);
         return ids.some((id) => typeof id === 'string' && !`${title} ${why}`.includes(id));
       });
@@ -544,7 +548,8 @@ it('No two failures of a call are given the same reason', () => {
   const failures = ['connection-refused', 'connection-reset', 'timed-out', 'bad-answer'] as const;
   const reasons = failures.map(
     (failure) =>
-      formatFactHeadline(languages.en.facts, { kind: 'call-failed', ...request, failure }).why,
+      formatFactHeadline(languages.en.facts, { kind: 'call-failed', ...request, failure }, MOMENT)
+        .why,
   );
   expect(new Set(reasons).size).toBe(failures.length);
 });

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { chooseFactReason } from '../../src/teaching/headline/choose-reason.js';
+import { factTitle } from '../../src/i18n/describe/fact-titles.js';
+import { formatFactHeadline } from '../../src/app/ui/fact-headline.js';
 import { createFirstMoment, nextMoment } from '../../src/core/history/moment.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
-import { factHeadlinePhrases, formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { commandInSentence, shortCommand } from '../../src/i18n/short-command-formats.js';
 import type { Language } from '../../src/i18n/languages.js';
 import { ruleNameWords } from '../../src/i18n/catalogs/rule-names.js';
@@ -13,11 +15,13 @@ import { electFigure7Leader, FIGURE_7_FOLLOWERS } from '../support/figure-7.js';
 import { playFigure8D, playFigure8ToC } from '../support/figure-8.js';
 import { languages } from '../support/languages.js';
 
+const START = createFirstMoment(DEFAULT_RUN_ORIGIN);
+
 /** Facts as the event list shows them: the title, its reason, and the rule. */
 function feedLines(facts: readonly Fact[], language: Language): readonly string[] {
   const words = languages[language];
   return facts.map((fact) => {
-    const { title, why = '' } = formatFactHeadline(words.facts, fact);
+    const { title, why = '' } = formatFactHeadline(words.facts, fact, START);
     const cited =
       'rule' in fact
         ? `[${words.cited(ruleNameWords[language][fact.rule], PAPER_SECTION_BY_RULE[fact.rule])}]`
@@ -28,7 +32,7 @@ function feedLines(facts: readonly Fact[], language: Language): readonly string[
 
 /** The facts in the default run's event list for a period in ms. */
 function defaultRunFacts(from: number, to: number): readonly Fact[] {
-  let moment = createFirstMoment(DEFAULT_RUN_ORIGIN);
+  let moment = START;
   while (moment.world.time < to) moment = nextMoment(moment);
   return [...moment.feed].filter(({ at }) => at >= from).map(({ fact }) => fact);
 }
@@ -62,7 +66,7 @@ const SEQUENCES = {
 describe.each(Object.entries(SEQUENCES))('The headlines of %s', (_, facts) => {
   it('match the recorded phrase keys', () => {
     const keys = facts.map((fact) =>
-      [fact.kind, ...factHeadlinePhrases(fact).map(({ text }) => text)].join(' '),
+      [fact.kind, factTitle(fact).text, chooseFactReason(fact, START)?.kind ?? []].flat().join(' '),
     );
     expect(keys).toMatchSnapshot();
   });

@@ -1,4 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { formatFactTitle } from '../../src/i18n/format-headlines.js';
+import { enBugReasons } from '../../src/i18n/en/reasons/bugs.js';
+import { enCapabilityReasons } from '../../src/i18n/en/reasons/capabilities.js';
+import { enCauseReasons } from '../../src/i18n/en/reasons/causes.js';
+import { enConclusionReasons } from '../../src/i18n/en/reasons/conclusions.js';
+import { enElectionReasons } from '../../src/i18n/en/reasons/elections.js';
+import { enFaultReasons } from '../../src/i18n/en/reasons/faults.js';
+import { enLogReasons } from '../../src/i18n/en/reasons/logs.js';
+import { enStepReasons } from '../../src/i18n/en/reasons/steps.js';
 import { violationProofWords } from '../../src/i18n/catalogs/violation-proof.js';
 import { enLeadershipHeadlines } from '../../src/i18n/en/headlines/leadership.js';
 import { enMembershipHeadlines } from '../../src/i18n/en/headlines/members.js';
@@ -14,16 +23,12 @@ import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
 import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
-import { enEpisodeNoteHeadlines } from '../../src/i18n/en/headlines/episode-notes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
-import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
 import { enDemonstrationEndHeadlines } from '../../src/i18n/en/headlines/demonstration-ends.js';
-import { enElectionCauseHeadlines } from '../../src/i18n/en/headlines/election-causes.js';
 import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
-import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { languages } from '../support/languages.js';
 
 describe('The headline texts', () => {
@@ -41,16 +46,21 @@ describe('The headline texts', () => {
       enCapabilityNames,
       enActionHeadlines,
       enSideEffectHeadlines,
-      enEpisodeNoteHeadlines,
       enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,
       enDeviationHeadlines,
       enPanicHeadlines,
-      enElectionCauseHeadlines,
       enDemonstrationEndHeadlines,
       enSpanHeadlines,
-      enTimerResultHeadlines,
+      enBugReasons,
+      enCapabilityReasons,
+      enCauseReasons,
+      enConclusionReasons,
+      enElectionReasons,
+      enFaultReasons,
+      enLogReasons,
+      enStepReasons,
     ].flatMap(Object.keys);
     expect(keys.toSorted()).toEqual(Object.keys(enHeadlines.texts).toSorted());
   });
@@ -67,7 +77,7 @@ describe('The headline texts', () => {
       ofVoters: true,
     } as const;
     expect(violationProofWords[language].step({ kind: 'capability', node: 'S1', fact })).toContain(
-      formatFactHeadline(languages[language].facts, fact).title,
+      formatFactTitle(languages[language].facts, fact),
     );
   });
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { networkPhrases } from '../../src/i18n/describe/network.js';
+import { factTitle } from '../../src/i18n/describe/fact-titles.js';
 
 it.each([
   [null, 'link-has-no-loss'],
   [[60, 60], 'link-takes'],
 ] as const)('gives no percentage for a link without loss whose latency is %j', (latency, key) => {
   const fact = { kind: 'link-set', by: 'you', from: 'S1', to: 'S2', latency, loss: 0 } as const;
-  expect(networkPhrases['link-set'](fact)).toMatchObject([{ text: key }]);
+  expect(factTitle(fact).text).toBe(key);
 });

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
+import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
+import { formatFactHeadline } from '../../src/app/ui/fact-headline.js';
 import { en } from '../../src/i18n/en/words.js';
-import { formatFactHeadline, formatSituationHeadline } from '../../src/i18n/format-headlines.js';
 import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
-import type { SimulationCommand } from '../../src/core/simulation/command.js';
-import { TestRun } from '../support/test-run.js';
+import { crash, momentsOfMoves, restart, timeOut, write } from '../support/short-runs.js';
 import { factPattern, words } from '../support/words.js';
 
 /** Everything that the page counts. */
@@ -18,6 +17,9 @@ const ONE_WITH_PLURAL = new RegExp(
 /** Texts that are chosen for larger numbers only, or that count something of which there are always several. */
 const NEVER_SINGULAR = [
   /\bfacts\.(?:commits|commits-all|lines-edited|newest-entries)$/,
+  /\bfacts\.(?:majority-remains|crashed-too|timed-out-repeatedly)$/,
+  // Here the 1 stands for a server's name.
+  /\bfacts\.(?:steps-down-and|empty-log-is-behind)$/,
   /\bfacts\.(?:nodes|more-votes|needs|replicating|copies|reached)$/,
   /\bfacts\.(?:repeated-.+|requests-came|deleted-.*entries|older-writes-.+)$/,
   /\btop\.bugCount$/,
@@ -96,36 +98,15 @@ describe('A count of one takes a singular noun', () => {
   });
 
   it('in the headlines of a single node that restarts with an old entry', () => {
-    const run = new TestRun({ seed: 1, nodes: 1 });
-    const headlines = new Set<string>();
-    const collectHeadlines = () => {
-      const situation = formatSituationHeadline(
-        en.facts,
-        classifySituation(run.world, () => false),
-      );
-      for (const { title, why } of [
-        situation,
-        ...run.world.event.facts.map((fact) => formatFactHeadline(en.facts, fact)),
+    const moves = [timeOut('S1'), write(1), crash('S1'), restart('S1'), timeOut('S1'), write(2)];
+    const headlines = [...momentsOfMoves(moves, { nodes: 1 })]
+      .flatMap((moment) => [
+        headlineForMoment(moment, en, []),
+        headlineForMoment(moment, en),
+        ...moment.world.event.facts.map((fact) => formatFactHeadline(en.facts, fact, moment)),
       ])
-        headlines.add(`${title} ${why}`);
-    };
-    const until = (time: number) => {
-      while (run.world.time < time) {
-        run.next();
-        collectHeadlines();
-      }
-    };
-    const act = (command: SimulationCommand) => {
-      run.do(command);
-      collectHeadlines();
-    };
-    until(400);
-    act({ do: 'request', to: 'S1', command: 'SET x = 1' });
-    act({ do: 'kill', node: 'S1' });
-    act({ do: 'restart', node: 'S1' });
-    until(1000);
-    act({ do: 'request', to: 'S1', command: 'SET x = 2' });
-    expect([...headlines].filter((text) => ONE_WITH_PLURAL.test(text))).toEqual([]);
-    expect([...headlines].join(' ')).toMatch(factPattern('wins', { votes: 1, clusterSize: 1 }));
+      .map(({ title, why }) => `${title} ${why}`);
+    expect(headlines.filter((text) => ONE_WITH_PLURAL.test(text))).toEqual([]);
+    expect(headlines.join(' ')).toMatch(factPattern('wins', { votes: 1, clusterSize: 1 }));
   });
 });

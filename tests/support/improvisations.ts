@@ -1,3 +1,4 @@
+import { headlineInPageLanguage } from '../../src/app/diagrams/headline/page-headline.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { placeholderCommandFor } from '../../src/core/history/placeholder-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
@@ -71,6 +72,7 @@ export function* improvise(origin: Origin) {
   const random = createRandom(origin.seed);
   const page = createRaftarium(origin, returningVisitorPreferences);
   page.seekBy(origin.disks === undefined ? 1000 : 0);
+  page.waitForHeadlines(headlineInPageLanguage);
   page.play();
   let now = 0;
   for (let action = 1; action <= ACTIONS; action++) {

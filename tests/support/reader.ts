@@ -28,6 +28,7 @@ export class Reader {
   constructor(raftarium: Raftarium, words: Words) {
     this.#raftarium = raftarium;
     this.#words = words;
+    raftarium.waitForHeadlines((state) => currentHeadline(state, words));
   }
 
   /** Returns the real ms that have passed. */

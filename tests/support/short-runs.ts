@@ -23,6 +23,21 @@ export const isolate = (...nodes: string[]): SimulationCommand => ({
   groups: [nodes],
 });
 export const cutOneWay = (from: string, to: string): SimulationCommand => ({ do: 'cut', from, to });
+export const slowLink = (from: string, to: string, ms: number): SimulationCommand => ({
+  do: 'set-latency',
+  from,
+  to,
+  ms,
+});
+export const setClock = (node: string, rate: number): SimulationCommand => ({
+  do: 'clock',
+  node,
+  rate,
+});
+export const lose = (share: number): SimulationCommand => ({
+  do: 'configure',
+  settings: { loss: share },
+});
 export const heal: SimulationCommand = { do: 'heal-all' };
 export const write = (value: number, to = 'leader'): SimulationCommand => ({
   do: 'request',
@@ -30,8 +45,18 @@ export const write = (value: number, to = 'leader'): SimulationCommand => ({
   command: `SET x = ${value}`,
 });
 
+/** The origin of a run in which election timers also run out by themselves. */
+export const USUAL_TIMEOUTS = { settings: { electionTimeout: [150, 300] } } as const;
+
 /** Plays moves in a new cluster. Each message takes 10 ms, and no election starts by itself for five seconds. */
-export function playMoves(moves: readonly Move[], origin: Partial<Origin> = {}): Moment {
+export const playMoves = (moves: readonly Move[], origin?: Partial<Origin>): Moment =>
+  [...momentsOfMoves(moves, origin)].at(-1)!;
+
+/** Like `playMoves`, but yields every moment. */
+export function* momentsOfMoves(
+  moves: readonly Move[],
+  origin: Partial<Origin> = {},
+): Generator<Moment> {
   const settings = {
     latency: [10, 10],
     electionTimeout: [5000, 9000],
@@ -39,13 +64,13 @@ export function playMoves(moves: readonly Move[], origin: Partial<Origin> = {}):
   } as const;
   let moment = createFirstMoment({ seed: 1, ...origin, settings });
   let now = 0;
+  yield moment;
   for (const move of moves) {
     if (typeof move === 'number') {
       now += move;
-      while (nextEventAt(moment.world) <= now) moment = nextMoment(moment);
-    } else moment = momentAfterCommand(moment, { at: now, command: move });
+      while (nextEventAt(moment.world) <= now) yield (moment = nextMoment(moment));
+    } else yield (moment = momentAfterCommand(moment, { at: now, command: move }));
   }
-  return moment;
 }
 
 /** Like `playMoves`, but the moves begin at 50 ms, when S1 leads term 1. Its next heartbeat is at 120 ms. */

@@ -2,7 +2,7 @@ import { enStory } from '../../src/i18n/en/story.js';
 import { enRuleNames } from '../../src/i18n/en/rule-names.js';
 import { enCapabilityLabels } from '../../src/i18n/en/capability-labels.js';
 import { enMembershipChange } from '../../src/i18n/en/membership-change.js';
-import { enVotesAndLogAnnotations } from '../../src/i18n/en/votes-and-log-annotations.js';
+import { enLogAnnotations } from '../../src/i18n/en/log-annotations.js';
 import { enNodeInspector } from '../../src/i18n/en/node-inspector.js';
 import { enClientStatus } from '../../src/i18n/en/client-status.js';
 import { readFileSync } from 'node:fs';
@@ -33,19 +33,11 @@ import { enNodeKnowledge } from '../../src/i18n/en/node-knowledge.js';
 import { enSpaceTime } from '../../src/i18n/en/space-time.js';
 import { enMessageDescriptions } from '../../src/i18n/en/message-descriptions.js';
 import { enMessageDetails } from '../../src/i18n/en/message-details.js';
-import type {
-  ActionPhrase,
-  FactPhrase,
-  SideEffectPhrase,
-  OpenQuestionPhrase,
-  OutcomePhrase,
-  SituationPhrase,
-  SpanPhrase,
-  ViolationPhrase,
-} from '../../src/i18n/format-headlines.js';
 import type { GreetingPhrase } from '../../src/i18n/describe/greeting.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import { formatPhrase, type PhraseTemplates } from '../../src/i18n/phrases.js';
 import { ANY_VALUE, textPattern } from './text-pattern.js';
+import { enVotes } from '../../src/i18n/en/votes.js';
 
 /**
  * The English text of the page, for tests. A test names a text by its place in the language files, so rewording a text changes no
@@ -66,7 +58,8 @@ export const words = {
   capabilityLabels: enCapabilityLabels,
   members: enMembershipChange,
   logSheet: enLogSheet,
-  log: enVotesAndLogAnnotations,
+  log: enLogAnnotations,
+  votes: enVotes,
   inspector: enNodeInspector,
   feed: enStory,
   ruleNames: enRuleNames,
@@ -127,45 +120,36 @@ function patternOf(
 }
 
 /** The text of a fact. */
-export const factPattern = (key: (FactPhrase | ViolationPhrase)['text'], values = {}): RegExp =>
+export const factPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
-/** The headline of a vote for which the voter also moves to a new term. */
+/** The headline of one server's vote. */
 export function votePattern({
-  node = String.raw`S\d`,
+  node = ANY_VALUE,
   candidate = ANY_VALUE,
   term = ANY_VALUE,
 }: { node?: string; candidate?: string; term?: number } = {}): RegExp {
-  const clauses = [
-    factPattern('clause-sees-term', { to: term }),
-    factPattern('clause-votes', { candidate }),
-  ];
-  return new RegExp(
-    en.headline.changes(
-      node,
-      clauses.map(({ source }) => source),
-    ),
-  );
+  return factPattern('votes-for', { node, candidate, term });
 }
 
 /** A text about several events, or about an obstacle. */
-export const spanPattern = (key: SpanPhrase['text'], values = {}): RegExp =>
+export const spanPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** The text of a situation. */
-export const situationPattern = (key: SituationPhrase['text'], values = {}): RegExp =>
+export const situationPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text that opens an episode. */
-export const openingPattern = (key: OpenQuestionPhrase['text'], values = {}): RegExp =>
+export const openingPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
-export const actionPattern = (key: ActionPhrase['text'], values = {}): RegExp =>
+export const actionPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
-export const sideEffectPattern = (key: SideEffectPhrase['text'], values = {}): RegExp =>
+export const sideEffectPattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text about the result of an election, a fault or a request. */
-export const outcomePattern = (key: OutcomePhrase['text'], values = {}): RegExp =>
+export const outcomePattern = (key: HeadlinePhrase['text'], values = {}): RegExp =>
   patternOf(en.facts, key, values);
 
 /** A text for newcomers. */

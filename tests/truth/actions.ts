@@ -1,18 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeId } from '../../src/core/raft/node.js';
+import type { NodeId, RaftNode } from '../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
-import { findServer } from '../../src/core/simulation/world.js';
-import type { ActionPhrase } from '../../src/i18n/format-headlines.js';
+import { findServer, type World } from '../../src/core/simulation/world.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { leaderIn } from './client-calls.js';
 import { isShortFormOf } from './events/replication.js';
-import { idsIn, reachesMajority } from './openings.js';
-import { canCommit, isConnected, leads } from './outcomes.js';
+import { canCommit, isConnected, leads, idsIn, reachesMajority } from './outcomes.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<ActionPhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 /** The last commands, without automatic requests, randomly mistreated messages and deliveries by hand. */
 function lastCommands({ history }: Scene, count: number) {
@@ -159,4 +158,42 @@ export const actionClaims: readonly Claim[] = [
       ),
   ),
   claim('request-failed', (scene, { call }) => openCall(scene, call) === undefined),
+];
+
+/** A server's state just after its latest restart. */
+function restartedNode({ history }: Scene, id: NodeId): RaftNode {
+  const isRestart = ({ before, after }: { before: World; after: World }) =>
+    findServer(before, id)!.status === 'down' && findServer(after, id)!.status === 'up';
+  return findServer(history.changes.commands.findLast(isRestart)!.after, id)!.node;
+}
+
+/** Claims about a restart, which a playing run's headline keeps for some time. */
+export const restartClaims: readonly Claim[] = [
+  claim('restarts-from-disk', (scene, { node }) => {
+    const { currentTerm, votedFor, candidacy, leadership } = restartedNode(scene, node);
+    const crash = scene.history.changes.stops.findLast(
+      ({ id, after }) => id === node && findServer(after, id)!.status === 'down',
+    );
+    const was = crash && findServer(crash.before, node)!.node;
+    return (
+      (candidacy ?? leadership) === null &&
+      (was === undefined ||
+        (was.currentTerm <= currentTerm &&
+          (was.currentTerm < currentTerm || was.votedFor === votedFor)))
+    );
+  }),
+  claim(
+    'returns-wiped',
+    (scene, { node }) =>
+      scene.history.hasLostDisk(node) && restartedNode(scene, node).log.length === 0,
+  ),
+  claim('was-lost', (scene, { node, loses }) => {
+    const { currentTerm, votedFor, log } = restartedNode(scene, node);
+    const isMissing = {
+      currentTerm: currentTerm === 0,
+      votedFor: votedFor === null,
+      log: log.length === 0,
+    };
+    return loses.every((part) => typeof part === 'object' || isMissing[part]);
+  }),
 ];

@@ -5,7 +5,7 @@ import type { Moment } from '../../src/core/history/moment.js';
 import { enStory } from '../../src/i18n/en/story.js';
 import { en } from '../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
-import { mayMiscountVotes } from '../../src/i18n/without-broken-rules.js';
+import { mayMiscountVotes, mayMiscountCopies } from '../../src/teaching/explain/counting-lines.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { configurationIn, isQuorum, termIn } from './paper-rules.js';
@@ -42,7 +42,10 @@ function storyTexts(
       (fact.kind !== 'became-leader' && fact.kind !== 'committed')
     )
       return [];
-    const { text, detail = '' } = formatStoryEvent(item, enStory, en.facts, deviations.lines);
+    const { text, detail = '' } = formatStoryEvent(item, enStory, en.facts, {
+      votes: mayMiscountVotes(deviations.lines),
+      copies: mayMiscountCopies(deviations.lines),
+    });
     const supporters =
       fact.kind === 'became-leader'
         ? (votes.get(`${fact.node} ${fact.term}`) ?? [])

@@ -1,4 +1,4 @@
-import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { configurationIn, hasSameIds, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
@@ -6,13 +6,13 @@ import type { Scene } from './scene.js';
 import { matchesVoterCount, lacksOnly } from './quorum-counts.js';
 import { doCopiesCount, reachableServers } from './situations.js';
 
-const claim = createPhraseClaimer<SituationPhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 const grantedTo = ({ is }: Scene, id: string) => is(id).candidacy?.granted ?? [];
 const capabilityState = ({ is }: Scene, id: string) => is(id).leadership?.beyond;
 const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
 
-type AwaitedVoters = Extract<SituationPhrase, { text: 'all-of' | 'either' | 'some-of' }>;
+type AwaitedVoters = Extract<HeadlinePhrase, { text: 'all-of' | 'either' | 'some-of' }>;
 
 function isMet(
   { text, values: { lacking, one, other, more } }: AwaitedVoters,
@@ -64,13 +64,6 @@ export const copyCountClaims: readonly Claim[] = [
         idsIn(scene).filter((id) => !ids.includes(id)),
       ),
   ),
-  claim('not-counted', ({ is, holders }, { leader, index, ids }) =>
-    ids.every(
-      (id) =>
-        holders(leader, index).includes(id) &&
-        !configurationIn(is(leader)).voters.flat().includes(id),
-    ),
-  ),
 ];
 
 /** Claims about the situations that only capabilities cause. */
@@ -82,7 +75,6 @@ export const capabilitySituationClaims: readonly Claim[] = [
   ),
   claim('stays-in-term', ({ is }, { node, currentTerm }) => is(node).currentTerm === currentTerm),
   claim('hands-over', (scene, { node, to }) => capabilityState(scene, node)?.transfer?.to === to),
-  claim('takes-no-commands', (scene, { node }) => capabilityState(scene, node)?.transfer != null),
   claim('waits-for-learners', (scene, { leader, learners }) =>
     hasSameIds(capabilityState(scene, leader)?.catchUp?.learners ?? [], learners),
   ),
@@ -101,25 +93,12 @@ export const capabilitySituationClaims: readonly Claim[] = [
   claim('voters-are', ({ is }, { leader, ids }) =>
     hasSameIds(configurationIn(is(leader)).voters.flat(), ids),
   ),
-  claim('learners-are', ({ is }, { leader, ids }) =>
-    hasSameIds(configurationIn(is(leader)).learners, ids),
-  ),
   claim('supported-by', (scene, { node, share }) =>
     matchesVoterCount(scene, share, configurationIn(scene.is(node)), grantedTo(scene, node)),
   ),
   ...(['old', 'new'] as const).map((which) =>
     claim(`lacks-${which}`, (scene, { node }) =>
       lacksOnly(which, configurationIn(scene.is(node)), grantedTo(scene, node)),
-    ),
-  ),
-  claim('said-no', ({ is }, { node, ids }) =>
-    ids.every((id) => is(node).candidacy?.refused.includes(id) === true),
-  ),
-  claim('no-yes-from', (scene, { node, ids }) =>
-    ids.every(
-      (id) =>
-        scene.is(node).candidacy?.refused.includes(id) === false &&
-        !grantedTo(scene, node).includes(id),
     ),
   ),
   claim(
@@ -143,4 +122,7 @@ export const capabilitySituationClaims: readonly Claim[] = [
       (id) => scene.is(id).electionTimer === null || !isQuorum(configurationIn(scene.is(id)), up),
     );
   }),
+  claim('handover-rule', ({ after }) =>
+    after.servers.some(({ node }) => node.leadership?.beyond?.transfer),
+  ),
 ];

@@ -70,7 +70,7 @@ export class ClaimChecker {
       if (i === 0) scene.titleValues = said;
       const result = this.#results.get(claim) as MutableResult;
       result.occurrences++;
-      if (claim.holds?.(scene, said) === true) return;
+      if (isConfirmed(claim, scene, said)) return;
       result.failures++;
       if (result.examples.length < MAX_EXAMPLES && result.examples.at(-1)?.run !== run) {
         const example = {
@@ -103,5 +103,14 @@ export class ClaimChecker {
     const only = found.length === 1 ? (found[0] ?? null) : null;
     this.#matchCache.set(key, only);
     return only;
+  }
+}
+
+/** A claim that needs a message or a server which the event lacks throws an error. Its sentence does not belong there. */
+function isConfirmed(claim: Claim, scene: Scene, values: readonly unknown[]): boolean {
+  try {
+    return claim.holds?.(scene, values) === true;
+  } catch {
+    return false;
   }
 }

@@ -1,4 +1,4 @@
-import type { Phrase } from '../../src/i18n/phrases.js';
+import type { Phrase, PhraseTemplates } from '../../src/i18n/phrases.js';
 import type { Scene } from './scene.js';
 
 const list = (text: string): readonly string[] => text.split(', ');
@@ -70,4 +70,15 @@ export function claimSentence<const Sentence extends string>(
 /** The sentences of a text. */
 export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=[.?!]) (?=[A-Z\d]|client’s|client will)/);
+}
+
+/** A part of the page with text about events, and its claims. */
+export interface TextSource {
+  readonly name: string;
+  readonly claims: readonly Claim[];
+  /** Claims of other sources, for sentences that this one can use too. They need not occur here. */
+  readonly sharedClaims?: readonly Claim[];
+  /** The wording for texts that are identified by keys. */
+  readonly texts?: PhraseTemplates;
+  readonly textsOf: (scene: Scene) => readonly (string | readonly Phrase[])[];
 }

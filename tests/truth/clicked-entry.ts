@@ -190,4 +190,11 @@ export const clickedEntryClaims: readonly Claim[] = [
       scene.is(entry.leader).currentTerm === entry.term &&
       entry.entryTerm < entry.term,
   ),
+  claim('not-counted', ({ is, holders }, { leader, index, ids }) =>
+    ids.every(
+      (id) =>
+        holders(leader, index).includes(id) &&
+        !configurationIn(is(leader)).voters.flat().includes(id),
+    ),
+  ),
 ];

@@ -1,7 +1,7 @@
 /* Other truth tests check that each sentence is true. These check that a comparison with the past is shown as one. */
 import { describe, expect, it } from 'vitest';
 import { Run } from '../../src/core/history/run.js';
-import { violationHeadlinePhrases } from '../../src/i18n/describe/violations.js';
+import { violationTitle } from '../../src/i18n/describe/violations.js';
 import { contradictionAnnotations } from '../../src/teaching/annotations/contradiction-annotations.js';
 import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
 import { formatOwnTrace, judgeTexts } from '../support/traces.js';
@@ -36,7 +36,7 @@ describe.each([
   },
 ] as const)('In the run "$name"', ({ name, title, acts, lastSteps }) => {
   it('the headline compares a log with an earlier one', () => {
-    expect(violationHeadlinePhrases(playToViolation(name).violation)[0]).toMatchObject(title);
+    expect(violationTitle(playToViolation(name).violation)).toMatchObject(title);
   });
 
   it('the picture calls the first log earlier, and marks only the current one', () => {

@@ -1,20 +1,16 @@
-import { lateWinPhrasesAt } from '../../src/app/store/playback/episode-phrases.js';
 import type { NodeId } from '../../src/core/raft/node.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import type { World } from '../../src/core/simulation/world.js';
-import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
-import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
 import type { Claim } from './claims.js';
-import { idsIn } from './openings.js';
-import { isConnected, leads } from './outcomes.js';
+import { isConnected, leads, idsIn } from './outcomes.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 import { hasTimer } from './situations.js';
-import { splitCountPhrase } from '../../src/i18n/describe/election-outcomes.js';
 
-const claim = createPhraseClaimer<OutcomePhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 const votersFor = (scene: Scene, candidate: NodeId, term: number): readonly NodeId[] =>
   idsIn(scene).filter(
@@ -95,16 +91,9 @@ export const electionOutcomeClaims: readonly Claim[] = [
       regained.every(
         (id) =>
           scene.history.hasRegained(candidate, id, term) &&
-          scene.countedVoters(candidate).includes(id),
+          [...scene.countedVoters(candidate), ...scene.history.votersOf(candidate, term)].includes(
+            id,
+          ),
       ),
   ),
 ];
-
-export function electionOutcomeTexts({ moment }: Scene): readonly (readonly Phrase[])[] {
-  if (moment === null) return [];
-  const split = findCurrentSplit(moment);
-  return [
-    lateWinPhrasesAt(moment),
-    split === null ? [] : [...outcomeHeadlinePhrases(split), splitCountPhrase(split)],
-  ];
-}

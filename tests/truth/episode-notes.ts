@@ -1,12 +1,11 @@
-import type { EpisodeNotePhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { idsIn } from './openings.js';
-import { allEntries, leads } from './outcomes.js';
+import { allEntries, leads, idsIn } from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<EpisodeNotePhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 const markedEntries = (scene: Scene) =>
   allEntries(scene).filter(({ index, term }) => scene.isMarked(index, term));
@@ -49,20 +48,6 @@ export const episodeNoteClaims: readonly Claim[] = [
   claim(
     'close-timeouts',
     (scene, { min, spread }) => hasTimeouts(scene, min, min + spread) && hasFailedElection(scene),
-  ),
-  claim(
-    'slow-heartbeats',
-    (scene, { interval, min, max }) =>
-      hasTimeouts(scene, min, max) &&
-      scene.after.settings.heartbeatInterval === interval &&
-      interval > max,
-  ),
-  claim(
-    'tight-heartbeats',
-    (scene, { interval, min, max }) =>
-      hasTimeouts(scene, min, max) &&
-      scene.after.settings.heartbeatInterval === interval &&
-      interval >= min,
   ),
   claim('slow-votes', (scene, { roundTrip, min, max }) => {
     const ids = idsIn(scene);
@@ -142,8 +127,4 @@ export const episodeNoteClaims: readonly Claim[] = [
         `ADD ${values.key} ${Number(values.result) - Number(values.once)}`,
   ),
   claim('executed-again', isRepeated),
-  claim(
-    'sessions-prevent-repeat',
-    (scene, { index }) => markedAt(scene, index)?.session === undefined,
-  ),
 ];

@@ -1,18 +1,16 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest';
+import { reasonPhrase } from '../../src/i18n/describe/reasons.js';
+import { violationTitle } from '../../src/i18n/describe/violations.js';
 import { collectViolationEvidence } from '../../src/teaching/explain/violations/violation-evidence.js';
-import { findLeaseBreakingTimeouts } from '../../src/teaching/explain/violations/lease-breaking-timeouts.js';
 import { findProofGap } from '../../src/teaching/explain/violations/proof-gap.js';
 import { buildViolationProof } from '../../src/teaching/explain/violations/violation-proof.js';
-import {
-  brokenLeasePhrases,
-  violationHeadlinePhrases,
-} from '../../src/i18n/describe/violations.js';
 import {
   safetyArgumentPhrases,
   proofStepPhrases,
 } from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
+import { brokenRuleReason, chooseReason } from '../../src/teaching/headline/choose-reason.js';
 import { CachedRun } from '../support/cached-run.js';
 import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
@@ -53,9 +51,11 @@ beforeAll(() => {
       gap,
       servers.every(({ node }) => hasFixedMembers(node)) ? servers.length : null,
     );
+    const reason = chooseReason({ kind: 'violation', violation }, moment);
     const verdict = [
-      ...violationHeadlinePhrases(violation),
-      ...brokenLeasePhrases(findLeaseBreakingTimeouts(moment)),
+      violationTitle(violation),
+      reasonPhrase(brokenRuleReason(violation)),
+      ...(reason?.kind === 'lease-was-broken' ? [reasonPhrase(reason)] : []),
       ...why,
     ];
     const worlds = cached.moments.map(({ world }) => world);

@@ -1,10 +1,10 @@
-import type { ViolationPhrase } from '../../src/i18n/format-headlines.js';
 import type {
   SafetyArgumentPhrase,
   ProofStepPhrase,
 } from '../../src/i18n/describe/violation-proof.js';
 import type { Log, RaftNode } from '../../src/core/raft/node.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import { endedCalls } from './client-calls.js';
 import type { Claim } from './claims.js';
 import { hasLost } from './events/processes.js';
@@ -209,7 +209,7 @@ const violatesLogMatching = (a: Log, b: Log) =>
         (!logsAgree(a, b, 1, a.start + i + 1) || termIn(a, a.start + i) !== termIn(b, a.start + i)),
     );
 
-const claimViolation = createPhraseClaimer<ViolationPhrase>();
+const claimViolation = createPhraseClaimer<HeadlinePhrase>();
 const claimArgument = createPhraseClaimer<SafetyArgumentPhrase>();
 
 /** Sentences about the property that this event violates, and about the reason. */
@@ -331,9 +331,6 @@ export const violationClaims: readonly Claim[] = [
     ),
   ),
   claimArgument('by-lease', ({ after }) => after.capabilities.includes('lease-reads')),
-  claimViolation('you-broke-lease', (scene, { nodes, leader }) =>
-    electedAfterForcedTimeouts(scene, nodes, leader, 'you'),
-  ),
   claimViolation('lease-was-broken', (scene, { nodes, leader }) =>
     electedAfterForcedTimeouts(scene, nodes, leader),
   ),

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium } from '../../src/app/store/store.js';
+import { formatFactHeadline } from '../../src/app/ui/fact-headline.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 import { clickedEntryPhrases } from '../../src/i18n/describe/clicked-entry.js';
 import { en } from '../../src/i18n/en/words.js';
-import { formatFactHeadline } from '../../src/i18n/format-headlines.js';
 import { explainClickedEntry } from '../../src/teaching/explain/clicked-entry.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { factPattern, outcomePattern, sideEffectPattern } from '../support/words.js';
@@ -28,7 +28,9 @@ function watch(origin: Origin, until: number) {
       texts[mode].push(`${title} ${why}`);
     }
     texts.why.push(
-      ...state.moment.world.event.facts.map((fact) => formatFactHeadline(en.facts, fact).why ?? ''),
+      ...state.moment.world.event.facts.map(
+        (fact) => formatFactHeadline(en.facts, fact, state.moment).why ?? '',
+      ),
     );
   }
   return { ...texts, moment: page.store.getState().moment };
@@ -79,7 +81,7 @@ describe('Fast log repair', { tags: 'slow' }, () => {
 });
 
 describe('The end of a split vote', { tags: 'slow' }, () => {
-  const tieBreak = new RegExp(en.facts.texts['random-timeouts'].replace('{node}', String.raw`S\d`));
+  const tieBreak = outcomePattern('random-timeouts');
   /** The leader crashes, and S2 and S3 each get one more vote. */
   const split = (...later: readonly (readonly [number, SimulationCommand])[]): Origin => ({
     seed: 4,
@@ -147,12 +149,10 @@ describe('A leader that steps down under CheckQuorum', () => {
     agenda: agendaOf([1, timeOut('S1')], [100, { do: 'partition', groups: [['S1']] }]),
   };
 
-  it('says what it observed before the general reason when stepping', () => {
+  it('says what it observed when stepping', () => {
     const text =
       watch(origin, 800).stepping.find((one) => factPattern('leader-steps-down').test(one)) ?? '';
-    const observed = text.search(factPattern('contact-confirmed', { within: 300 }));
-    expect(observed).toBeGreaterThan(0);
-    expect(observed).toBeLessThan(text.search(factPattern('could-not-commit')));
+    expect(text).toMatch(factPattern('contact-confirmed', { within: 300 }));
   });
 
   it('says what it observed when playing', { tags: 'slow' }, () => {

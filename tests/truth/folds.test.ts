@@ -139,19 +139,14 @@ it('The headline of a step across a fold says what happened there', () => {
         sendersOf('/pre_vote'),
       ];
       const expected = [
-        leaders.length > 0 && quiet.heartbeats(list(leaders)),
         starters.length > 0 &&
           quiet.elections(list([...new Set(starters)].toSorted()), starters.length),
         askers.length > 0 && quiet.preVotes(list(askers)),
+        leaders.length > 0 && quiet.heartbeats(list(leaders)),
       ];
       expect(title).toBe(quiet.skipped(en.duration(ms)));
       expect(new Set(events.flat().map(lastingStateOf)).size).toBeLessThanOrEqual(1);
-      expect(
-        why
-          .replace(quiet.atRest, '')
-          .replace(/(Only S\d|No leader) can commit.*/, '')
-          .trim(),
-      ).toBe(expected.filter(Boolean).join(' '));
+      expect(why.replace(quiet.atRest, '').trim()).toBe(expected.find(Boolean) ?? '');
     }
     return headlines.length;
   });

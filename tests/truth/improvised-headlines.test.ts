@@ -49,8 +49,7 @@ const RESULT_KEYS = {
     'elected-first',
     'elected-again',
     'was-elected',
-    'has-won',
-    'has-won-old-term',
+    'was-elected-in',
     'is-leading',
     'another-leads',
   ],
@@ -63,9 +62,13 @@ const RESULT_KEYS = {
     'deleted-uncommitted-entries',
     'deleted-various',
     'deleted-uncommitted-various',
+    'deleted-to-catch-up',
+    'deleted-several-to-catch-up',
   ],
   catchUp: ['has-caught-up', 'have-stored-missing'],
 } as const;
+
+const REPAIRS: readonly Expected['keys'][] = [RESULT_KEYS.deletion, RESULT_KEYS.catchUp];
 
 /** The results that someone sees who compares two pictures. */
 function resultsBetween(before: World, after: World): readonly Expected[] {
@@ -78,7 +81,12 @@ function resultsBetween(before: World, after: World): readonly Expected[] {
     const happened = {
       win: is.leadership && !was.leadership,
       commit: is.leadership && isAllCommitted && is.log.last()?.command,
-      stepDown: was.leadership && !is.leadership && status === 'up',
+      // A step-down is a result only if no election, whose winner is the result, has caused it.
+      stepDown:
+        was.leadership &&
+        !is.leadership &&
+        status === 'up' &&
+        after.servers.every(({ node }) => node.candidacy === null),
       deletion,
       catchUp: leader && !deletion && is.commitIndex > end && is.log.length === leader.log.length,
     };
@@ -130,7 +138,10 @@ function watch(origin: Origin, words: Words) {
     if (i === 0 || following.length * FRAME_MS < RESULT_MS) continue;
     // A click can catch up with earlier events in the same frame, and then leaves no time for their results.
     if (click !== undefined && world.events > frames[i - 1]!.world.events + 1) continue;
+    const lastClick = frames.findLast((frame, j) => j <= i && frame.click !== undefined)?.click;
     for (const result of resultsBetween(frames[i - 1]!.world, world)) {
+      // The answer to a request keeps the title. The picture shows the repairs on its way.
+      if (lastClick?.do === 'request' && REPAIRS.includes(result.keys)) continue;
       const shownMs = FRAME_MS * following.filter(({ text }) => says(text, result, words)).length;
       results.push({
         place: `${place}: ${result.keys[0]} ${result.name}`,

@@ -174,11 +174,12 @@ function* judgePeers(view: NodePerspective, { newest }: SenderRecords): Generato
   }
 }
 
-/** The table reveals nothing about the peers if it stays the same when they return to their first state. */
-function judgeTable(first: World, world: World, viewer: NodeId): Verdict {
+/** The table reveals no more than the viewer's knowledge if it stays the same when the peers return to their first state. */
+function judgeTable(first: World, world: World, { knowledge }: NodePerspective): Verdict {
+  const viewer = knowledge.node;
   const servers = world.servers.map((one, i) => (one.id === viewer ? one : first.servers[i]!));
   const tableOf = (one: World): string =>
-    JSON.stringify(variableRowsOf(first, one, new Set(), viewer));
+    JSON.stringify(variableRowsOf(first, one, new Set(), knowledge));
   return ['the table of variables', tableOf(world) === tableOf({ ...world, servers })];
 }
 
@@ -214,7 +215,7 @@ function judgeRun(run: Run, name: string): void {
       for (const [statement, isTrue] of [
         ...judgePeers(viewAt(run, 0, id, moment), senders),
         ...judgeEntryStatus(moment, id),
-        ...(world.events % 60 === 0 ? [judgeTable(first, world, id)] : []),
+        ...(world.events % 60 === 0 ? [judgeTable(first, world, viewAt(run, 0, id, moment))] : []),
       ]) {
         const result = results.get(statement)!;
         result.count++;

@@ -12,7 +12,7 @@ import type { AppState } from '../../src/app/store/state/app-state.js';
 import { areElectionsScripted } from '../../src/app/store/modes/lesson-view.js';
 import { mainViewOf } from '../../src/app/store/modes/authored-picture.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
-import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-names.js';
 import { ENDING_STEP } from '../../src/teaching/scenarios/run-description.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 import { renderReplication, textOfClass } from '../support/rendered-replication.js';

@@ -5,14 +5,16 @@ import type { LostElection } from '../../src/core/history/outcomes/outcome-types
 import type { Fact } from '../../src/core/simulation/facts.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';
+import { conclusionTitle } from '../../src/i18n/describe/conclusion-titles.js';
+import { lossReasonPhrases } from '../../src/i18n/describe/election-outcomes.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { en } from '../../src/i18n/en/words.js';
-import { outcomeHeadlinePhrases, type OutcomePhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { SEED } from '../support/seed.js';
 import { cutOneWay } from '../support/short-runs.js';
-import { outcomePattern, sideEffectPattern } from '../support/words.js';
+import { outcomePattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { isConnected, leads, losesReplies, sendsToMajority } from './outcomes.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js';
@@ -20,7 +22,7 @@ import { createPhraseClaimer } from './phrase-claims.js';
 import { randomRuns } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
 
-const claim = createPhraseClaimer<OutcomePhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 /** `since` holds the events since the candidate started the election. */
 function claimsAbout(since: readonly Scene[]) {
@@ -118,13 +120,15 @@ function timeOutAfter(
   return raftarium;
 }
 
-/** A candidate without a majority has its own sentences while another server leads. */
-function patternOf(text: (typeof LOSSES)[number][0]): RegExp {
-  if (text === 'lost-no-replies') return sideEffectPattern('campaigns-unanswered');
-  return text === 'lost-no-majority'
-    ? sideEffectPattern('campaigns-in-vain')
-    : outcomePattern(text);
-}
+/** While another server leads, a candidate's missing majority is the reason under its timeout. Refusals come before it. */
+const REASONS = {
+  'lost-no-majority': 'in-minority',
+  'lost-no-replies': 'hears-minority',
+  'lost-without': 'lost-log-behind',
+} as const;
+
+const patternOf = (text: (typeof LOSSES)[number][0]): RegExp =>
+  outcomePattern(text in REASONS ? REASONS[text as keyof typeof REASONS] : text);
 
 const LOSSES = [
   ['lost-log-behind', () => timeOutAfter([crash, write, 100, restart])],
@@ -207,7 +211,8 @@ describe('The headline about a lost election', () => {
             after.events <= lost.event && after.event.facts.some((fact) => isStartOf(lost, fact)),
         );
         since.splice(0, Infinity, ...scenes.slice(start));
-        checker.check(outcomeHeadlinePhrases(lost), scene, name);
+        const title = conclusionTitle({ phase: 'decided', outcome: lost });
+        checker.check([title, ...lossReasonPhrases(lost)], scene, name);
       }
     }
     expect(checker.unmatched).toEqual([]);

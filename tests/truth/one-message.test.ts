@@ -24,7 +24,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { Exchange } from '../../src/core/simulation/exchange.js';
 import { en } from '../../src/i18n/en/words.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
-import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

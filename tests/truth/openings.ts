@@ -1,26 +1,16 @@
-import { startsElection } from '../../src/core/history/news.js';
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { OpenQuestionPhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { worldsAhead } from './election-causes.js';
-import { canCommit, entriesOf, isConnected, leads } from './outcomes.js';
-import { configurationIn, isQuorum } from './paper-rules.js';
+import { canCommit, entriesOf, isConnected, leads, idsIn, reachesMajority } from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<OpenQuestionPhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 /** A time in ms by which any election that an action causes has come. */
 const LONG_MS = 10_000;
-
-export const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
-
-export const reachesMajority = (scene: Scene, id: NodeId) =>
-  isQuorum(
-    configurationIn(scene.is(id)),
-    idsIn(scene).filter((other) => isConnected(scene, id, other)),
-  );
 
 /** A question about the next leader needs a server that could win, and no leader that will simply stay. */
 const isElectionOpen = (scene: Scene) => {
@@ -61,6 +51,19 @@ export const canCatchUp = (scene: Scene, id: NodeId) =>
       leads(scene, leader) && isConnected(scene, leader, id) && lagsBehind(scene, id, leader),
   );
 
+/** Each server has asked for votes since the last win, and one of them has done so three times. */
+function keepFailing(
+  { history }: Scene,
+  { nodes }: { readonly nodes: readonly NodeId[] },
+): boolean {
+  const { attempts, attemptsSinceWin } = history.changes;
+  const counts = nodes.map(
+    (id) =>
+      attempts.slice(attempts.length - attemptsSinceWin).filter((one) => one.id === id).length,
+  );
+  return Math.min(...counts) > 0 && Math.max(...counts) > 2;
+}
+
 /** The questions of episodes. One counts as true while it is undecided, and can still be decided. */
 export const openingClaims: readonly Claim[] = [
   claim('who-is-elected', isElectionOpen),
@@ -80,19 +83,6 @@ export const openingClaims: readonly Claim[] = [
     ({ is }, { leader, node, term }) =>
       is(node).currentTerm === term && term > is(leader).currentTerm,
   ),
-  claim('elections-failed', (scene, { nodes }) => {
-    const { attemptsSinceWin } = scene.history.changes;
-    const coming: NodeId[] = [];
-    for (const { event } of worldsAhead(scene, LONG_MS)) {
-      if (event.facts.some(({ kind }) => kind === 'became-leader')) break;
-      coming.push(...event.facts.flatMap((fact) => (startsElection(fact) ? fact.node : [])));
-      if (coming.length > 3 && nodes.every((id) => coming.includes(id)))
-        return attemptsSinceWin > 1;
-    }
-    const hasTried = (id: NodeId) =>
-      coming.includes(id) || scene.history.changes.has('timed out', id);
-    return attemptsSinceWin > 1 && attemptsSinceWin + coming.length > 3 && nodes.every(hasTried);
-  }),
   claim('faults-are-on', ({ after }) => after.weather !== null),
   claim('can-cope', ({ after }) => after.weather !== null),
   claim('was-elected', (scene, { leader }) => leads(scene, leader)),
@@ -134,4 +124,10 @@ export const openingClaims: readonly Claim[] = [
   ...(['can-catch-up', 'can-servers-catch-up'] as const).map((text) =>
     claim(text, (scene, { nodes }) => nodes.every((id) => canCatchUp(scene, id))),
   ),
+  claim('elections-failed', keepFailing),
+  claim(
+    'elections-unanswered',
+    (scene, values) => keepFailing(scene, values) && !reachesMajority(scene, values.nodes[0]!),
+  ),
+  claim('count-rule', ({ history }) => history.changes.attemptsSinceWin > 2),
 ];

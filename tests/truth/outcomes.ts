@@ -1,13 +1,14 @@
-import type { OutcomePhrase } from '../../src/i18n/format-headlines.js';
 import type { Entry, Log, NodeId } from '../../src/core/raft/node.js';
+import { findServer } from '../../src/core/simulation/world.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { hasLeftovers } from './events/log-repair.js';
 import { isShortFormOf } from './events/replication.js';
-import { configurationIn, isQuorum } from './paper-rules.js';
+import { configurationIn, isQuorum, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<OutcomePhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 type IndexedEntry = Entry & { readonly index: number };
 
@@ -51,6 +52,14 @@ export const isConnected = ({ after, processIs }: Scene, a: NodeId, b: NodeId) =
   [a, b].every((id) => processIs(id).status === 'up') &&
   !after.cuts.includes(`${a}>${b}`) &&
   !after.cuts.includes(`${b}>${a}`);
+
+export const idsIn = ({ after }: Scene) => after.servers.map(({ id }) => id);
+
+export const reachesMajority = (scene: Scene, id: NodeId) =>
+  isQuorum(
+    configurationIn(scene.is(id)),
+    idsIn(scene).filter((other) => isConnected(scene, id, other)),
+  );
 
 export const hasWholeLog = ({ is }: Scene, id: NodeId, leader: NodeId) =>
   is(id).log.length >= is(leader).log.length &&
@@ -129,6 +138,23 @@ export const losesReplies = (scene: Scene, id: NodeId): boolean =>
   sendsToMajority(scene, id) &&
   !hasMajorityWhere(scene, id, (other) => isConnected(scene, id, other));
 
+function hasCommittedNoOp({ is }: Scene, { leader }: { readonly leader: NodeId }): boolean {
+  const { log, commitIndex, currentTerm } = is(leader);
+  return commitIndex === log.length && termIn(log, log.length) === currentTerm;
+}
+
+const areUnaware = (
+  scene: Scene,
+  { deposed, term }: { deposed: readonly NodeId[]; term: number },
+) => deposed.every((id) => leads(scene, id) && scene.is(id).currentTerm < term);
+
+/** The leader has an entry from an earlier term that is committed, and has not marked it. */
+const lacksCommit = (scene: Scene, { leader, index }: { leader: NodeId; index: number }) => {
+  const { log, commitIndex, currentTerm } = scene.is(leader);
+  const { term } = log.at(index);
+  return commitIndex < index && term < currentTerm && scene.isCommitted(index, term);
+};
+
 /** Claims about the result of an election, a fault or a repair. */
 export const outcomeClaims: readonly Claim[] = [
   claim(
@@ -152,15 +178,6 @@ export const outcomeClaims: readonly Claim[] = [
         scene.is(leader).log.length + count,
   ),
   claim(
-    'can-still-commit',
-    (scene, { contender, entries }) =>
-      scene.couldWin(contender) && entries.every((entry) => hasEntry(scene, contender, entry)),
-  ),
-  // A client is told of success only after a server has marked its entry.
-  claim('entry-inherited', (scene, write) =>
-    unmarkedEntries(scene, write).some(({ index, term }) => !scene.isMarked(index, term)),
-  ),
-  claim(
     'write-pending',
     (scene, values) => hasTakenOver(scene, values) && isPending(scene, values),
   ),
@@ -180,24 +197,11 @@ export const outcomeClaims: readonly Claim[] = [
     'each-waits-for-write',
     (scene, values) => canCommit(scene, values.leader) && isWaitingRange(scene, values),
   ),
-  claim(
-    'next-commits-it',
-    (scene, write) => canCommit(scene, write.leader) && isPending(scene, write),
-  ),
-  ...(['next-marks-it', 'next-marks-this', 'waits-for-new-write'] as const).map((text) =>
+  ...(['next-marks-it', 'waits-for-new-write'] as const).map((text) =>
     claim(
       text,
       (scene, write) => canCommit(scene, write.leader) && unmarkedEntries(scene, write).length > 0,
     ),
-  ),
-  claim('applied-more', ({ is }, { leader, ahead }) =>
-    ahead.every((id) => is(id).lastApplied > is(leader).lastApplied),
-  ),
-  claim(
-    'longer-logs',
-    (scene, { leader, longer }) =>
-      leads(scene, leader) &&
-      longer.every((id) => scene.is(id).log.length > scene.is(leader).log.length),
   ),
   claim('have-stored-missing', (scene, { leader, caughtUp }) =>
     caughtUp.every(
@@ -214,10 +218,6 @@ export const outcomeClaims: readonly Claim[] = [
       after.servers.some(({ id }) => history.timesAsked(disruptor, id, inTerm) > 0);
     return higher - 1 > term && hasAsked(higher) && hasAsked(higher - 1);
   }),
-  claim('pre-vote-prevents', ({ after }) => !after.capabilities.includes('pre-vote')),
-  claim('winner-has-committed', (scene) =>
-    scene.after.servers.every(({ id }) => !scene.couldWin(id) || hasAllCommitted(scene, id)),
-  ),
   claim('majority-voted', ({ after, history, is }, { leader, term }) =>
     isQuorum(
       configurationIn(is(leader)),
@@ -228,22 +228,6 @@ export const outcomeClaims: readonly Claim[] = [
   ),
   // A general rule.
   claim('leader-resends', (scene, { leader }) => leads(scene, leader)),
-  claim('commit-unknown', ({ is }, { leader }) => {
-    const { log, commitIndex, currentTerm } = is(leader);
-    return entriesOf(log).some(({ index, term }) => index > commitIndex && term < currentTerm);
-  }),
-  claim(
-    'still-thinks-it-leads',
-    (scene, { deposed, term }) => leads(scene, deposed) && scene.is(deposed).currentTerm < term,
-  ),
-  claim(
-    'majority-remains',
-    (scene, { leader, present, absent, up }) =>
-      up === present.length &&
-      present.every((id) => isConnected(scene, leader, id)) &&
-      absent.every((id) => !isConnected(scene, leader, id)) &&
-      isQuorum(configurationIn(scene.is(leader)), present),
-  ),
   claim(
     'keeps-committing',
     (scene, { leader, term }) => leads(scene, leader, term) && scene.after.stream !== null,
@@ -259,11 +243,87 @@ export const outcomeClaims: readonly Claim[] = [
     (scene, { leader, term }) => leads(scene, leader, term) && !haveSameLogs(scene, { leader }),
   ),
   claim('still-leads', (scene, { leader }) => canCommit(scene, leader)),
+  claim('still-thinks-it-leads', areUnaware),
   claim(
-    'have-same-log',
+    'only-one-commits',
     (scene, values) =>
-      haveSameLogs(scene, values) &&
-      scene.after.servers.every(({ id }) => hasWholeLog(scene, id, values.leader)),
+      areUnaware(scene, values) &&
+      canCommit(scene, values.leader) &&
+      values.deposed.every(
+        (id) =>
+          !canCommit(scene, id) ||
+          idsIn(scene).some(
+            (other) =>
+              isConnected(scene, id, other) &&
+              scene.is(other).currentTerm > scene.is(id).currentTerm,
+          ),
+      ),
   ),
-  claim('members-have-same-log', haveSameLogs),
+  claim('old-leader-has-write', (scene, { node, index, command }) => {
+    const { log, commitIndex, currentTerm } = scene.is(node);
+    return (
+      leads(scene, node) &&
+      commitIndex < index &&
+      isShortFormOf(log.at(index).command, command) &&
+      idsIn(scene).some((id) => leads(scene, id) && scene.is(id).currentTerm > currentTerm)
+    );
+  }),
+  claim('majority-remains', hasRemainingMajority),
+  claim(
+    'have-rejoined',
+    ({ is }, { nodes, leader, term }) =>
+      nodes.every((id) => is(id).currentTerm === term && is(id).leadership === null) &&
+      is(leader).leadership !== null &&
+      is(leader).currentTerm === term,
+  ),
+  claim(
+    'reaches-all',
+    (scene, { leader }) =>
+      leads(scene, leader) &&
+      membersOf(scene, leader).every((id) => isConnected(scene, leader, id)),
+  ),
+  claim('commit-unknown', lacksCommit),
+  claim(
+    'commit-forgotten',
+    (scene, values) =>
+      lacksCommit(scene, values) &&
+      scene.history.changes.stops.some(
+        ({ id, before }) =>
+          id === values.leader && findServer(before, id)!.node.commitIndex >= values.index,
+      ),
+  ),
+  claim(
+    'was-on-majority',
+    (scene, write) =>
+      isUnnoticed(scene, write) &&
+      idsIn(scene).every(
+        (id) =>
+          !scene.couldWin(id) ||
+          holds(scene.is(id).log, {
+            index: write.index,
+            term: scene.is(write.leader).log.at(write.index).term,
+          }),
+      ),
+  ),
+  claim(
+    'took-over-with-no-op',
+    (scene, values) => hasTakenOver(scene, values) && hasCommittedNoOp(scene, values),
+  ),
+  claim('no-op-settles', hasCommittedNoOp),
+  claim(
+    'gets-too-few-replies',
+    (scene, { leader }) => leads(scene, leader) && losesReplies(scene, leader),
+  ),
 ];
+
+export function hasRemainingMajority(
+  scene: Scene,
+  { leader, up, nodes }: { leader: string; up: number; nodes: number },
+): boolean {
+  const members = [...new Set([leader, ...membersOf(scene, leader)])];
+  return (
+    canCommit(scene, leader) &&
+    members.length === nodes &&
+    members.filter((id) => isConnected(scene, leader, id)).length === up
+  );
+}

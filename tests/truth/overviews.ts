@@ -1,16 +1,15 @@
 /* The parts of the page that sum up a run: the timeline's band, the Story, and the choice of an event's headline. */
-import { mainFactOf } from '../../src/teaching/explain/main-fact.js';
-import { reportEpisode } from '../../src/teaching/episodes/episode.js';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
-import { episodeHeadline } from '../../src/app/diagrams/headline/episode-headline.js';
+import { isAtViolation } from '../../src/core/history/moment.js';
+import { changeTitle } from '../../src/i18n/describe/subject-titles.js';
 import { en } from '../../src/i18n/en/words.js';
 import { enStory } from '../../src/i18n/en/story.js';
 import type { TermPeriod } from '../../src/core/history/timeline.js';
 import type { NodeId } from '../../src/core/raft/node.js';
-import { eventHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { formatPhrase, type Phrase } from '../../src/i18n/phrases.js';
 import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
-import { summarizeEvent } from '../../src/teaching/explain/event-summary.js';
+import { annotateEvent } from '../../src/teaching/annotations/annotate-event.js';
+import { summarizeSpan } from '../../src/teaching/spans/summarize-span.js';
 import { mainEventsOf, type MainEvents } from '../../src/teaching/story/main-events.js';
 import type { StoryEvent } from '../../src/teaching/scenarios/story-items.js';
 import type { Claim } from './claims.js';
@@ -30,7 +29,7 @@ type Story = { readonly items: readonly StoryEvent[]; readonly requests: readonl
 
 type Overview =
   | Phrase<'band', TermPeriod>
-  | Phrase<'headline-tells-of-storing', { readonly text: string }>
+  | Phrase<'announcement-tells-of-storing', { readonly text: string }>
   | Phrase<'story-tells-of-storing', Story>
   | Phrase<'headline-tells-of-read', { readonly text: string }>
   | Phrase<'story-tells-of-reads', Story>
@@ -41,14 +40,6 @@ type Overview =
   | Phrase<'commit-line', StoryEvent>;
 
 const claim = createPhraseClaimer<Overview>();
-
-/** The phrases of the event's headline; none if the event is routine. */
-export function headlinePhrasesOf({ after, moment }: Scene): readonly Phrase[] {
-  const mainFact = mainFactOf(after.event.facts);
-  return mainFact && moment
-    ? eventHeadlinePhrases(summarizeEvent(mainFact, after.event.facts, moment))
-    : [];
-}
 
 /** The last index that a follower gets from this event's AppendEntries; null if its log gains nothing. */
 function lastStoredIndex(scene: Scene): number | null {
@@ -61,11 +52,11 @@ function lastStoredIndex(scene: Scene): number | null {
 }
 
 /** The sentences that the replies to reads in this event call for, without quotation marks and full stops. */
-const expectedReadTexts = ({ after }: Scene, read = 'read'): readonly string[] =>
+const expectedReadTexts = ({ after }: Scene): readonly string[] =>
   after.event.facts.flatMap((fact) => {
     if (fact.kind !== 'client-answered' || !('result' in fact.answer)) return [];
     const [[verb, key], value] = [fact.command.split(' '), fact.answer.result];
-    const text = value === null ? `${read}-returned-nothing` : `${read}-returned`;
+    const text = value === null ? 'read-returned-nothing' : 'read-returned';
     return verb === 'GET'
       ? withoutPunctuation(formatPhrase(en.facts, { text, values: { key, value } }))
       : [];
@@ -91,18 +82,18 @@ export function overviewsOf(scene: Scene): readonly (readonly Overview[])[] {
   const story = { items: known.items, requests };
   const overviews: Overview[] = [{ text: 'band', values: band }];
   if (lastStoredIndex(scene) !== null) {
-    const { title, why = '' } = headlineForMoment(moment, en);
+    const span = summarizeSpan([annotateEvent(scene.before, moment)!]);
+    const others = span.otherChanges.map((change) => formatPhrase(en.facts, changeTitle(change)));
+    const text = [headlineForMoment(moment, en).title, ...others].join(' ');
     const isAboutBug = moment.deviations.current !== null || moment.safety.violations.length > 0;
-    if (!isAboutBug)
-      overviews.push({ text: 'headline-tells-of-storing', values: { text: title + why } });
+    if (!isAboutBug) overviews.push({ text: 'announcement-tells-of-storing', values: { text } });
     overviews.push({ text: 'story-tells-of-storing', values: story });
   }
   if (expectedReadTexts(scene).length > 0) {
     overviews.push({ text: 'story-tells-of-reads', values: story });
-    for (const isFast of [false, true]) {
-      const { title, why = '' } = episodeHeadline(reportEpisode(moment), en, isFast);
-      overviews.push({ text: 'headline-tells-of-read', values: { text: title + why } });
-    }
+    const { title } = headlineForMoment(moment, en);
+    if (moment.deviations.current === null && !isAtViolation(moment))
+      overviews.push({ text: 'headline-tells-of-read', values: { text: title } });
   }
   if (known.items !== earlier?.known.items) {
     overviews.push({ text: 'story-keeps-requests', values: story });
@@ -136,7 +127,7 @@ export const overviewClaims: readonly Claim[] = [
     const isCurrent = term >= lastWon || after.event.facts[0]?.kind === 'cluster-begun';
     return isCurrent && (leader === null ? inTerm.length === 0 : inTerm.includes(leader));
   }),
-  claim('headline-tells-of-storing', (_, { text }) => text.includes('stores entr')),
+  claim('announcement-tells-of-storing', (_, { text }) => text.includes('stores entr')),
   claim('story-tells-of-storing', (scene, { items }) => {
     const index = lastStoredIndex(scene) ?? 0;
     return items.some(({ kind, event, count, nodes, entries = { from: 0, to: 0 } }) => {
@@ -145,14 +136,9 @@ export const overviewClaims: readonly Claim[] = [
       return (isOwnLine || isRunOfCommits) && entries.from <= index && index <= entries.to;
     });
   }),
-  claim('headline-tells-of-read', (scene, { text }) =>
-    expectedReadTexts(scene)
-      .map((read, i) => [
-        read,
-        ...['other-read', 'earlier-read'].map((form) => expectedReadTexts(scene, form)[i] ?? read),
-      ])
-      .slice(-2)
-      .every((forms) => forms.some((form) => withoutPunctuation(text).includes(form))),
+  claim(
+    'headline-tells-of-read',
+    (scene, { text }) => withoutPunctuation(text) === expectedReadTexts(scene).at(-1),
   ),
   claim('story-tells-of-reads', (scene, { items }) => {
     const rows = items

@@ -5,23 +5,27 @@ import { openRerunWithoutBug } from '../../src/app/features/panels/violations/re
 import { openScenario } from '../../src/app/features/course/scenarios/open-scenario.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { BUG_EDITS } from '../../src/core/edits/bugs.js';
-import { capabilitiesNeededByEdits, type LineEdits } from '../../src/core/edits/editable-lines.js';
+import { type LineEdits } from '../../src/core/edits/editable-lines.js';
 import { findOriginalOfRerun } from '../../src/core/history/corrected-rerun.js';
 import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
 import { createWorld, type Origin, type World } from '../../src/core/simulation/world.js';
+import { factTitle } from '../../src/i18n/describe/fact-titles.js';
+import { reasonPhrase } from '../../src/i18n/describe/reasons.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
 import { en } from '../../src/i18n/en/words.js';
-import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
 import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { lineExecutionForPanic } from '../../src/teaching/explain/pseudocode/panic-marks.js';
 import { PSEUDOCODE_PROCEDURES } from '../../src/teaching/explain/pseudocode/pseudocode-procedures.js';
+import { chooseFactReason } from '../../src/teaching/headline/choose-reason.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { mechanicalEdits } from '../teaching/model-check/mechanical-edits.js';
 import { ClaimChecker } from './claim-checker.js';
 import { panicClaims } from './events/panics.js';
 import { RunHistory } from './run-history.js';
 import { Scene } from './scene.js';
+import type { Phrase } from '../../src/i18n/phrases.js';
+import { capabilitiesNeededByEdits } from '../../src/core/edits/edit-requirements.js';
 
 const EVENTS_PER_RUN = 700;
 const FRAME_MS = 200;
@@ -75,7 +79,12 @@ describe('A crash caused by a known bug or a generated edit', { tags: 'slow' }, 
     for (const { edits, seed } of [...all.splice(0, RARE_EDITS.length), ...all]) {
       for (const scene of crashesWith(edits, seed)) {
         const fact = panicIn(scene.after)!;
-        checker.check(factHeadlinePhrases(fact), scene, JSON.stringify(edits));
+        const title: Phrase = factTitle(fact);
+        checker.check(
+          [title, reasonPhrase(chooseFactReason(fact, scene.moment!)!)],
+          scene,
+          JSON.stringify(edits),
+        );
         const marks = lines.map((line) => fact.cause && lineExecutionForPanic(line, fact.cause));
         markedLineCounts.add(marks.filter((mark) => mark?.panics).length);
       }
@@ -116,7 +125,7 @@ function play(page: Raftarium): World {
 describe.each([
   [
     'no-bounds-check',
-    /read entry 1, but its log was empty.*prevLogIndex 1.*would .*reject the request/,
+    /read entry 1, but its log was empty.*prevLogIndex, which is 1.*rejects the request/,
   ],
   ['commits-blindly', /its log was empty.*set commitIndex to 1/],
   ['no-op-not-understood', /execute entry 1, which has no command/],

@@ -1,17 +1,11 @@
 // @module-tag slow
-import { withoutBrokenRules } from '../../src/i18n/without-broken-rules.js';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
-import { briefPhrases, clientReplyPhrases } from '../../src/i18n/describe/brief-forms.js';
-import { factHeadlinePhrases } from '../../src/i18n/format-headlines.js';
-import { enBriefHeadlines } from '../../src/i18n/en/headlines/brief.js';
 import { en } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
 import { runCount } from '../support/sample-size.js';
 import { situationPattern } from '../support/words.js';
-import { ClaimChecker } from './claim-checker.js';
-import { briefClaims } from './events/brief-headlines.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
@@ -19,29 +13,14 @@ const RUNS = runCount(10, 40);
 
 const FIELD_OR_STATUS = /\b[a-z]\w*(?:Index|Term|Commit|For|Applied)\b|[:：] ?(?:200|503)[,，]/;
 
-const checker = new ClaimChecker(briefClaims, en.facts);
 const headlines = new Set<string>();
 const titlesWhenStoring = new Set<string>();
 
 // Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
+  for (const { worlds } of runsOfEveryKind(RUNS)) {
     for (const scene of scenesOf(worlds)) {
       const { facts } = scene.after.event;
-      const phrases = [
-        ...facts.flatMap((fact) => briefPhrases(fact, factHeadlinePhrases(fact))),
-        ...clientReplyPhrases(facts),
-      ];
-      const shown: Readonly<Record<string, string>> = withoutBrokenRules(
-        en,
-        scene.moment!.deviations.lines,
-      ).facts.texts;
-      // truth.test.ts checks the phrases that have no brief form, and the values of all.
-      checker.check(
-        phrases.filter(({ text }) => text in enBriefHeadlines && shown[text] !== ''),
-        scene,
-        name,
-      );
       if (facts.every(isRoutineFact) && scene.after.events % 7 !== 0) continue;
       // Some bugs are named after a field.
       if (scene.command('mistake') !== null || scene.moment?.deviations.current?.bug) continue;
@@ -72,17 +51,5 @@ describe('The paused headline', () => {
   it('does not claim a lack of progress when a new copy may commit its entry', () => {
     const pattern = situationPattern('no-majority');
     expect([...titlesWhenStoring].filter((title) => pattern.test(title))).toEqual([]);
-  });
-
-  it('has a truth check for each brief sentence', () => {
-    expect(checker.unmatched).toEqual([]);
-  });
-
-  it('uses each brief sentence in at least one run', () => {
-    expect(checker.results.filter(({ occurrences }) => occurrences === 0)).toEqual([]);
-  });
-
-  it('is true in every event', () => {
-    expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import type { FactPhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Phrase } from '../../src/i18n/phrases.js';
 import type { Claim } from './claims.js';
 import type { Scene } from './scene.js';
@@ -20,13 +20,13 @@ const claimByKey = (text: string, holds: Holds<unknown>): Claim => ({
   holds: (scene, [values]) => holds(scene, values),
 });
 
-export const claim = createPhraseClaimer<FactPhrase>();
+export const claim = createPhraseClaimer<HeadlinePhrase>();
 
 /** Two phrases for the same thing with the same values: one if the user did it, one if it happened otherwise. */
-export const claimsByUserOrNot = <Key extends FactPhrase['text']>(
+export const claimsByUserOrNot = <Key extends HeadlinePhrase['text']>(
   byUser: Key,
-  otherwise: FactPhrase['text'],
-  holds: Holds<ValuesOf<FactPhrase, Key>>,
+  otherwise: HeadlinePhrase['text'],
+  holds: Holds<ValuesOf<HeadlinePhrase, Key>>,
 ): readonly Claim[] => [
   claimByKey(byUser, (scene, values) => scene.isByUser && holds(scene, values as never)),
   claimByKey(otherwise, (scene, values) => !scene.isByUser && holds(scene, values as never)),

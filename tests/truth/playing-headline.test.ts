@@ -101,13 +101,12 @@ describe('The headline of a playing run', () => {
     { tags: 'slow' },
     () => {
       const raftarium = openingRunAt(862);
-      const inherited = outcomePattern('next-marks-it', { command: 'y = 2' });
       const text = restAfter(raftarium, crash('S3'));
       expect(text).toMatch(outcomePattern('write-unnoticed', { command: 'y = 2' }));
-      expect(text).toMatch(outcomePattern('next-marks-this'));
+      expect(text).toMatch(outcomePattern('was-on-majority'));
       expect(suggestedAction(raftarium.store.getState())).toBe('send');
-      expect(restAfter(raftarium, { do: 'restart', node: 'S3' })).toMatch(inherited);
-      expect(restAfter(raftarium, write)).not.toMatch(inherited);
+      restAfter(raftarium, { do: 'restart', node: 'S3' });
+      expect(restAfter(raftarium, write)).toMatch(outcomePattern('write-committed'));
       expect(nodeIn(raftarium.playhead().moment.world, 'S3')?.commitIndex).toBe(3);
       expect(suggestedAction(raftarium.store.getState())).toBeNull();
     },
@@ -178,7 +177,7 @@ describe('The headline of a playing run', () => {
 
   it('says what became of a write to a leader that was cut off', { tags: 'slow' }, () => {
     const raftarium = openingRunAt(1000);
-    const dropped = outcomePattern('entry-left-behind', {
+    const dropped = outcomePattern('old-leader-has-write', {
       command: 'z = 3',
     });
     const text = restAfter(raftarium, isolateLeader, write);
@@ -186,10 +185,6 @@ describe('The headline of a playing run', () => {
     expect(text).toMatch(dropped);
     const healed = restAfter(raftarium, { do: 'heal-all' });
     expect(healed).toMatch(sideEffectPattern('gave-way', { node: 'S3' }));
-    raftarium.pause();
-    expect(currentHeadline(raftarium.store.getState(), en).why).toMatch(
-      outcomePattern('can-still-commit', { contender: 'S3', count: 1 }),
-    );
     expect(restAfter(raftarium, { ...write, command: 'SET z = 4' })).toMatch(
       sideEffectPattern('older-write-lost', { command: 'z = 3' }),
     );

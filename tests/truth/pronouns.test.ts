@@ -1,13 +1,16 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
-import { headlineForMoment } from '../../src/app/diagrams/headline/headline-content.js';
-import { spanHeadline } from '../../src/app/diagrams/headline/span-headline.js';
+import {
+  headlineForMoment,
+  formatSubject,
+} from '../../src/app/diagrams/headline/headline-content.js';
 import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js';
 import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
 import type { Headline } from '../../src/i18n/phrases.js';
 import { zh } from '../../src/i18n/zh/words.js';
+import { chooseStepSubject } from '../../src/teaching/headline/step-subject.js';
 import { replaySpan } from '../../src/teaching/spans/span-events.js';
 import { summarizeSpan } from '../../src/teaching/spans/summarize-span.js';
 import { improviseRun } from '../browser/support/improvised-run.js';
@@ -51,7 +54,6 @@ describe('The check of pronouns', () => {
     ['It has voted.', '', 1, en],
     ['S3 拒绝投票给 S2', '它已投票。', 0, zh],
     ['S3 拒绝投票给 S2', '选票分裂。它已投票。', 1, zh],
-    ['S3 重启', '选票分裂。日志已在宕机时丢失。', 1, zh],
   ])('counts the lost pronouns in "%s %s" as %i', (title, why, count, words) => {
     expect(findLostPronouns({ title, why }, words)).toHaveLength(count);
   });
@@ -79,9 +81,7 @@ describe('The headline of an event that completes a split vote', () => {
     const last = run.branches[0]!.tip.world.events;
     const past = { at: (events: number) => run.at(0, events), peek: run.peek.bind(run, 0) };
     for (const event of replaySpan(past, 0, run.at(0, last)))
-      checker.check((words) =>
-        spanHeadline(summarizeSpan([event]), words, { showsCommands: true }),
-      );
+      checker.check((words) => formatSubject(chooseStepSubject(summarizeSpan([event])), words));
     expect([...checker.texts].join()).toContain('Split vote');
     expect([...checker.lost]).toEqual([]);
   });

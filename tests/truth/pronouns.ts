@@ -9,7 +9,7 @@ const OPENS_WITH_PRONOUN =
   /^(?:It|Its|They|Their|So it)\b|^(?:于是|因为|但|[\d,]+ 毫秒内，)?(?:它|其(?![他余中间]))/;
 
 /** Chinese sentences about a server that omit their subject, or give it as a pronoun after an opening clause. */
-const WITHOUT_SUBJECT: readonly Key[] = ['was-lost', 'has-no-timer', 'entry-before-matches'];
+const WITHOUT_SUBJECT: readonly Key[] = ['has-no-timer'];
 
 /** Sentences whose pronoun is no server, each with the sentences that name the message, entry or cluster. */
 const ANTECEDENTS: readonly (readonly [Key, readonly Key[]])[] = [
@@ -17,9 +17,7 @@ const ANTECEDENTS: readonly (readonly [Key, readonly Key[]])[] = [
   ['may-lose', ['you-dropped', 'is-dropped']],
   ['was-dropped', ['message-lost']],
   ['link-was-cut', ['message-lost']],
-  ['sent-before-its-crash', ['reset-by-heartbeat', 'reset-by-message']],
   ['rejection-is-old', ['ignores-rejection']],
-  ['can-still-commit', ['entry-left-behind', 'entries-left-behind']],
   ['is-stuck', ['client-wrote', 'requests-came']],
   ['waits-at', ['client-wrote', 'requests-came']],
   [
@@ -42,7 +40,7 @@ const NEW_CLUSTER = /^A new cluster starts/;
 const ONE_SERVER = /^(?:You \w+ |For |你[^S]*)?(S\d+)(?!\d|, S| and S|、| 和 S| →)/;
 
 /** A leader that appends a request is called "the leader" below a title that names it. */
-const TITLE_SERVER: readonly Key[] = ['appends', 'appends-and-sends'];
+const TITLE_SERVER: readonly Key[] = ['appends-and-sends'];
 
 const normalize = (text: string): string =>
   text

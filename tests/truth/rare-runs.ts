@@ -679,6 +679,16 @@ export const RARE_RUNS: Readonly<Record<string, Origin>> = {
     }),
     preset: 'memory-only',
   },
+  'a slow link to the leader': ledByS1(
+    { nodes: 3 },
+    { at: 70, do: 'set-latency', from: 'S1', to: 'S2', ms: 500 },
+    { at: 70, do: 'set-timer', node: 'S2', ms: 160 },
+  ),
+  'a leader that freezes for a moment': ledByS1(
+    { nodes: 3, settings: { latency: [10, 10], electionTimeout: [185, 186] } },
+    { at: 70, do: 'freeze', node: 'S1' },
+    { at: 230, do: 'thaw', node: 'S1' },
+  ),
   'light random faults': ledByS1({ nodes: 3 }, { at: 70, do: 'weather', strength: 0.1 }),
   'old leader asked': runSetupOfRepro(null, oldLeaderAsked),
 };

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../src/core/raft/node.js';
-import type { OutcomePhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
 import { canCommit, entriesOf, leads, losesReplies, sendsToMajority } from './outcomes.js';
@@ -7,7 +7,7 @@ import { configurationIn, majorityOf } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<OutcomePhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 /** A server's last entry, even if a snapshot has replaced it. */
 const lastEntryOf = ({ is, history }: Scene, id: NodeId) =>
@@ -53,6 +53,19 @@ export const requestOutcomeClaims: readonly Claim[] = [
     ),
   ),
   claim(
+    'outlasts-drop',
+    ({ history, is }, { leader }) =>
+      is(leader).commitIndex === is(leader).log.length &&
+      history.changes.commands.some(
+        ({ after: { event } }) => event.kind === 'command' && event.command.do === 'drop',
+      ),
+  ),
+  claim(
+    'had-to-step-down',
+    ({ history, is }, { node }) =>
+      history.changes.has('saw a higher term', node) && is(node).leadership === null,
+  ),
+  claim(
     'write-is-safe',
     ({ is, history, after }, { leader }) =>
       history.commitment.has(is(leader).log.length, is(leader).currentTerm) &&
@@ -83,11 +96,15 @@ export const requestOutcomeClaims: readonly Claim[] = [
       isLoggedRead(scene, read) || (node === read.node && command === `GET ${read.key}`);
     return isServed && isShortFormOf(`GET ${read.key}`, read.command);
   }),
-  ...(['read', 'other-read', 'earlier-read'] as const).flatMap((read) => [
-    claim(`${read}-returned`, (scene, { key, value }) => wasReturned(scene, key, unquoted(value))),
-    claim(`${read}-returned-nothing`, (scene, { key }) => wasReturned(scene, key, null)),
-  ]),
-  claim('read-was-logged', isLoggedRead),
+  claim('read-returned', (scene, { key, value }) => wasReturned(scene, key, unquoted(value))),
+  claim('read-returned-nothing', (scene, { key }) => wasReturned(scene, key, null)),
+  claim('read-was-logged', (scene, { node }) =>
+    [...scene.history.logsOf(node), scene.is(node).log]
+      .flatMap(entriesOf)
+      .some(
+        ({ command, index, term }) => command.startsWith('GET ') && scene.isMarked(index, term),
+      ),
+  ),
   claim('read-was-confirmed', wasServed('read-confirmed')),
   claim('read-had-lease', wasServed('read-by-lease')),
   claim('read-was-local', wasServed('read-locally')),

@@ -28,6 +28,7 @@ export class RunHistory {
   readonly #grantedBy = new Map<string, Set<NodeId>>();
   readonly #repliedBy = new Map<string, Set<NodeId>>();
   readonly #voteRequestCounts = new Map<string, number>();
+  readonly #requestTimes = new Set<string>();
   readonly #cuts: { readonly from: number; to: number; readonly cuts: readonly string[] }[] = [];
   readonly #leaderLogs = new Map<number, Map<NodeId, Log>>();
   readonly #logsByNode = new Map<NodeId, Set<Log>>();
@@ -68,6 +69,11 @@ export class RunHistory {
   /** The number of times a candidate asked for a vote in a term. Messages duplicated by the network count once. */
   timesAsked(candidate: NodeId, voter: NodeId, term: number): number {
     return this.#voteRequestCounts.get(`${candidate} ${voter} ${term}`) ?? 0;
+  }
+
+  /** True if a server sent a request on a path, with that term, at a time in ms. */
+  hasSentAt(from: NodeId, to: NodeId, path: string, term: number, at: number): boolean {
+    return this.#requestTimes.has(`${from} ${to} ${path} ${term} ${at}`);
   }
 
   /** True if a link was cut at some time between two times in ms. */
@@ -158,7 +164,10 @@ export class RunHistory {
     }
     const isCopied = after.event.kind === 'command' && after.event.command.do === 'duplicate';
     for (const { id, path, from, to, request } of isCopied ? [] : after.exchanges) {
-      if (id < before.nextExchangeId || path !== '/request_vote') continue;
+      if (id < before.nextExchangeId || (path !== '/request_vote' && path !== '/pre_vote'))
+        continue;
+      this.#requestTimes.add(`${from} ${to} ${path} ${request.term} ${after.time}`);
+      if (path === '/pre_vote') continue;
       const key = `${from} ${to} ${request.term}`;
       this.#voteRequestCounts.set(key, (this.#voteRequestCounts.get(key) ?? 0) + 1);
     }

@@ -1,8 +1,12 @@
 /* Checks what each step of lessons 7 to 10 says, and its right answer, against the servers' states or the log solver. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { estimateLessonMinutes } from '../../src/app/features/course/lesson/lesson-duration.js';
+import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
+import { progressKeyOf } from '../../src/app/features/course/progress/progress-storage.js';
+import { loadBuiltInLessons } from '../../src/app/features/course/progress/syllabus.js';
 import { termColorClass, termHueClass } from '../../src/app/ui/formatting.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';
+import { FIGURE_MARKS } from '../../src/teaching/scenarios/figure-marks.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { textInFirstLanguage } from '../../src/teaching/scenarios/localized-text.js';
 import { isOlder } from './introduction/rules.js';
@@ -132,6 +136,43 @@ describe.each(NAMES)('In the lesson "%s"', (name) => {
     const says = stepsOf(name).map(({ say = '' }) => textInFirstLanguage(say));
     expect(says[0]).toContain('?');
     expect(says.filter((say) => say.split(' ').length > 40)).toEqual([]);
+  });
+});
+
+describe('A table of logs in a built-in lesson', () => {
+  it('marks every server that its feedback names, and only entries that it has', async () => {
+    const tables = (await loadBuiltInLessons()).flatMap((lesson) =>
+      questionsOf(lesson)
+        .filter(({ figure }) => figure.length > 0)
+        .map((question) => ({ ...question, key: progressKeyOf(lesson) })),
+    );
+    expect(tables).toHaveLength(13);
+    const problems = tables.flatMap(({ key, id, figure, answers }) =>
+      answers.flatMap((chosen) => {
+        const shown = answers.filter((one) => one === chosen || one.right);
+        const marks = shown.flatMap((one) =>
+          Object.entries(FIGURE_MARKS[key]?.[id]?.[one.id] ?? {}),
+        );
+        const named = textInFirstLanguage(chosen.reply).match(/S\d/g) ?? [];
+        const lengths = new Map(figure.map(({ name, log }) => [name, log.length]));
+        return [
+          ...(marks.length === 0 ? ['no marks'] : []),
+          ...named.filter((name) => !marks.some(([row]) => row === name)),
+          ...marks.filter(([row, indexes]) => Math.max(...indexes) > (lengths.get(row) ?? -1)),
+        ].map((problem) => `${key} ${id} ${chosen.id}: ${String(problem)}`);
+      }),
+    );
+    expect(problems).toEqual([]);
+  });
+
+  it('marks, in step 11 of lesson 9, the entries that are not safe and those who would elect S5', () => {
+    const scene = scenesOf('own-term')[10]!;
+    const { S1, ...others } = FIGURE_MARKS['own-term@2']![11]![1]!;
+    const logs = scene.figure();
+    expect(S1).toEqual([1, 2, 3, 4, 5].filter((index) => !safeIndexes(scene).includes(`${index}`)));
+    expect(Object.keys(others)).toEqual(
+      logs.flatMap((log, i) => (isOlder(logs[4]!, log) ? [] : `S${i + 1}`)),
+    );
   });
 });
 

@@ -18,6 +18,9 @@ export class ServerChanges {
     [];
   /** Every event in which a server became a candidate of a new term, the oldest first. */
   readonly elections: { readonly id: NodeId; readonly before: World; readonly after: World }[] = [];
+  /** Every event in which a server asked for votes or pre-votes anew, and in which a server went down or froze. */
+  readonly attempts: ServerChanges['elections'] = [];
+  readonly stops: ServerChanges['elections'] = [];
   /** The events that were commands, the oldest first. */
   readonly commands: { readonly before: World; readonly after: World }[] = [];
   /** The last read that was served without the log. Its fact has claims of its own. */
@@ -51,6 +54,7 @@ export class ServerChanges {
       const asks = node.candidacy !== null || leads;
       if (asks && node.currentTerm > (was?.node.currentTerm ?? 0))
         this.elections.push({ id, before, after });
+      if (status !== 'up' && status !== was?.status) this.stops.push({ id, before, after });
       if (leads && !led) {
         changes.clear();
         this.attemptsSinceWin = 0;
@@ -66,6 +70,7 @@ export class ServerChanges {
           node.currentTerm !== was.node.currentTerm)
       ) {
         this.attemptsSinceWin++;
+        this.attempts.push({ id, before, after });
         changes.add('timed out');
         if (isTimer) this.timeoutsSinceWin.push({ id, term: node.candidacy.term, isForced });
       }

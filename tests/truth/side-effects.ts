@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { SideEffectPhrase } from '../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { canCatchUp, idsIn } from './openings.js';
+import { canCatchUp } from './openings.js';
 import {
   allEntries,
   entriesOf,
@@ -11,13 +11,17 @@ import {
   leads,
   losesReplies,
   sendsToMajority,
+  idsIn,
 } from './outcomes.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<SideEffectPhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
-type Deletions = Extract<SideEffectPhrase, { text: 'deleted-entry' }>['values'];
+type Deletions = Pick<
+  Extract<HeadlinePhrase, { text: 'deleted-entry' }>['values'],
+  'servers' | 'index' | 'fromTerm' | 'count' | 'deletions'
+>;
 
 /** One of the server's logs had the entries, and the next one did not. */
 function hasDeleted(
@@ -49,14 +53,8 @@ const haveEachDeleted = (scene: Scene, { servers, deletions }: Deletions) =>
 const areUncommitted = (scene: Scene, { deletions }: Deletions) =>
   deletions.every(({ first }) => !scene.isCommitted(first.index, first.term));
 
-/** Claims about the second line of a playing headline. */
+/** Claims about what has followed an action. */
 export const sideEffectClaims: readonly Claim[] = [
-  claim('has-won', (scene, { node, term }) => leads(scene, node, term)),
-  claim(
-    'has-won-old-term',
-    (scene, { node, term }) =>
-      leads(scene, node, term) && idsIn(scene).some((id) => scene.is(id).currentTerm > term),
-  ),
   claim('has-committed', (scene, { index, command }) =>
     allEntries(scene).some(
       (entry) =>
@@ -142,16 +140,27 @@ export const sideEffectClaims: readonly Claim[] = [
   claim('campaigns-in-vain', (scene, { node }) => !sendsToMajority(scene, node)),
   claim('keeps-campaigning', (scene, { node }) => scene.is(node).candidacy !== null),
   claim('campaigns-unanswered', (scene, { node }) => losesReplies(scene, node)),
-  claim('has-given-up', ({ history }, { command }) =>
-    history.changes.answers.some(
-      (end) =>
-        isShortFormOf(end.command, command) &&
-        isDeepStrictEqual(end.answer, { failure: 'timed-out' }),
-    ),
-  ),
   claim('has-caught-up', (scene, { nodes }) =>
     idsIn(scene).some(
       (id) => leads(scene, id) && nodes.every((node) => hasWholeLog(scene, node, id)),
     ),
+  ),
+  claim(
+    'deleted-to-catch-up',
+    (scene, values) => haveDeletedSame(scene, values) && areUncommitted(scene, values),
+  ),
+  claim(
+    'deleted-several-to-catch-up',
+    (scene, values) => haveEachDeleted(scene, values) && areUncommitted(scene, values),
+  ),
+  // General rules, after a step-down.
+  claim('new-term-rule', (scene) =>
+    scene.history.changes.has('saw a higher term', scene.titleNode),
+  ),
+  claim('could-not-commit', (scene) =>
+    scene.history.changes.has('gave up at a heartbeat', scene.titleNode),
+  ),
+  claim('removed-leader-rule', (scene) =>
+    scene.history.changes.has('stepped down', scene.titleNode),
   ),
 ];

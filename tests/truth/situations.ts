@@ -1,14 +1,14 @@
-import type { SituationPhrase } from '../../src/i18n/format-headlines.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { World } from '../../src/core/simulation/world.js';
+import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
 import { isShortFormOf } from './events/replication.js';
-import { leads, losesReplies } from './outcomes.js';
+import { idsIn, leads, losesReplies, reachesMajority } from './outcomes.js';
 import { configurationIn, isQuorum, majorityOf, termIn } from './paper-rules.js';
 import { createPhraseClaimer } from './phrase-claims.js';
 import type { Scene } from './scene.js';
 
-const claim = createPhraseClaimer<SituationPhrase>();
+const claim = createPhraseClaimer<HeadlinePhrase>();
 
 const leadersIn = ({ after }: Scene) =>
   after.servers.filter(({ node }) => node.leadership !== null);
@@ -70,11 +70,6 @@ export const situationClaims: readonly Claim[] = [
       scene.holders(leader, index).length < needed
     );
   }),
-  claim('too-few-reached', (scene) => {
-    const [leader] = leadersIn(scene).toSorted((a, b) => b.node.currentTerm - a.node.currentTerm);
-    const reached = reachableServers(scene, leader?.id ?? '');
-    return reached.length < majorityOf(scene.after.servers.length);
-  }),
   claim('own-copy', (scene, entry) => hasCopies(scene, entry, 1)),
   claim('copies', (scene, entry) => hasCopies(scene, entry, entry.copies)),
   claim(
@@ -109,7 +104,7 @@ export const situationClaims: readonly Claim[] = [
       (id) => configurationIn(is(id)).voters.flat().includes(id) && is(id).electionTimer !== null,
     ),
   ),
-  claim('heartbeats', (scene) => scene.is(scene.titleNode).leadership !== null),
+  claim('heartbeats', (scene, { leader }) => scene.is(leader).leadership !== null),
   claim(
     'withheld',
     (scene, { leader, index, command }) =>
@@ -139,7 +134,7 @@ export const situationClaims: readonly Claim[] = [
         reachableServers(scene, node).map(({ id }) => id),
       ),
   ),
-  claim('leader-frozen', ({ titleNode, processIs }) => !isUp(processIs(titleNode))),
+  claim('leader-frozen', ({ processIs }, { leader }) => !isUp(processIs(leader))),
   claim(
     'reached',
     (scene, { nodes: size, reached }) =>
@@ -164,9 +159,11 @@ export const situationClaims: readonly Claim[] = [
       after.servers.filter(isUp).length === up && up < needed && canRemoveOne(after),
   ),
   claim('no-connected-majority', (scene) => !hasConnectedMajority(scene)),
-  claim(
-    'waits-for-links',
-    (scene) => !hasConnectedMajority(scene) && leadersIn(scene).length === 0,
+  claim('waits-for-links', (scene) =>
+    idsIn(scene).every(
+      (id) =>
+        !reachesMajority(scene, id) || !configurationIn(scene.is(id)).voters.flat().includes(id),
+    ),
   ),
 ];
 

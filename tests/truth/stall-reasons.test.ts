@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { capabilitiesNeededByEdits, type LineEdits } from '../../src/core/edits/editable-lines.js';
+import { type LineEdits } from '../../src/core/edits/editable-lines.js';
 import { withRequiredCapabilities } from '../../src/core/raft/capabilities.js';
 import type { TimedCommand } from '../../src/core/simulation/command.js';
 import type { InitialDisk, Origin } from '../../src/core/simulation/world.js';
@@ -14,6 +14,7 @@ import { findStallReason } from '../../src/teaching/model-check/stall-reason.js'
 import { sampleSize } from '../support/sample-size.js';
 import { mechanicalEdits } from '../teaching/model-check/mechanical-edits.js';
 import { findFalseStallClaims, playToEnding } from './stall-claims.js';
+import { capabilitiesNeededByEdits } from '../../src/core/edits/edit-requirements.js';
 
 const BOTH_AT_LEAST = { 'up-to-date': 'lastLogTerm ≥ myLastTerm and lastLogIndex ≥ myLastIndex' };
 

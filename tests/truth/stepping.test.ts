@@ -1,9 +1,7 @@
 // @module-tag slow
+import { announcedText } from './spans/announced-text.js';
 import { describe, expect, it } from 'vitest';
-import {
-  currentHeadline,
-  worldAfterHeadlineEvent,
-} from '../../src/app/diagrams/headline/current-headline.js';
+import { worldAfterHeadlineEvent } from '../../src/app/diagrams/headline/current-headline.js';
 import { listDrawnMessages } from '../../src/app/diagrams/stage/messages/drawn-messages.js';
 import { findWorldsAroundStep } from '../../src/app/diagrams/stage/messages/step-messages.js';
 import { subjectMessagesOf } from '../../src/app/diagrams/subject/message-subject.js';
@@ -12,7 +10,6 @@ import { visibleHighlight } from '../../src/app/store/playback/visible-highlight
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
-import { en } from '../../src/i18n/en/words.js';
 import { entryLimitFor } from '../support/entry-limit.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { runCount } from '../support/sample-size.js';
@@ -93,11 +90,10 @@ function drawnCauses(page: Raftarium) {
 function shownStep(page: Raftarium) {
   // A step says that nothing will change only while it is the last one. `folds.test.ts` checks that sentence.
   const state = { ...page.store.getState(), isAtRest: false };
-  const { title, why = '' } = currentHeadline(state, en);
   const highlight = visibleHighlight(state);
   return {
     event: state.moment.world.events,
-    text: `${title} ${why}`,
+    text: announcedText(state),
     describedEvent: worldAfterHeadlineEvent(state)?.events,
     highlightedEvents: highlight?.events.map(({ after }) => after.events),
     highlightedServers: highlight?.highlightedServers,
@@ -105,7 +101,7 @@ function shownStep(page: Raftarium) {
   };
 }
 
-/** The words that a headline needs for each change of a server's term, role, vote and log. */
+/** The words that a step's announcement needs for each change of a server's term, role, vote and log. */
 function wordsForChanges(was: RaftNode, is: RaftNode): readonly RegExp[] {
   const lastTerm = termIn(is.log, was.log.length);
   const hasDeleted =
@@ -119,9 +115,10 @@ function wordsForChanges(was: RaftNode, is: RaftNode): readonly RegExp[] {
     was.leadership !== null && is.leadership === null && /steps down/,
     was.leadership === null && is.leadership !== null && /leads term|becomes the leader/,
     wasCandidate && (is.candidacy ?? is.leadership) === null && /gives up its candidacy/,
-    hasVoted && new RegExp(`votes for ${is.votedFor === is.id ? 'itself' : is.votedFor}`),
-    hasDeleted && /deletes|installs/,
-    (hasDeleted || is.log.length > was.log.length) && /stores|appends|installs/,
+    hasVoted &&
+      new RegExp(is.votedFor === is.id ? 'starts an election' : `votes for ${is.votedFor}`),
+    hasDeleted && /deletes|replaces|installs/,
+    (hasDeleted || is.log.length > was.log.length) && /stores|appends|replaces|installs/,
     is.commitIndex > was.commitIndex && /commits|committed|installs/,
   ].filter((pattern) => pattern !== false);
 }

@@ -9,41 +9,19 @@ interface Past {
   readonly earlier: (id: string) => readonly RaftNode[];
 }
 
-const idsIn = (text: string): readonly string[] => text.match(/S\d/g) ?? [];
-const termAt = ({ log }: RaftNode, index: number): number =>
-  index > log.length ? 0 : log.at(index).term;
-
 /** Sentences of generated stops, each with a check that reads only the servers' state. */
 const CLAIMS: readonly (readonly [RegExp, (past: Past, ...values: string[]) => boolean])[] = [
   [
-    /(S\d) still knows that it voted for (\w+) in term (\d+)/g,
-    ({ node, earlier }, id, vote, term) =>
+    /(S\d) reads term (\d+)(?:, its vote for (\w+))? and its log/g,
+    ({ node, earlier }, id, term, vote = '') =>
       [node(id), earlier(id).at(-1)!].every(
-        (one) => one.currentTerm === Number(term) && one.votedFor === vote.replace('itself', id),
+        (one) =>
+          one.currentTerm === Number(term) && (one.votedFor ?? '') === vote.replace('itself', id),
       ),
   ],
   [
-    /(S\d) still knows that it is in term (\d+)/g,
-    ({ node, earlier }, id, term) =>
-      [node(id), earlier(id).at(-1)!].every((one) => one.currentTerm === Number(term)),
-  ],
-  [
-    /(S\d) comes back in term (\d+), with ([^.]+)/g,
-    ({ node }, id, term, vote) =>
-      node(id).currentTerm === Number(term) && node(id).votedFor === (idsIn(vote)[0] ?? null),
-  ],
-  [
-    /([^.?]+) compete for the votes of term (\d+)/g,
-    ({ node }, ids, term) =>
-      idsIn(ids).every((id) => node(id).votedFor === id && node(id).currentTerm === Number(term)),
-  ],
-  [
-    /(?<=\. )((?:S\d|, | and )+) voted for (S\d)\./g,
-    ({ node }, ids, candidate) => idsIn(ids).every((id) => node(id).votedFor === candidate),
-  ],
-  [
-    /(\d+) ms for (S\d)/g,
-    ({ node, world }, ms, id) => node(id).electionTimer?.deadline === world.time + Number(ms),
+    /(S\d) starts as a follower in term (\d+)/g,
+    ({ node }, id, term) => node(id).currentTerm === Number(term),
   ],
   [
     /(S\d) had to lower nextIndex for (S\d) from (\d+) to (\d+)/g,
@@ -56,28 +34,8 @@ const CLAIMS: readonly (readonly [RegExp, (past: Past, ...values: string[]) => b
     },
   ],
   [
-    /(S\d) rejects (S\d)’s AppendEntries: their logs differ at entry (\d+)/g,
-    ({ node }, id, leader, index) =>
-      termAt(node(id), Number(index)) !== termAt(node(leader), Number(index)),
-  ],
-  [
-    /At this point, (S\d) is the leader of term (\d+)/g,
-    ({ node }, id, term) => node(id).leadership !== null && node(id).currentTerm === Number(term),
-  ],
-  [
-    /the cluster has no leader/g,
-    ({ world }) => world.servers.every(({ node }) => node.leadership === null),
-  ],
-  [
-    /All older entries in the leader’s log/g,
-    ({ world }) =>
-      world.servers.some(
-        ({ node }) =>
-          node.leadership !== null &&
-          range(node.commitIndex + 1, node.log.length + 1).every(
-            (i) => termAt(node, i) === node.currentTerm,
-          ),
-      ),
+    /(S\d) has not committed entry (\d+) yet/g,
+    ({ node }, id, index) => node(id).commitIndex < Number(index),
   ],
 ];
 

@@ -3,10 +3,13 @@ import { randomInt, randomLcg, range } from 'd3';
 import { expect, it } from 'vitest';
 import { nextMoment, type Moment } from '../../src/core/history/moment.js';
 import { findServer, type World } from '../../src/core/simulation/world.js';
-import { timerResultPhrases } from '../../src/i18n/describe/timer-results.js';
-import { enTimerResultHeadlines } from '../../src/i18n/en/headlines/timer-results.js';
-import type { TimerResultPhrase } from '../../src/i18n/format-headlines.js';
-import { findComingReset, findTimerResult } from '../../src/teaching/episodes/timer-result.js';
+import {
+  findComingReset,
+  findTimerResult,
+  type TimerResult,
+} from '../../src/teaching/episodes/timer-result.js';
+import type { ReasonIn } from '../../src/teaching/headline/reason.js';
+import { listTimerReasons } from '../../src/teaching/headline/reasons/cause-reasons.js';
 import {
   crash,
   cutOneWay,
@@ -16,6 +19,7 @@ import {
   write,
   type Move,
 } from '../support/short-runs.js';
+import { TIMER_REASONS } from './checked-elsewhere.js';
 import { receivedMessage } from './received-message.js';
 
 /** Sets up a race, with or without a leader, faults and pre-vote. */
@@ -51,8 +55,10 @@ function randomSetup(seed: number): Moment {
 
 const nodeIn = (world: World, id: string) => findServer(world, id)!.node;
 
+type TimerReason = ReasonIn<typeof listTimerReasons>;
+
 /** `worlds` begins with the world after the user's last action. */
-function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): boolean {
+function isTrue({ kind: text, values }: TimerReason, worlds: readonly World[]): boolean {
   const start = worlds[0]!;
   const events = worlds.slice(1).map((after, i) => ({
     before: worlds[i]!,
@@ -73,33 +79,26 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
   const latencyOf = (from: string, to: string) =>
     start.oddities.links[`${from}>${to}`]?.latency ?? start.settings.latency;
 
+  const isApart = ({ first, second, gap }: { first: string; second: string; gap: number }) =>
+    first !== second && timeoutOf(second) - timeoutOf(first) === gap;
+  const cameFirst = ({ node, voters }: { node: string; voters: readonly string[] }) =>
+    winOf(node) !== undefined &&
+    voters.every((id) => events[firstRequestTo(id, '/request_vote')]?.message?.from === node);
+
   switch (text) {
-    case 'heartbeat-comes-first':
-    case 'message-comes-first':
-    case 'heartbeat-came-first':
-    case 'message-came-first':
-    case 'reset-by-heartbeat':
-    case 'reset-by-message':
+    case 'reset-comes-first':
+    case 'reset-came-first':
+    case 'reset-before-crash':
+    case 'reset-prevents-election':
+      if (text === 'reset-before-crash' && findServer(start, values.leader)?.status !== 'down')
+        return false;
       return values.nodes.every((id) => {
         const { before, after, message } = events[firstRequestTo(id, '/append_entries')]!;
         const [set, was, is] = [start, before, after].map(
           (world) => nodeIn(world, id).electionTimer,
         );
-        const isEmpty = message?.path === '/append_entries' && message.request.entries.length === 0;
-        return (
-          set === was &&
-          was !== is &&
-          message?.from === values.leader &&
-          (isEmpty || text.includes('message'))
-        );
+        return set === was && was !== is && message?.from === values.leader;
       });
-    case 'resets-prevent-elections':
-      return findServer(start, values.leader)?.status === 'up';
-    case 'sent-before-its-crash':
-      return (
-        findServer(start, values.leader)?.status === 'down' &&
-        start.exchanges.some(({ from }) => from === values.leader)
-      );
     case 'won-unopposed':
       return (
         timeouts.length === 1 &&
@@ -107,27 +106,22 @@ function isTrue({ text, values }: TimerResultPhrase, worlds: readonly World[]): 
         winOf(values.node) === values.wonAt
       );
     case 'timed-out-together':
-      return values.first !== values.second && timeoutOf(values.first) === timeoutOf(values.second);
+    case 'timed-out-close':
+      return (
+        isApart(values) &&
+        timeouts.length > 1 &&
+        timeouts.every(({ id, i }) => !range(i).includes(firstRequestTo(id, '/request_vote')))
+      );
     case 'timed-out-before':
-      return values.gap > 0 && timeoutOf(values.second) - timeoutOf(values.first) === values.gap;
+    case 'request-came-first':
+      return isApart(values) && cameFirst(values);
     case 'first-but-slower':
       return (
-        isTrue({ text: 'timed-out-before', values }, worlds) &&
+        isApart(values) &&
+        cameFirst({ ...values, node: values.second }) &&
         values.voters.every(
           (id) => latencyOf(values.first, id)[0] > latencyOf(values.second, id)[1],
         )
-      );
-    case 'request-came-first':
-      return (
-        winOf(values.node) === values.wonAt &&
-        values.voters.every(
-          (id) => events[firstRequestTo(id, '/request_vote')]?.message?.from === values.node,
-        )
-      );
-    case 'requests-came-late':
-      return (
-        timeouts.length > 1 &&
-        timeouts.every(({ id, i }) => !range(i).includes(firstRequestTo(id, '/request_vote')))
       );
   }
 }
@@ -136,15 +130,17 @@ it('says only true things about set timers, and uses every sentence', { tags: 's
   const used = new Set<string>();
   for (const seed of range(1, 1000)) {
     const worlds: World[] = [];
-    const check = (said: TimerResultPhrase): void => {
-      used.add(said.text);
+    const check = (result: TimerResult | null): void => {
+      const said = listTimerReasons(result).find((one) => one !== false);
+      if (said === undefined) return;
+      used.add(said.kind);
       expect(isTrue(said, worlds), `seed ${seed}: ${JSON.stringify(said)}`).toBe(true);
     };
     for (let moment = randomSetup(seed); moment.world.time < 400; moment = nextMoment(moment)) {
       worlds.push(moment.world);
-      for (const said of timerResultPhrases(findTimerResult(moment))) check(said);
+      check(findTimerResult(moment));
     }
-    for (const said of timerResultPhrases(findComingReset(worlds[0]!))) check(said);
+    check(findComingReset(worlds[0]!));
   }
-  expect(used).toEqual(new Set(Object.keys(enTimerResultHeadlines)));
+  expect(used).toEqual(new Set(TIMER_REASONS));
 });

@@ -33,8 +33,6 @@ const WINS: readonly Key[] = [
   'elected-first',
   'elected-again',
   'was-elected',
-  'has-won',
-  'has-won-old-term',
   'is-leading',
   'another-leads',
   'leads-differing-logs',
@@ -59,8 +57,14 @@ const DELETIONS: readonly Key[] = [
   'deleted-uncommitted-entry',
   'deleted-uncommitted-entries',
   'deleted-uncommitted-various',
+  'deleted-to-catch-up',
+  'deleted-several-to-catch-up',
 ];
-const DELETION_REASONS: readonly Key[] = ['conflicted-with-leader'];
+const DELETION_REASONS: readonly Key[] = [
+  'conflicted-with-leader',
+  'deleted-to-catch-up',
+  'deleted-several-to-catch-up',
+];
 const STILL_POSSIBLE: readonly Key[] = [
   'can-commit-write',
   'write-blocked',
@@ -69,14 +73,11 @@ const STILL_POSSIBLE: readonly Key[] = [
   'next-marks-it',
   'replicating',
   'older-write-committed',
-];
-const OTHERS: readonly Key[] = [
-  'lost-without',
-  'lost-too-few-votes',
-  'older-write-lost',
+  'waits-for-new-write',
   'entry-left-behind',
-  'can-still-commit',
+  'old-leader-has-write',
 ];
+const OTHERS: readonly Key[] = ['lost-too-few-votes', 'older-write-lost'];
 
 const SERVERS = String.raw`S\d(?:(?:, | and )S\d)*`;
 const VALUE_PATTERNS: Readonly<Record<string, string>> = {
@@ -93,9 +94,8 @@ function patternOf(key: Key): RegExp {
   const source = en.facts.texts[key]
     .replaceAll('.', String.raw`\.`)
     .replaceAll(/\{\w+\|(.*?)\}/g, '(?:$1)')
-    .replaceAll(
-      /\{(\w+)\}/g,
-      (_, name: string) => `(?<${name}>${VALUE_PATTERNS[name] ?? SERVERS})`,
+    .replaceAll(/\{(\w+)\}/g, (whole, name: string, at: number, text: string) =>
+      text.indexOf(whole) < at ? `\\k<${name}>` : `(?<${name}>${VALUE_PATTERNS[name] ?? SERVERS})`,
     );
   return new RegExp(source, 'gi');
 }
@@ -237,7 +237,7 @@ const refusersOf = ({ refusals }: Candidacy, reason: RefusalReason, event = Infi
 
 /** Returns whether a sentence is true of a candidacy, or null if it is not about the end of an election. */
 function isTrueOf(candidacy: Candidacy, { key, values }: Sentence, event: number): boolean | null {
-  const { candidate, term, hasWon, end, absent, lackedMajority } = candidacy;
+  const { candidate, term, hasWon, end, lackedMajority } = candidacy;
   const subject = (WINS.includes(key) ? values['leader'] : values['candidate']) ?? values['node'];
   const isNamed = (subject ?? candidate) === candidate && Number(values['term'] ?? term) === term;
   const isWon = hasWon && end <= event;
@@ -249,7 +249,6 @@ function isTrueOf(candidacy: Candidacy, { key, values }: Sentence, event: number
   }
   if (SPLITS.includes(key) || key === 'lost-too-few-votes') return isNamed && !isWon;
   if (CANDIDATE_LACKS_MAJORITY.includes(key)) return isNamed && !isWon && lackedMajority;
-  if (key === 'lost-without') return serversIn(values['absent']).every((id) => absent.has(id));
   return null;
 }
 
@@ -281,8 +280,6 @@ function findFalseSentences({ seed, account, frames }: PlayedRun): readonly stri
       const { key, values } = sentence;
       const write = writeIn(values['command']);
       if (STILL_POSSIBLE.includes(key)) return lostWrites.has(write);
-      if (key === 'entry-left-behind')
-        return lostWrites.has(write) && sentences.some((s) => s.key === 'can-still-commit');
       if (DELETIONS.includes(key))
         return serversIn(values['servers']).some(
           (id) =>
@@ -350,7 +347,10 @@ function electionStory({ account, frames, folds }: PlayedRun, rivals: readonly C
       );
       return earlier.length >= 2;
     };
-    const isFolded = story.isFolded || rivals.every(isRepetition);
+    // An election that can succeed keeps the title, and so does its result.
+    const { text = '' } = frames.find(({ event }) => event >= first.start.events) ?? {};
+    const isBesideWin = /Who will lead|took over|was elected/.test(text);
+    const isFolded = story.isFolded || rivals.every(isRepetition) || isBesideWin;
     return { ...story, kind: `no majority, ${how}`, isFolded, tells };
   }
   const refusalKeys = Object.keys(REFUSALS) as Key[];
@@ -377,12 +377,13 @@ function electionStory({ account, frames, folds }: PlayedRun, rivals: readonly C
   return { ...story, kind: `refused, ${how}`, tells, isComplete };
 }
 
-const deletionStory = (deletion: Deletion): Story => ({
+const deletionStory = ({ frames }: PlayedRun, deletion: Deletion): Story => ({
   kind: 'deletion',
   name: deletion.server,
   start: deletion.event,
   end: deletion.event,
-  isFolded: false,
+  // A question about a write keeps the title until it is answered.
+  isFolded: /Can S\d commit/.test(frames.find(({ event }) => event >= deletion.event)?.text ?? ''),
   tells: ({ sentences }) =>
     sentences.some((sentence) => namesDeletion(deletion, sentence)) &&
     sentences.some(({ key }) => DELETION_REASONS.includes(key)),
@@ -402,7 +403,7 @@ function judgeStories(run: PlayedRun) {
         account.candidacies.filter((c) => c.term === term),
       ),
     ),
-    ...account.deletions.map(deletionStory),
+    ...account.deletions.map((deletion) => deletionStory(run, deletion)),
   ];
   return stories.map(({ kind, name, start, end, isFolded, tells, isComplete = () => true }) => {
     const [from, to] = [frameOf(start), frameOf(end)];

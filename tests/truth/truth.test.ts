@@ -4,6 +4,7 @@ import { isRoutineFact } from '../../src/core/history/fact-priority.js';
 import { factTrait } from '../../src/core/history/fact-traits.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import { ClaimChecker } from './claim-checker.js';
+import type { Claim, TextSource } from './claims.js';
 import { formatReport } from './report.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
@@ -22,9 +23,17 @@ const isIdle = (fact: Fact) =>
   factTrait(fact, 'entries') === null &&
   !('despite' in fact || 'snapshot' in fact);
 
+function claimsOf({ claims, sharedClaims = [] }: TextSource): readonly Claim[] {
+  const all = [...claims, ...sharedClaims];
+  return all.filter(
+    (one, i) =>
+      i < claims.length || all.findIndex(({ sentence }) => sentence === one.sentence) === i,
+  );
+}
+
 const sources = TEXT_SOURCES.map((source) => ({
   ...source,
-  checker: new ClaimChecker(source.claims, source.texts),
+  checker: new ClaimChecker(claimsOf(source), source.texts),
 }));
 
 // All sources share one pass, because playing the runs takes long. Its length depends on `RUNS`, so it has no time limit.
@@ -42,14 +51,16 @@ beforeAll(() => {
     for (const { name, checker } of sources) console.log(`${name}: ${formatReport(checker)}`);
 }, 0);
 
-describe.each(sources)('The text about $name', ({ checker }) => {
+describe.each(sources)('The text about $name', ({ checker, claims }) => {
   it('uses only sentences that have a truth check', () => {
     expect(checker.unmatched).toEqual([]);
   });
 
   it('uses each sentence in at least one run', () => {
     expect(
-      checker.results.flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
+      checker.results
+        .slice(0, claims.length)
+        .flatMap((result) => (result.occurrences === 0 ? [result.sentence] : [])),
     ).toEqual([]);
   });
 

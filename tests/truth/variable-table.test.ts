@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { findLeader, type World } from '../../src/core/simulation/world.js';
 import { fieldChecksOf } from '../../src/teaching/explain/field-checks.js';
 import { findReceivedExchange } from '../../src/teaching/explain/find-exchange-of-event.js';
+import { emptyPeerKnowledge } from '../../src/teaching/explain/knowledge/knowledge-from-messages.js';
 import { variableRowsOf } from '../../src/teaching/explain/variable-table.js';
 import { applyUserCommand, firstLeaderMoment } from '../support/moments.js';
 import { runCount } from '../support/sample-size.js';
@@ -166,3 +167,19 @@ it(
       expect([...seen]).toEqual(expect.arrayContaining([`${field} true`, `${field} false`]));
   },
 );
+
+it('One server’s view has the values that it has learned about a peer, as the logs do', () => {
+  const { world } = firstLeaderMoment();
+  const reaches = { index: 0, exactly: true };
+  const learned = { ...emptyPeerKnowledge('S2'), term: 7, votedFor: 'S1', commitIndex: 0, reaches };
+  const rows = variableRowsOf(world, world, new Set(), {
+    node: 'S1',
+    others: [learned, emptyPeerKnowledge('S3')],
+  });
+  const column = (i: number): string =>
+    rows
+      .slice(0, 6)
+      .map(({ cells }) => cells[i]!.value)
+      .join(' ');
+  expect([column(1), column(2)]).toEqual(['7 S1 0 0 0 ?', '? ? ? ? ? ?']);
+});

@@ -9,7 +9,7 @@ import { outcomesOfTerm } from '../../src/core/history/outcomes/term-outcomes.js
 import { explainUnwonTerm } from '../../src/app/diagrams/log/vote-outcomes.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
-import { enVotesAndLogAnnotations as words } from '../../src/i18n/en/votes-and-log-annotations.js';
+import { enVotes as words } from '../../src/i18n/en/votes.js';
 import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
 import { playFor } from '../support/moments.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
@@ -24,9 +24,7 @@ function labelsAt({ votes, outcomes, world }: Moment): ReadonlyMap<number, strin
   return new Map(
     unwon.map((one) => [
       one.term,
-      words.votes[
-        explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world).label
-      ],
+      words[explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world).label],
     ]),
   );
 }
@@ -114,8 +112,8 @@ describe('In random runs, the label of a term without a leader', { tags: 'slow' 
       .map(({ place }) => place);
 
   const namesMissingMajority = ({ label, candidacies }: (typeof terms)[number]): boolean =>
-    label === words.votes.unreachable ||
-    (label === words.votes.unanswered && candidacies.some((one) => one.mayHaveSent));
+    label === words.unreachable ||
+    (label === words.unanswered && candidacies.some((one) => one.mayHaveSent));
 
   it('names the missing majority whenever no candidate could ever reach one', () => {
     expect(placesWhere(isHopeless)).not.toEqual([]);
@@ -126,7 +124,7 @@ describe('In random runs, the label of a term without a leader', { tags: 'slow' 
     expect(
       placesWhere(
         ({ label, candidacies }) =>
-          label === words.votes.unreachable && candidacies.some((one) => one.hasAlwaysSent),
+          label === words.unreachable && candidacies.some((one) => one.hasAlwaysSent),
       ),
     ).toEqual([]);
   });
@@ -152,7 +150,7 @@ describe('Equal situations get equal labels', () => {
     (_, fault) => {
       let moment = momentAfter(3, [fault('S1'), { do: 'cut', from: 'S2', to: 'S3', both: true }]);
       while (moment.votes.length < 8) moment = nextMoment(moment);
-      expect(new Set(labelsAt(moment).values())).toEqual(new Set([words.votes.unreachable]));
+      expect(new Set(labelsAt(moment).values())).toEqual(new Set([words.unreachable]));
     },
   );
 
@@ -165,7 +163,7 @@ describe('Equal situations get equal labels', () => {
       ];
       expect(
         orders.map((commands) => labelsAt(playFor(momentAfter(3, commands), 50)).get(1)),
-      ).toEqual([words.votes.split, words.votes.split]);
+      ).toEqual([words.split, words.split]);
     },
   );
 
@@ -174,18 +172,14 @@ describe('Equal situations get equal labels', () => {
       cutOff('S5'),
       ...timeOut('S5', 'S5', 'S5', 'S1', 'S2', 'S3', 'S4', 'S1', 'S2'),
     ]);
-    expect([...labelsAt(moment).values()]).toEqual([
-      words.votes.split,
-      words.votes.open,
-      words.votes.unreachable,
-    ]);
+    expect([...labelsAt(moment).values()]).toEqual([words.split, words.open, words.unreachable]);
   });
 
   it('when a candidate crashes, and the others move on', () => {
     const commands = [...timeOut('S1'), { do: 'kill', node: 'S1' } as const];
     let moment = momentAfter(3, commands);
     while (moment.votes.last()?.leader === null) moment = nextMoment(moment);
-    expect(labelsAt(moment).get(1)).toBe(words.votes.over);
+    expect(labelsAt(moment).get(1)).toBe(words.over);
     const counted = moment.votes.at(1).ballots.filter(({ state }) => state === 'counted');
     expect(counted.map(({ voter }) => voter)).toEqual(['S1']);
   });
@@ -195,7 +189,7 @@ describe('Equal situations get equal labels', () => {
     while (moment.world.exchanges.length > 0) moment = nextMoment(moment);
     for (const node of ['S1', 'S2'])
       moment = momentAfterCommand(moment, { at: moment.world.time, command: { do: 'kill', node } });
-    expect(labelsAt(moment).get(1)).toBe(words.votes.split);
+    expect(labelsAt(moment).get(1)).toBe(words.split);
   });
 
   it('in the headline, when the only candidates are cut off from a connected majority', () => {
@@ -203,7 +197,7 @@ describe('Equal situations get equal labels', () => {
       { do: 'partition', groups: [['S1'], ['S2']] },
       ...timeOut('S1', 'S2'),
     ]);
-    expect(labelsAt(moment).get(1)).toBe(words.votes.unreachable);
+    expect(labelsAt(moment).get(1)).toBe(words.unreachable);
     expect(findCurrentSplit(moment)).toBeNull();
   });
 });

@@ -20,7 +20,7 @@ import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
 import { formatStoryOutcome } from '../../src/i18n/format-story-outcome.js';
 import { loadAllLanguages, loadedWords } from '../../src/i18n/languages.js';
 import { zhStory } from '../../src/i18n/zh/story.js';
-import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-names.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { STORY_LIMITS } from '../../src/teaching/story/merge-events.js';

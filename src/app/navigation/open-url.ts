@@ -1,5 +1,5 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-names.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
 import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';

@@ -1,10 +1,7 @@
 import { isVisible } from '../ui/is-visible.js';
+import { REGION_SELECTOR } from './focus-regions.js';
 
 const FIELD_SELECTOR = 'input:not([aria-disabled="true"]), select, textarea';
-
-/** Named parts of the page, which a screen reader announces. */
-const REGION_SELECTOR =
-  'section[aria-label], form[aria-label], dialog, [role="tabpanel"], main, .bar';
 
 /** The region around a focused control, and a search for the control that has replaced it there. */
 interface FocusFallback {
@@ -53,14 +50,6 @@ export function installFocusRecovery(): void {
     });
   });
   document.addEventListener('pointerdown', stopWatching);
-}
-
-/** Moves the focus from a field to the part of the page around it, where keys are shortcuts again. */
-export function moveFocusOutOfField(field: HTMLElement): void {
-  const region = field.closest<HTMLElement>(REGION_SELECTOR);
-  field.blur();
-  if (region?.hasAttribute('tabindex') === false) region.tabIndex = -1;
-  region?.focus({ preventScroll: true });
 }
 
 /** The regions around a control, the nearest first. */

@@ -9,10 +9,11 @@ import { registerServiceWorker } from '../navigation/register-service-worker.js'
 import { enableAutoScrollIntoView } from './scroll-into-view.js';
 import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
-import { loadNavigation } from '../navigation/lazy.js';
 import { loadShare } from '../features/sharing/share/lazy.js';
 import { loadEmbed } from '../features/sharing/embed/lazy.js';
 import { loadScenarios } from '../features/course/scenarios/lazy.js';
+import { syncRunWithBrowser } from '../navigation/index.js';
+import { startScreenReaderNarration } from './screen-reader-narration.js';
 
 /**
  * Starts everything that the first render does not need, once the page is idle. From then on, the run is saved and
@@ -33,10 +34,6 @@ export async function finishSetupWhenIdle(
     reconnectPresenterWindow(raftarium);
     void registerServiceWorker();
   }
-  const [{ startScreenReaderNarration }, { syncRunWithBrowser }] = await Promise.all([
-    import('./screen-reader-narration.js'),
-    loadNavigation(),
-  ]);
   startScreenReaderNarration(raftarium, announcer);
   syncRunWithBrowser(raftarium, firstHash);
   const consoleApi = installConsoleApi(raftarium);

@@ -2,7 +2,7 @@ import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { shortcutKeyOf } from '../ui/shortcut-key.js';
 import { forwardKeyToParentPage } from '../features/sharing/embed/forward-keys.js';
-import { moveFocusOutOfField } from './focus-recovery.js';
+import { moveFocusOutOfField } from './focus-regions.js';
 import { shortcutActionFor } from './shortcuts.js';
 
 /** Handles the keyboard shortcuts of a window of the page. Returns a function that removes them. */

@@ -12,6 +12,7 @@ import {
   useWords,
 } from '../ui/app-context.js';
 import { branchDisplayName } from '../ui/branch-name.js';
+import { capitalizeName } from '../ui/formatting.js';
 import { pageModeLabel } from '../ui/page-mode-label.js';
 import { ActiveBugBadge } from './active-bug-badge.js';
 import { RunTitle } from './run-title.js';
@@ -61,7 +62,16 @@ function ModeName() {
   const isRecorded = useIsRecorded();
   const isSimulated = useSimulationStartMs() !== null;
   const question = useAppState(questionAnsweredByRun);
+  const bug = useAppState(({ moment }) => Object.values(moment.world.oddities.mistakes)[0]);
   if (mode === null) return null;
+  if (mode === 'counterexample' && bug !== undefined) {
+    return (
+      <p className="mode-name truncated" id="mode-name">
+        <span>{name} </span>
+        <b>{capitalizeName(words.bugNames[bug])}</b>
+      </p>
+    );
+  }
   if (mode === 'demonstration' && question !== null) {
     return (
       <p className="mode-name with-question" id="mode-name">

@@ -1,3 +1,4 @@
+import { headlineKindOf } from '../diagrams/headline/headline-source.js';
 import { loadedWords } from '../../i18n/languages.js';
 import { announcementWords } from '../../i18n/catalogs/screen-reader-announcements.js';
 import { localizeText } from '../../i18n/localized-text.js';
@@ -56,7 +57,7 @@ export function startScreenReaderNarration(
     if (hasMoved && !now.playing) announcer.clearQueue();
     announcer.announceNow(describeSelectionChange(now, before, words()) ?? '');
     const stop = currentStop(now);
-    if (stop !== null && stop.place !== 'start') {
+    if (stop !== null && stop.place !== 'start' && headlineKindOf(now) !== 'broken') {
       // The stop's headline announces itself.
       if (stop !== currentStop(before)) announcer.clearQueue();
       if (before.playing && !now.playing) announcer.announceNow(hints().paused);
@@ -69,7 +70,7 @@ export function startScreenReaderNarration(
     }
     const reply = describeNewClientReply(before, now, words());
     if (!now.playing) {
-      if (reply !== null && !reportsClientReplies(momentText ?? '', now, words()))
+      if (reply !== null && !(momentText && reportsClientReplies(now)))
         announcer.announceNow(reply);
       return;
     }

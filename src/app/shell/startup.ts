@@ -1,5 +1,6 @@
 /* The effects of starting the page. `startup-rules.ts` makes the decisions. */
 import { dispatchFailedStart } from '../inline-scripts/failed-start.js';
+import { headlineInPageLanguage } from '../diagrams/headline/page-headline.js';
 import { startFirstVisitGreeting } from '../diagrams/headline/start-greeting.js';
 import {
   savePresenterMode,
@@ -45,6 +46,7 @@ export function reportFailedStart(error: unknown): void {
 export function createStoreFor(plan: StartupPlan, preferences: Preferences): Raftarium {
   const origin = plan.greets ? GREETING_RUN_ORIGIN : DEFAULT_RUN_ORIGIN;
   const raftarium = createRaftarium(origin, preferences, plan);
+  raftarium.waitForHeadlines(headlineInPageLanguage);
   if (plan.savesSettings) saveSettingsOnChange(raftarium);
   raftarium.setEmbedding(plan.embedding);
   raftarium.store.setState({ offersFirstLesson: plan.offersFirstLesson });

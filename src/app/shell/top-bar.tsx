@@ -106,13 +106,15 @@ function ToolButtons() {
   const { sheets, top } = useWords();
   const { raftarium } = useApp();
   const servers = useAppState((state) => state.moment.world.servers.length);
+  // A comparison has its own servers, and hides the cluster that Setup changes.
+  const isComparing = useAppState((state) => state.comparison !== null);
   const presenting = useAppState((state) => state.presenting);
   // The plan has its own Present button.
   const isPlanning = useAppState((state) => state.sheet === 'class');
   return (
     <>
       <SheetToggleButton sheet="setup">
-        {sheets.setup} <small className="note">{top.nodes(servers)}</small>
+        {sheets.setup} {!isComparing && <small className="note">{top.nodes(servers)}</small>}
       </SheetToggleButton>
       <ShareMenu />
       {!isPlanning && (

@@ -56,8 +56,8 @@ export function createRaftarium(
     ...createSeekActions(controller, stepActions.seekStep),
     ...createCauseActions(controller),
     ...stepActions,
-    ...createCommandActions(controller, recorder, playbackActions.play, stepActions.tryAnimateFrom),
-    ...createOpenRunActions(controller, recorder),
+    ...createCommandActions(controller, recorder, playbackActions, stepActions.tryAnimateFrom),
+    ...createOpenRunActions(controller, recorder, playbackActions.resumeForAction),
   };
   return {
     store,

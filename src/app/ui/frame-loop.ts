@@ -63,6 +63,7 @@ export function startFrameLoop(raftarium: Raftarium): FrameLoop {
   const isMoving = () => store.getState().playing || store.getState().isAnimatingStep;
   const { request: requestFrame } = createAnimationLoop(isMoving, onFrame);
   raftarium.animateStepsWhile(() => !reducedMotion.matches && !document.hidden);
+  raftarium.resumeForActionsWhile(() => !reducedMotion.matches);
   store.subscribe(requestFrame);
   document.addEventListener('visibilitychange', () => {
     raftarium.finishStepAnimation();

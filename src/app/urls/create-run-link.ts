@@ -1,5 +1,6 @@
 import { encodeRunLink } from '../../formats/run-link.js';
-import { INTRODUCTION_NAME, LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
+import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-names.js';
 import {
   documentForLesson,
   parseScenario,

@@ -1,7 +1,7 @@
 import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import type { LessonName } from '../../teaching/scenarios/lesson-loaders.js';
-import { LAST_RUN_STORAGE_KEY } from '../store/runs/saved-browser-tab.js';
+import type { LessonName } from '../../teaching/scenarios/lesson-names.js';
+import { LAST_RUN_STORAGE_KEY } from '../store/util/browser-storage.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 
 export const RUN_HASH_PREFIX = '#run=';

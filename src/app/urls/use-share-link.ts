@@ -8,7 +8,7 @@ import { overlayHashOf } from './overlay-hash.js';
 import { pageBaseUrl, scenarioUrl } from './page-urls.js';
 import { createRunLink } from './create-run-link.js';
 
-interface ShareLink {
+export interface ShareLink {
   /** The link to share. It is undefined until it is ready, and null if the run cannot be shared as a link. */
   readonly link: string | null | undefined;
   /** True if the link would be too long with the note, and so has none. */

@@ -1,10 +1,8 @@
-import { areCapabilitiesCompatible, type CapabilityName } from '../raft/capabilities.js';
 import { defineFigure2Line, type EditableLine } from './define-editable-line.js';
 import { CAPABILITY_EDITABLE_LINES } from './capability-editable-lines.js';
 import type { ExpressionScope } from './compile-expression.js';
 import type { ExpressionType } from './expression-types.js';
 import { HANDLER_VARIABLES, type LineVariable } from './handler-variables.js';
-import { usesVariable } from './uses-variable.js';
 
 const logScope = { log: 'log', lastLogIndex: 'number' } as const;
 const storeScope = { i: 'number', lastNewIndex: 'number', new: 'log', ...logScope } as const;
@@ -283,32 +281,3 @@ export const variablesOfEditableLine = (line: EditableLineName): ExpressionScope
 
 /** The text of each edited line, keyed by the line's name. */
 export type LineEdits = Readonly<Partial<Record<EditableLineName, string>>>;
-
-/** Returns the first file version that has all the variables of these edits, or 0 if they use none. */
-export function fileVersionOfVariables(edits: LineEdits): number {
-  const used = (Object.entries(edits) as [EditableLineName, string][]).flatMap(([line, text]) =>
-    lineVariablesOf(line).filter(({ name }) => usesVariable(text, name)),
-  );
-  return Math.max(0, ...used.map(({ since }) => since));
-}
-
-/**
- * Returns the capabilities that the edited lines need. If two are incompatible, only the first is kept. If a line works
- * with either of two capabilities, the enabled capability is preferred.
- */
-export function capabilitiesNeededByEdits(
-  edits: LineEdits,
-  enabled: readonly CapabilityName[] = [],
-): readonly CapabilityName[] {
-  const names = [
-    ...new Set(
-      Object.keys(edits).flatMap((name) => {
-        const { needs, alsoUsedBy } = EDITABLE_LINES[name as EditableLineName];
-        return alsoUsedBy !== undefined && enabled.includes(alsoUsedBy) ? [alsoUsedBy] : needs;
-      }),
-    ),
-  ];
-  return names.filter((name, i) =>
-    names.slice(0, i).every((other) => areCapabilitiesCompatible([name, other])),
-  );
-}

@@ -100,9 +100,7 @@ export type FactPurpose =
   /** The fact only carries out an earlier decision, so a drafted class does not stop at it. */
   | 'follows up'
   /** The fact is an action with which a user can prepare a race between timers. */
-  | 'prepares race'
-  /** The fact is an action that changes election timers, so a drafted class shows the next election in full. */
-  | 'moves timers';
+  | 'prepares race';
 
 export type ExplainableField =
   | 'cuts'
@@ -258,7 +256,7 @@ const TRAITS = {
     episode: 'action',
     endsRound: false,
     priority: 2,
-    does: ['sets electionTimer', 'prepares race', 'moves timers'],
+    does: ['sets electionTimer', 'prepares race'],
   },
   // The reset is the news of a heartbeat, but the entries of any other message matter more.
   'timer-reset': {
@@ -274,7 +272,6 @@ const TRAITS = {
     episode: 'action',
     endsRound: false,
     priority: 2,
-    does: ['moves timers'],
   },
   'timers-spread': {
     ...election,
@@ -282,7 +279,6 @@ const TRAITS = {
     episode: 'action',
     endsRound: false,
     priority: 2,
-    does: ['moves timers'],
   },
 
   // Pre-vote, CheckQuorum and leadership transfer

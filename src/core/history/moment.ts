@@ -9,6 +9,7 @@ import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
+import { type MissedHeartbeat, findMissedHeartbeat } from './missed-heartbeat.js';
 import { createTimeline, updateTimeline, type RunTimeline } from './timeline.js';
 import { initialCommitHistory, updateCommitHistory, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
@@ -46,6 +47,8 @@ export interface TimedFact {
   readonly refusedRequest?: string;
   /** The call that an answer ends. */
   readonly call?: ClientCall;
+  /** Set if the fact is a timeout under a running leader. */
+  readonly missed?: MissedHeartbeat;
 }
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
@@ -71,6 +74,8 @@ export interface Moment {
   readonly deviations: Deviations;
   readonly activity: Activity;
   readonly outcomes: RunOutcomes;
+  /** The world before the latest action. Equal actions of one instant, such as cutting two links, count as one. */
+  readonly beforeAction: World | null;
 }
 
 export function createFirstMoment(origin: Origin): Moment {
@@ -96,6 +101,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     deviations: NO_DEVIATIONS,
     activity: NO_ACTIVITY,
     outcomes: NO_OUTCOMES,
+    beforeAction: null,
   };
 }
 
@@ -146,7 +152,9 @@ export function momentFromWorldAndSafety(
     const timedFact = toTimedFact(world, fact, isDuplicated);
     const call = calls.ended.last();
     const endsCall = fact.kind === 'client-answered' && call?.request.call === fact.call;
-    feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
+    const missed = findMissedHeartbeat(world, fact, moment.isObserved);
+    if (missed !== null) feed = feed.append({ ...timedFact, missed });
+    else feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
   }
   if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
   const lastFact = event.facts.at(-1);
@@ -193,7 +201,18 @@ export function momentFromWorldAndSafety(
     deviations,
     activity,
     outcomes,
+    beforeAction: beginsAction(moment.world, world) ? moment.world : moment.beforeAction,
   };
+}
+
+function beginsAction(before: World, world: World): boolean {
+  const { event } = world;
+  if (event.kind !== 'command' || isAutomaticEvent(world)) return false;
+  const isRepeat =
+    before.time === world.time &&
+    before.event.kind === 'command' &&
+    before.event.command.do === event.command.do;
+  return !isRepeat && event.facts.some((fact) => factTrait(fact, 'episode') === 'action');
 }
 
 function mayChangeElectionReach(fact: Fact): boolean {

@@ -22,7 +22,8 @@ export const NO_REPETITIONS: Repetitions = { elections: {}, attempts: {} };
 /** This many failed elections in a row are news. The second shows that the first will repeat. */
 export const FAILED_ELECTIONS_SHOWN = 2;
 
-const repeatsElections = ({ elections }: Repetitions, id: NodeId): boolean =>
+/** True if a server's latest election follows two that have brought no leader. */
+export const repeatsElections = ({ elections }: Repetitions, id: NodeId): boolean =>
   (elections[id] ?? 0) > FAILED_ELECTIONS_SHOWN;
 
 /** Returns whether a server's next election is expected to fail like its last ones. A split vote is not. */

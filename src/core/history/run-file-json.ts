@@ -17,7 +17,6 @@ import {
   writeRunInVersion,
 } from './run-versions.js';
 import { settleFirstMatch } from './saved-run-replayer.js';
-import { withGeneratedMark } from './script-timing.js';
 import { runGeneratorToEnd } from '../util/progress-generators.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
@@ -39,6 +38,7 @@ import {
 import type { BranchData, RunData } from './run.js';
 import { isForeignCommand } from '../kv/command.js';
 import type { Entry } from '../raft/node.js';
+import { withGeneratedMark } from './generated-mark.js';
 
 export type { SavedPlaybackPosition };
 

@@ -1,10 +1,6 @@
 /* The versions of the run file: what needs each one, and how an older file is read (docs/reference/run-file.md). */
 import { BUG_EDITS, isBugInFileVersion1 } from '../edits/bugs.js';
-import {
-  EDITABLE_LINES,
-  fileVersionOfVariables,
-  type EditableLineName,
-} from '../edits/editable-lines.js';
+import { EDITABLE_LINES, type EditableLineName } from '../edits/editable-lines.js';
 import { isForeignCommand, parseKvCommand } from '../kv/command.js';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import {
@@ -19,6 +15,7 @@ import { LEADER_FIELD_VERSION } from './leader-field-validator.js';
 import { editsOfRun, mapRunCommands, timedCommandsOf } from './run-commands.js';
 import type { RunData } from './run.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
+import { fileVersionOfVariables } from '../edits/edit-requirements.js';
 
 /** A run that uses no newer feature is saved with the first version, so that the first release can open it. */
 export const FIRST_RUN_FILE_VERSION = 1;

@@ -30,34 +30,15 @@ export const SCRIPT_TIMINGS = {
   },
 } as const satisfies Record<string, ScriptTiming>;
 
-const isSameRange = (a: NumberRange, b: NumberRange | undefined): boolean =>
+export const isSameRange = (a: NumberRange, b: NumberRange | undefined): boolean =>
   a[0] === b?.[0] && a[1] === b[1];
 
-const findTiming = ({ settings = {} }: Origin): ScriptTiming | undefined =>
+export const findTiming = ({ settings = {} }: Origin): ScriptTiming | undefined =>
   Object.values(SCRIPT_TIMINGS).find(
     (timing) =>
       isSameRange(timing.settings.latency, settings.latency) &&
       isSameRange(timing.settings.electionTimeout, settings.electionTimeout),
   );
-
-/**
- * Adds the mark `generated` to a run from a release that did not write it. The timings alone could be an author's, so
- * the seed and the script's opening must be those of a generator too.
- */
-export function withGeneratedMark(origin: Origin): Origin {
-  const { seed, generated, agenda: [first] = [] } = origin;
-  const timing = findTiming(origin);
-  if (generated !== undefined || seed !== 1 || first === undefined || timing === undefined)
-    return origin;
-  const { at, command } = first;
-  // These times, in ms, are those that released generators wrote, so they must not follow today's generators.
-  const startsElection = command.do === 'partition' || command.do === 'time-out';
-  const firstElectionAt = timing === SCRIPT_TIMINGS.stickyLeader ? 10 : 40;
-  const startsCheck =
-    command.do === 'configure' && isSameRange([400, 500], command.settings.electionTimeout);
-  const isGenerated = (at === firstElectionAt && startsElection) || (at === 0 && startsCheck);
-  return isGenerated ? { ...origin, generated: true } : origin;
-}
 
 /**
  * Returns the election timeout with which a user continues a generated run from `world`. Returns null if the current

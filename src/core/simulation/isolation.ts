@@ -6,13 +6,7 @@ import type { NodeId } from '../raft/node.js';
 import type { SimulationCommand } from './command.js';
 import { findPartitionGroups } from './partition-groups.js';
 import { linkName, type World } from './world.js';
-
-export const otherServerIds = ({ servers }: World, node: NodeId): readonly NodeId[] =>
-  servers.map(({ id }) => id).filter((id) => id !== node);
-
-/** Lists the links between a server and its peers, in both directions. */
-export const linksToPeers = (node: NodeId, peers: readonly NodeId[]): readonly string[] =>
-  peers.flatMap((peer) => [linkName(node, peer), linkName(peer, node)]);
+import { linksToPeers, otherServerIds } from './peer-links.js';
 
 const areAllCut = ({ cuts }: World, links: readonly string[]): boolean =>
   links.every((link) => cuts.includes(link));

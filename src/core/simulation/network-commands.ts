@@ -3,7 +3,7 @@ import { deliverExchange } from './deliver-exchange.js';
 import type { SimulationCommand, NetworkLink } from './command.js';
 import { toMessageRef, type WorldDraft } from './world-draft.js';
 import { arrivalTimeOf, withArrivalTime, isInFlight, type Exchange } from './exchange.js';
-import { linksToPeers, otherServerIds } from './isolation.js';
+import { linksToPeers, otherServerIds } from './peer-links.js';
 import { seededRandom, RandomPurpose, scaleToIntegerRange } from './random.js';
 import { DEFAULT_SETTINGS, findInvalidSetting } from './settings.js';
 import { linkName, type LinkQuality, type World } from './world.js';

@@ -1,48 +1,43 @@
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { phrase } from '../phrases.js';
-import { deviationPhrases } from './deviations.js';
-import { loggedPhrases } from './server-logs.js';
+import { deviationTitle } from './deviations.js';
 
-/** Phrases about nodes with edited rules, nodes with bugs, and real nodes. */
-export const bugAndRealNodePhrases = {
-  deviated: deviationPhrases,
+/** The titles of facts about nodes with edited rules, nodes with bugs, and real nodes. */
+export const bugAndRealNodeTitles = {
+  deviated: deviationTitle,
   'lines-edited': (fact: FactOfKind<'lines-edited'>) => {
     const count = Object.keys(fact.edits).length;
-    if (count === 0) return [phrase('no-line-edited', fact)];
-    return [count === 1 ? phrase('line-edited', fact) : phrase('lines-edited', { ...fact, count })];
+    if (count === 0) return phrase('no-line-edited', fact);
+    return count === 1 ? phrase('line-edited', fact) : phrase('lines-edited', { ...fact, count });
   },
   'mistake-set': (fact: FactOfKind<'mistake-set'>) => {
-    if (fact.mistake === null) {
+    if (fact.mistake === null)
       return fact.node === null
-        ? [phrase('no-bugs', fact)]
-        : [phrase('no-bug-in', { ...fact, node: fact.node })];
-    }
+        ? phrase('no-bugs', fact)
+        : phrase('no-bug-in', { ...fact, node: fact.node });
     const values = { ...fact, mistake: phrase(fact.mistake) };
     return fact.node === null
-      ? [phrase('bug-in-all', values)]
-      : [phrase('bug-in', { ...values, node: fact.node })];
+      ? phrase('bug-in-all', values)
+      : phrase('bug-in', { ...values, node: fact.node });
   },
-  logged: loggedPhrases,
+  logged: ({ node, peer, act, term, isPreVote }: FactOfKind<'logged'>) => {
+    const vote = phrase(isPreVote ? 'logged-pre-vote' : 'logged-vote');
+    const inTerm = term === undefined ? '' : phrase('logged-in-term', { term });
+    return phrase(`logged-${act}`, { node, peer, vote, inTerm });
+  },
   'node-seen': (fact: FactOfKind<'node-seen'>) => {
-    const log = phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact);
-    const values = { ...fact, log };
-    if (fact.how === 'restarted') {
-      const title = phrase('seen-restarted', values);
-      return fact.term === 0 && fact.entries === 0
-        ? [title, phrase('begins-empty', fact)]
-        : [title];
-    }
-    return [phrase(fact.how === 'first' ? 'seen' : 'seen-again', values)];
+    const values = {
+      ...fact,
+      log: phrase(fact.entries === 0 ? 'empty-log' : 'so-many-entries', fact),
+    };
+    if (fact.how === 'restarted') return phrase('seen-restarted', values);
+    return phrase(fact.how === 'first' ? 'seen' : 'seen-again', values);
   },
-  'node-out-of-reach': (fact: FactOfKind<'node-out-of-reach'>) => [
-    phrase('out-of-reach', fact),
-    phrase('process-or-way-gone', fact),
-    phrase('shown-as-last-seen', fact),
-  ],
+  'node-out-of-reach': (fact: FactOfKind<'node-out-of-reach'>) => phrase('out-of-reach', fact),
   'fault-used': (fact: FactOfKind<'fault-used'>) => {
     const action = phrase(fact.fault);
     return fact.peer === null
-      ? [phrase('fault-requested', { ...fact, action })]
-      : [phrase('link-fault-requested', { ...fact, action, peer: fact.peer })];
+      ? phrase('fault-requested', { ...fact, action })
+      : phrase('link-fault-requested', { ...fact, action, peer: fact.peer });
   },
 };

@@ -1,7 +1,7 @@
 import type { ClickedEntry } from '../../teaching/explain/clicked-entry.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
-import { replicaCountPhrases } from './capability-situations.js';
+import { replicaCountPhrases } from './voter-tallies.js';
 
 type ClickedEntryOf<Kind extends ClickedEntry['kind']> = ClickedEntry & {
   readonly kind: Kind;

@@ -1,10 +1,9 @@
-/* The sentences about an election's outcome that the headline, Story and Votes share. */
+/* The sentences about an election's outcome in Story and Votes. */
 import type {
   LostElection,
   SplitElection,
   WonElection,
 } from '../../core/history/outcomes/outcome-types.js';
-import type { CurrentSplit } from '../../teaching/explain/current-split.js';
 import { phrase } from '../phrases.js';
 
 /** Says why an election was lost. */
@@ -36,12 +35,6 @@ export function splitCountPhrase({ candidates, counts, term }: SplitElection) {
   );
   return phrase('vote-shares', { shares });
 }
-
-/** It gives no counts, because the picture shows only the votes that have arrived. */
-export const splitPhrases = (split: CurrentSplit) => [
-  phrase(split.absent.length > 0 ? 'split-without' : 'split', split),
-  ...(split.canTimeoutsEndIt ? [phrase('timeouts-break-tie')] : []),
-];
 
 /** Says what has changed, if an earlier outcome said that the winner could not win. */
 export const lateWinPhrases = (win: WonElection | null) =>

@@ -5,7 +5,6 @@ import type {
   EntryReferencedByText,
 } from '../../teaching/annotations/annotation-types.js';
 import { phrase } from '../phrases.js';
-import { mayMiscountCopies } from '../without-broken-rules.js';
 import { termComparisonPhrases } from './election-verdicts.js';
 import { nodeIn } from './phrase-parts.js';
 
@@ -42,9 +41,6 @@ function acceptedVerdict(
   return [verdict, phrase('entry-matches', { prevLogIndex, term: exchange.request.prevLogTerm })];
 }
 
-const isCountDoubtful = ({ deviations }: AnnotatedEvent): boolean =>
-  mayMiscountCopies(deviations?.lines ?? []);
-
 /** Lists the followers about which a leader has made the same decision in a highlight. */
 function followersIn(
   own: FactOfKind<'append-acknowledged' | 'next-index-lowered'>,
@@ -64,7 +60,7 @@ function acknowledgedVerdict(
 ) {
   const { node, matchIndex: index } = fact;
   if (index <= fact.before) return [];
-  const verdict = phrase(isCountDoubtful(event) ? 'assumes-copy' : 'notes-copy', {
+  const verdict = phrase(event.hasDoubtfulCopies === true ? 'assumes-copy' : 'notes-copy', {
     node,
     index,
     ...followersIn(fact, highlight),
@@ -119,7 +115,8 @@ function overwriteVerdict(
 
 function committedVerdict(fact: FactOfKind<'committed'>, event: AnnotatedEvent) {
   const { node, to: index, old, despite } = fact;
-  if (despite === undefined && isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];
+  if (despite === undefined && event.hasDoubtfulCopies === true)
+    return [phrase('marks-it-committed', fact)];
   const counts = { node, index, count: fact.copies, size: fact.clusterSize };
   const verdict = phrase(old === undefined ? 'committed' : 'committed-by-both', counts);
   if (old !== undefined && despite !== 'earlier-term')
@@ -141,7 +138,7 @@ function committedVerdict(fact: FactOfKind<'committed'>, event: AnnotatedEvent) 
 function learnedVerdict(fact: FactOfKind<'commit-learned'>, event: AnnotatedEvent) {
   const { node, from, to, leaderCommit } = fact;
   if (to <= from || to > leaderCommit) return [];
-  if (isCountDoubtful(event)) return [phrase('marks-it-committed', fact)];
+  if (event.hasDoubtfulCopies === true) return [phrase('marks-it-committed', fact)];
   const first = from + 1;
   return [phrase(first === to ? 'learns-commit' : 'learns-commits', { node, first, to })];
 }

@@ -31,113 +31,76 @@ const formatLink = ({ from, to, both }: { from: string; to: string; both: boolea
 
 const percent = (fraction: number) => Math.round(fraction * 100);
 
-const LOSS_REASONS = {
-  cut: 'link-was-cut',
-  dropped: 'was-dropped',
-  chance: 'lost-by-chance',
-} as const;
-
-const FAILURE_REASONS = {
-  'timed-out': 'no-answer-in-a-second',
-  'connection-refused': 'nothing-listened',
-  'connection-reset': 'connection-broke',
-} as const;
-
-/** Phrases about links and messages in flight. */
-export const networkPhrases = {
-  'link-cut': (fact: FactOfKind<'link-cut'>) => [
+/** The titles of facts about links and messages in flight. */
+export const networkTitles = {
+  'link-cut': (fact: FactOfKind<'link-cut'>) =>
     phrase(fact.by === 'you' ? 'you-cut-link' : 'link-is-cut', { ...fact, link: formatLink(fact) }),
-  ],
-  'link-healed': (fact: FactOfKind<'link-healed'>) => [
+  'link-healed': (fact: FactOfKind<'link-healed'>) =>
     phrase(fact.by === 'you' ? 'you-healed-link' : 'link-is-healed', {
       ...fact,
       link: formatLink(fact),
     }),
-  ],
   partitioned: (fact: FactOfKind<'partitioned'>) => {
-    if (fact.groups.length === 1) return [phrase('one-group', fact), phrase('no-link-cut', fact)];
+    if (fact.groups.length === 1) return phrase('one-group', fact);
     const groups = fact.groups.map((ids) => ids.join(', ')).join(' | ');
-    return [
-      phrase(fact.by === 'you' ? 'you-split-network' : 'network-is-split', {
-        ...fact,
-        groups,
-        among: fact.groups,
-      }),
-      phrase('lost-between-groups', fact),
-    ];
+    return phrase(fact.by === 'you' ? 'you-split-network' : 'network-is-split', {
+      ...fact,
+      groups,
+      among: fact.groups,
+    });
   },
-  isolated: (fact: FactOfKind<'isolated'>) => [
+  isolated: (fact: FactOfKind<'isolated'>) =>
     phrase(fact.by === 'you' ? 'you-isolated' : 'is-isolated', fact),
-  ],
-  reconnected: (fact: FactOfKind<'reconnected'>) => [
+  reconnected: (fact: FactOfKind<'reconnected'>) =>
     phrase(fact.by === 'you' ? 'you-reconnected' : 'is-reconnected', {
       ...fact,
       nodes: fact.peers,
     }),
-  ],
-  'network-healed': (fact: FactOfKind<'network-healed'>) => [
+  'network-healed': (fact: FactOfKind<'network-healed'>) =>
     phrase(fact.by === 'you' ? 'you-healed-network' : 'network-is-healed', fact),
-    phrase('no-link-cut', fact),
-  ],
-  'latency-set': (fact: FactOfKind<'latency-set'>) => [phrase('link-takes-both-ways', fact)],
+  'latency-set': (fact: FactOfKind<'latency-set'>) => phrase('link-takes-both-ways', fact),
   'link-set': (fact: FactOfKind<'link-set'>) => {
     const { latency, loss } = fact;
     if (latency === null) {
-      if (loss === 0) return [phrase('link-has-no-loss', fact)];
+      if (loss === 0) return phrase('link-has-no-loss', fact);
       return loss === null
-        ? [phrase('link-is-usual', fact)]
-        : [phrase('link-loses', { ...fact, percent: percent(loss) })];
+        ? phrase('link-is-usual', fact)
+        : phrase('link-loses', { ...fact, percent: percent(loss) });
     }
     const values = { ...fact, span: formatMsRange(latency), latency };
     return loss === null || loss === 0
-      ? [phrase('link-takes', values)]
-      : [phrase('link-takes-and-loses', { ...values, percent: percent(loss) })];
+      ? phrase('link-takes', values)
+      : phrase('link-takes-and-loses', { ...values, percent: percent(loss) });
   },
-  'message-dropped': (fact: FactOfKind<'message-dropped'>) => [
+  'message-dropped': (fact: FactOfKind<'message-dropped'>) =>
     phrase(fact.by === 'you' ? 'you-dropped' : 'is-dropped', {
       ...fact,
       message: messagePhrase(fact),
     }),
-    phrase('may-lose', fact),
-  ],
-  'message-delayed': (fact: FactOfKind<'message-delayed'>) => [
+  'message-delayed': (fact: FactOfKind<'message-delayed'>) =>
     phrase(fact.by === 'you' ? 'you-delayed' : 'is-delayed', {
       ...fact,
       message: messagePhrase(fact),
     }),
-    phrase('may-delay', fact),
-  ],
-  'message-duplicated': (fact: FactOfKind<'message-duplicated'>) => [
+  'message-duplicated': (fact: FactOfKind<'message-duplicated'>) =>
     phrase(fact.by === 'you' ? 'you-duplicated' : 'is-duplicated', {
       ...fact,
       message: messagePhrase(fact),
     }),
-    phrase('may-duplicate', fact),
-  ],
-  'message-delivered': (fact: FactOfKind<'message-delivered'>) => [
+  'message-delivered': (fact: FactOfKind<'message-delivered'>) =>
     phrase(fact.by === 'you' ? 'you-delivered' : 'is-delivered', {
       ...fact,
       message: messagePhrase(fact),
     }),
-  ],
-  'message-held': (fact: FactOfKind<'message-held'>) => [
+  'message-held': (fact: FactOfKind<'message-held'>) =>
     phrase('is-held', {
       ...fact,
       message: messagePhrase(fact),
       receiver: fact.leg === 'reply' ? fact.from : fact.to,
     }),
-  ],
-  'message-lost': (fact: FactOfKind<'message-lost'>) => [
+  'message-lost': (fact: FactOfKind<'message-lost'>) =>
     phrase('message-lost', { ...fact, message: messagePhrase(fact) }),
-    phrase(LOSS_REASONS[fact.loss], fact),
-  ],
-  'call-refused': (fact: FactOfKind<'call-refused'>) => [
+  'call-refused': (fact: FactOfKind<'call-refused'>) =>
     phrase('cannot-be-delivered', withCallNames(fact)),
-    phrase('nothing-listens', fact),
-  ],
-  'call-failed': (fact: FactOfKind<'call-failed'>) => [
-    phrase('call-failed', withCallNames(fact)),
-    // Add no reason for an unreadable reply from a real server, because that server is neither down nor late.
-    ...(fact.failure === 'bad-answer' ? [] : [phrase(FAILURE_REASONS[fact.failure], fact)]),
-  ],
+  'call-failed': (fact: FactOfKind<'call-failed'>) => phrase('call-failed', withCallNames(fact)),
 };

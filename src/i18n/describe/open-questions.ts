@@ -1,7 +1,7 @@
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
+import type { LeaderCycle } from '../../teaching/episodes/leader-cycle.js';
 import type { OpenQuestion } from '../../teaching/episodes/open-question.js';
 import { phrase } from '../phrases.js';
-import { cycleReasonPhrases, cycleTitlePhrase } from './election-causes.js';
 import { withReadCommand, withShortCommand } from './phrase-parts.js';
 
 /**
@@ -22,7 +22,14 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
     case 'handover':
       return [phrase('can-take-over', opening)];
     case 'failing-elections':
-      return [phrase('elections-failed', { ...opening, count: opening.nodes.length })];
+      return [
+        phrase(
+          opening.nodes.length === 1 && opening.unanswered !== null
+            ? 'elections-unanswered'
+            : 'elections-failed',
+          { ...opening, count: opening.nodes.length },
+        ),
+      ];
     case 'leader-cycle':
       return [cycleTitlePhrase(opening)];
     case 'random-faults':
@@ -52,8 +59,10 @@ export function openQuestionPhrases(opening: OpenQuestion, action: LatestAction 
   }
 }
 
-/** Returns the reasons for the headline's question. Most questions need none. */
-export function openQuestionReasons(opening: OpenQuestion) {
-  if (opening.kind === 'leader-cycle') return cycleReasonPhrases(opening);
-  return opening.kind === 'outdated-leader' ? [phrase('has-higher-term', opening)] : [];
+/** If several servers take turns by chance, others may join them, so none is named. */
+function cycleTitlePhrase({ nodes, isMutual }: LeaderCycle) {
+  if (isMutual) return phrase('depose-each-other', { nodes });
+  return nodes.length === 1
+    ? phrase('keeps-forcing-elections', { nodes })
+    : phrase('followers-force-elections');
 }

@@ -36,17 +36,15 @@ export const countOfVotersPhrase = (
  * Describes a vote reply in joint consensus, where the candidate needs two majorities. Returns null if it needs only
  * one.
  */
-export const jointVoteCountPhrases = ({
+export const jointVoteCountTitle = ({
   old,
   ...fact
 }: FactOfKind<'vote-counted' | 'pre-vote-counted'>) => {
   if (old === undefined) return null;
   const [hasOld, hasNew] = [old.count >= old.needed, fact.votes >= fact.needed];
-  const reply = phrase(fact.granted ? 'says-yes' : 'says-no', fact);
-  const counts = phrase('yes-in-both', { ...fact, oldCount: old.count, oldNeeded: old.needed });
   return hasOld === hasNew
-    ? [reply, counts]
-    : [phrase(hasOld ? 'lacks-new' : 'lacks-old', fact), counts];
+    ? phrase(fact.granted ? 'says-yes' : 'says-no', fact)
+    : phrase(hasOld ? 'lacks-new' : 'lacks-old', fact);
 };
 
 /** True if the count is among the voters of a configuration, rather than among all nodes. */
@@ -78,12 +76,6 @@ export const lastHeardPhrase = ({ leader, ago }: { leader: string | null; ago: n
   if (!Number.isFinite(ago)) return phrase('heard-by-edit');
   return phrase(leader === null ? 'heard-or-started' : 'heard-leader', { ago: Math.round(ago) });
 };
-
-/** States which criterion of §5.4.1 decided between two logs: the last term or the length. */
-export const logComparisonPhrase = (logs: {
-  readonly lastLogTerm: number;
-  readonly ownLastLogTerm: number;
-}) => phrase(logs.lastLogTerm === logs.ownLastLogTerm ? 'longer-log' : 'later-log', logs);
 
 /** Names an entry as `entry 4` or `entry 4 from term 2`. */
 export const entryByIndexPhrase = (index: number, term?: number) =>

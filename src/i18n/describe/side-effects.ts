@@ -1,32 +1,10 @@
-import type { IndexedEntry } from '../../teaching/episodes/cluster-result.js';
-import type { Deletion, SideEffect } from '../../teaching/episodes/side-effects.js';
+import type { Deletion, News } from '../../teaching/episodes/side-effects.js';
 import { phrase } from '../phrases.js';
-import { commandInSentence } from '../short-command-formats.js';
 import { withShortCommand } from './phrase-parts.js';
 
-/**
- * Returns placeholder values that identify the first of `entries`. They include its term, because another entry can
- * have the same index.
- */
-export const firstEntryPlaceholderValues = (entries: readonly IndexedEntry[]) => ({
-  command: commandInSentence(entries[0]?.command ?? ''),
-  index: entries[0]?.index ?? 0,
-  fromTerm: entries[0]?.term ?? 0,
-  count: entries.length,
-  entries,
-});
-
-export function olderWritePhrases(result: 'committed' | 'lost', entries: readonly IndexedEntry[]) {
-  if (entries.length === 0) return [];
-  const writes = entries.length === 1 ? 'write' : 'writes';
-  return [phrase(`older-${writes}-${result}`, firstEntryPlaceholderValues(entries))];
-}
-
 /** Names every server that deleted entries. It also names the entries, if all those servers deleted the same ones. */
-function deletionPhrases(deletions: readonly Deletion[]) {
-  const [one] = deletions;
-  if (one === undefined) return [];
-  const { first, count } = one;
+function deletionTitle(deletions: readonly Deletion[]) {
+  const { first, count } = deletions[0]!;
   const servers = [...new Set(deletions.map(({ node }) => node))].toSorted();
   const areSame = deletions.every(
     (other) =>
@@ -36,54 +14,33 @@ function deletionPhrases(deletions: readonly Deletion[]) {
     ? 'deleted-uncommitted'
     : 'deleted';
   const entries = count === 1 ? 'entry' : 'entries';
-  const values = { ...firstEntryPlaceholderValues([first]), servers, count, deletions };
-  return [
-    phrase(`${state}-${areSame ? entries : 'various'}`, values),
-    ...(deletions.every(({ hadConflict }) => hadConflict)
-      ? [phrase('conflicted-with-leader', { deletions, count: areSame ? count : deletions.length })]
-      : []),
-  ];
+  const values = { ...withShortCommand(first), fromTerm: first.term, servers, count, deletions };
+  return phrase(`${state}-${areSame ? entries : 'various'}`, values);
 }
 
-/** Describes a consequence of the latest action, for the headline's second line during playback. */
-export function sideEffectPhrases(effect: SideEffect) {
-  switch (effect.kind) {
+const STEP_DOWN_TITLES = {
+  'higher-term': 'gave-way',
+  'no-contact': 'heard-too-few',
+  removed: 'has-stepped-down',
+} as const;
+
+/** Returns the title of a playing run for something that has followed the latest action. */
+export function newsTitle(news: News) {
+  switch (news.kind) {
     case 'won':
-      return [phrase(effect.hasLaterTerm ? 'has-won-old-term' : 'has-won', effect)];
+      return phrase('was-elected-in', news);
     case 'committed':
-      return [phrase('has-committed', withShortCommand(effect))];
-    case 'retry-skipped':
-      return [phrase('retry-was-skipped', withShortCommand(effect))];
+      return phrase('has-committed', withShortCommand(news));
     case 'stepped-down':
-      if (effect.cause === 'removed') return [phrase('has-stepped-down', effect)];
-      return [phrase(effect.cause === 'higher-term' ? 'gave-way' : 'heard-too-few', effect)];
+      return phrase(STEP_DOWN_TITLES[news.cause], news);
     case 'deleted':
-      return deletionPhrases(effect.deletions);
-    case 'older-writes':
-      return [
-        ...olderWritePhrases('committed', effect.committed),
-        ...olderWritePhrases('lost', effect.lost),
-      ];
-    case 'client-gave-up':
-      return [phrase('has-given-up', withShortCommand(effect))];
+      return deletionTitle(news.deletions);
     case 'no-majority':
-      return [
-        phrase(
-          effect.reason === 'no-replies' ? 'campaigns-unanswered' : 'campaigns-in-vain',
-          effect,
-        ),
-      ];
-    case 'searching':
-      return [phrase('searches-backwards', effect)];
+      return phrase(
+        news.reason === 'no-replies' ? 'campaigns-unanswered' : 'campaigns-in-vain',
+        news,
+      );
     case 'caught-up':
-      return [phrase('has-caught-up', { ...effect, count: effect.nodes.length })];
+      return phrase('has-caught-up', { ...news, count: news.nodes.length });
   }
 }
-
-/** Describes a side effect that has the title. A candidate without a majority repeats itself, so this says why. */
-export const newsPhrases = (effect: SideEffect) => [
-  ...sideEffectPhrases(effect),
-  ...(effect.kind === 'no-majority' && effect.isCandidate
-    ? [phrase('keeps-campaigning', effect)]
-    : []),
-];

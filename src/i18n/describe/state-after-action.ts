@@ -1,60 +1,29 @@
 import type { ClosedEpisode } from '../../teaching/episodes/episode-types.js';
 import type { LatestAction } from '../../teaching/episodes/latest-action.js';
 import { phrase } from '../phrases.js';
+import { conclusionTitle } from './conclusion-titles.js';
 
-/**
- * Returns a short description of the cluster's state, which follows the action in the title, and then any reason for
- * that state. Returns no phrases if the state needs a whole line.
- */
-export function shortStatePhrases(episode: ClosedEpisode, action: LatestAction) {
-  const { fact, repeats } = action;
+/** Returns the short description of the cluster's state that follows an action in the title, or null if there is none. */
+export function stateAfterActionPhrase(episode: ClosedEpisode, { fact, repeats }: LatestAction) {
   const conclusion = episode.phase === 'decided' ? episode.outcome : episode.situation;
+  if (conclusion.kind === 'no-majority') return phrase('too-few-run');
+  if (episode.phase === 'waiting' && !episode.canAnyLead && conclusion.kind !== 'voters-down')
+    return phrase('majority-not-connected');
   switch (conclusion.kind) {
-    case 'no-majority':
-      return [
-        phrase('too-few-run'),
-        ...(conclusion.canRemoveOne ? [] : storedWritePhrases(action)),
-      ];
     case 'still-leads':
     case 'committing':
-      // Omit "still leads" after a client request or a changed timer, because its explanations assume a fault.
+      // After a client request or a changed timer, nobody has doubted that the leader still leads.
       return ['client-asked', 'timed-out-by-hand', 'timer-set'].includes(fact.kind)
-        ? []
-        : [phrase('still-leads', conclusion)];
+        ? null
+        : phrase('still-leads', conclusion);
     case 'blocked':
-      return [phrase('is-stuck', { ...conclusion, count: repeats.length })];
-    case 'disconnected':
-    case 'campaign':
-    case 'asking':
-    case 'unheard':
-    case 'replicating':
-    case 'withheld':
-      return episode.phase === 'waiting' && !episode.canAnyLead
-        ? [
-            phrase('majority-not-connected'),
-            storedWritePhrases(action)[0] ?? phrase('waits-for-links'),
-          ]
-        : [];
+      return phrase('is-stuck', { ...conclusion, count: repeats.length });
+    case 'no-replies':
+      return phrase('gets-too-few-replies', conclusion);
     default:
-      return [];
+      return conclusionTitle(episode);
   }
 }
-
-/** Says that a request went to a leader that has been replaced, and that does not know it. */
-export function oldLeaderPhrases(episode: ClosedEpisode, { request, repeats }: LatestAction) {
-  const outcome = episode.phase === 'decided' ? episode.outcome : null;
-  if (outcome?.kind !== 'still-leads' || request?.takenBy !== outcome.deposed) return [];
-  const { leader, deposed: node } = outcome;
-  return node === null
-    ? []
-    : [phrase('went-to-old-leader', { node, leader, count: repeats.length })];
-}
-
-/** Says what a missing majority means for the write that was just sent, if a leader has stored it. */
-const storedWritePhrases = ({ request, repeats }: LatestAction) =>
-  request?.isStuck === true && request.takenBy !== null
-    ? [phrase('stored-without-majority', { leader: request.takenBy, count: repeats.length })]
-    : [];
 
 /** Describes where a client's request is while no leader has accepted it. Returns null for any other action. */
 export function unacceptedRequestPhrase(action: LatestAction) {

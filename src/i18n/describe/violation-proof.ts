@@ -3,9 +3,9 @@ import type { EvidenceStep } from '../../teaching/explain/violations/evidence-st
 import type { Entry } from '../../core/raft/node.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { factHeadlinePhrases } from '../format-headlines.js';
 import { shortCommand } from '../short-command-formats.js';
 import { phrase, type Phrase, type PhrasesReturnedBy } from '../phrases.js';
+import { factTitle } from './fact-titles.js';
 import { diskLossPhrase } from './node-processes.js';
 
 type StepOf<Kind extends EvidenceStep['kind']> = Extract<EvidenceStep, { kind: Kind }>;
@@ -148,5 +148,5 @@ export const evidenceStepHasFact = (
 
 export const proofStepPhrases = (step: EvidenceStep): readonly Phrase[] =>
   evidenceStepHasFact(step)
-    ? factHeadlinePhrases(step.fact).slice(0, 1)
+    ? [factTitle(step.fact)]
     : (byStepKind[step.kind] as (step: EvidenceStep) => readonly Phrase[])(step);

@@ -1,5 +1,4 @@
 import type { SafetyViolation } from '../../core/safety/check-safety.js';
-import type { LeaseBreakingTimeout } from '../../teaching/explain/violations/lease-breaking-timeouts.js';
 import { phrase } from '../phrases.js';
 
 /**
@@ -14,8 +13,8 @@ const TITLE_KEYS = {
   'state-machine-safety': 'applied-different',
 } as const;
 
-/** Describes a safety violation: what happened, then the rule that it breaks. */
-export function violationHeadlinePhrases({
+/** Says what happened in a safety violation. */
+export function violationTitle({
   property,
   nodes,
   term,
@@ -26,44 +25,24 @@ export function violationHeadlinePhrases({
 }: SafetyViolation) {
   const [a = '', b = a] = nodes;
   const common = { a, b, nodes: [...new Set([a, b])], term, index: index ?? 0 };
-  const rule = phrase(`rule-${property}`);
   if (earlierLog !== undefined) {
     const { previousTerms } = earlierLog;
-    return [
-      previousTerms === null
-        ? phrase('entry-differs-from-earlier', common)
-        : phrase('previous-differs-from-earlier', {
-            ...common,
-            earlierTerm: previousTerms[0],
-            previousTerm: previousTerms[1],
-          }),
-      phrase('rule-log-matching-over-time'),
-    ];
+    return previousTerms === null
+      ? phrase('entry-differs-from-earlier', common)
+      : phrase('previous-differs-from-earlier', {
+          ...common,
+          earlierTerm: previousTerms[0],
+          previousTerm: previousTerms[1],
+        });
   }
   if (differs !== undefined) {
     const { key, values } = differs;
     const state = (value: string | null) =>
       value === null ? phrase('key-unset', { key }) : phrase('key-is', { key, value });
     const states = { ...common, differs, right: state(values[0]), wrong: state(values[1]) };
-    return property === 'fresh-reads'
-      ? [phrase('stale-read', states), rule]
-      : [phrase('states-differ', states), phrase('rule-same-state')];
+    return phrase(property === 'fresh-reads' ? 'stale-read' : 'states-differ', states);
   }
   return property === 'fresh-reads' || property === 'exactly-once'
-    ? [phrase('executed-twice', { ...common, first }), rule]
-    : [phrase(TITLE_KEYS[property], common), rule];
-}
-
-/** Names the forced timeouts that broke a lease. The list is empty if there are none. */
-export function brokenLeasePhrases(timeouts: readonly LeaseBreakingTimeout[]) {
-  const [first] = timeouts;
-  if (first === undefined) return [];
-  const nodes = timeouts.map(({ node }) => node).toSorted();
-  const values = { leader: first.leader, nodes, count: nodes.length };
-  return [
-    phrase(
-      timeouts.every(({ by }) => by === 'you') ? 'you-broke-lease' : 'lease-was-broken',
-      values,
-    ),
-  ];
+    ? phrase('executed-twice', { ...common, first })
+    : phrase(TITLE_KEYS[property], common);
 }

@@ -34,4 +34,5 @@ export const enClickedEntry = defineEnglishTemplates<ClickedEntryPhrase>()({
   'from-earlier-term':
     'It is from term {entryTerm}, so {leader} can mark it as committed only along with an entry from term {term}.',
   ...enVoterCounts,
+  'not-counted': '{ids} {count|has|have} the entry too, but {count|is not a voter|are not voters}.',
 });

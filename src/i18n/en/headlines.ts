@@ -14,14 +14,12 @@ import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enActionHeadlines } from './headlines/actions.js';
 import { enSideEffectHeadlines } from './headlines/side-effects.js';
-import { enTimerResultHeadlines } from './headlines/timer-results.js';
-import { enEpisodeNoteHeadlines } from './headlines/episode-notes.js';
-import { enElectionCauseHeadlines } from './headlines/election-causes.js';
 import { enDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSpanHeadlines } from './headlines/spans.js';
 import { enSituationHeadlines } from './headlines/situations.js';
+import { enReasons } from './reasons.js';
 
 /**
  * The English headline templates, merged into one catalog. Keys must be unique across the merged objects, because a
@@ -35,9 +33,6 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enSituationHeadlines,
   ...enActionHeadlines,
   ...enSideEffectHeadlines,
-  ...enEpisodeNoteHeadlines,
-  ...enTimerResultHeadlines,
-  ...enElectionCauseHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,
@@ -48,6 +43,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enDemonstrationEndHeadlines,
   ...enPanicHeadlines,
   ...enViolationHeadlines,
+  ...enReasons,
   ...enCapabilityNames,
   ...enBugNames,
 });

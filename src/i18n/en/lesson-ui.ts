@@ -15,6 +15,7 @@ export const enLessonUi = {
   yourTurn: 'Your turn',
   goalReached: 'Goal reached',
   toNext: 'Next lesson',
+  toTest: 'Take a test',
   secondPart: 'Open part 2',
   toList: 'All lessons',
   yours: 'your answer is wrong',
@@ -34,6 +35,7 @@ export const enLessonUi = {
     lessonChanged:
       'This lesson has changed since you took it. Your answers to unchanged questions are kept.',
     testChanged: 'This test has changed since you took it, so it has new questions for you.',
+    texts: 'Read what you wrote earlier',
     result: (version: string) => `Copy your result from version ${version}`,
   },
   skipped: 'Question skipped. The run will show which answer is correct.',

@@ -38,6 +38,8 @@ export const enShare = {
   copied: 'Copied. The link opens this run at this point.',
   note: 'The link contains the whole run, and opens it at this moment.',
   noLessonLink: 'This lesson is too long for a link. Save it as a file.',
+  lessonAddress:
+    'This copy is too long for a link, so the link opens the built-in lesson, without any changes or notes.',
   noteOmitted:
     'With your note, the link would be too long, so it has no note. Send the note beside it.',
   noLink: 'This run is too long for a link. Save it as a file.',

@@ -5,5 +5,4 @@ export const enVoterCounts = {
   'of-both': '{oldCount} of {oldSize} old and {count} of {size} new {size|voter|voters}',
   'confirmed-by': 'By the leader’s count, entry {index} is on {share}.',
   'not-running': '{ids} {count|is|are} not running, so a majority is out of reach.',
-  'not-counted': '{ids} {count|has|have} the entry too, but {count|is not a voter|are not voters}.',
 } as const;

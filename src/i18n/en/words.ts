@@ -7,7 +7,7 @@ import { enBugNames } from './bug-names.js';
 import { enGreeting } from './greeting.js';
 import { enCommandLabels, enRunEditLabels } from './command-labels.js';
 import { enStory } from './story.js';
-import { enVotesAndLogAnnotations } from './votes-and-log-annotations.js';
+import { enLogAnnotations } from './log-annotations.js';
 import { enClientStatus } from './client-status.js';
 import { enMessageDescriptions } from './message-descriptions.js';
 import { enCapabilityLabels } from './capability-labels.js';
@@ -26,7 +26,7 @@ export const en = {
   commandLabels: enCommandLabels,
   runEditLabels: enRunEditLabels,
   story: enStory,
-  votesAndLogAnnotations: enVotesAndLogAnnotations,
+  logAnnotations: enLogAnnotations,
   clientStatus: enClientStatus,
   messageDescriptions: enMessageDescriptions,
   capabilityLabels: enCapabilityLabels,
@@ -227,26 +227,12 @@ export const en = {
       'split-vote': 'See how a tie ends',
       'slow-network': 'See how longer timeouts help',
     },
-    rivals: (able: string | null, count: number) =>
-      `Of the ${count === 2 ? 'two' : count} leaders, ${able === null ? 'none' : `only ${able}`} can commit new writes.`,
     waitsForEntries: (node: string, leader: string) =>
       `${node} waits for ${leader}’s entries before it takes over.`,
     logTooOld: (node: string) => `${node}’s log is too far behind to win.`,
     label: 'What is happening',
     at: (ms: string, sentences: readonly string[]) => `${ms} ms: ${sentences.join(' ')}`,
     broken: (what: string, why: string) => `${what}. ${why}`,
-    /** Extends `title`, a sentence about one node, to the other nodes that did the same. */
-    several: (title: string, others: string) => `${title} The same goes for ${others}.`,
-    /** Says the same in a sentence of its own. */
-    sameFor: (others: string) => `The same goes for ${others}.`,
-    /** Begins a sentence about the changes that did not fit into the title. */
-    also: (node: string) => `${node} also`,
-    /** Names the servers that the title only counts. */
-    theyAre: (servers: string) => `They are ${servers}.`,
-    servers: (count: number) => `${count} ${count === 1 ? 'server' : 'servers'}`,
-    /** Lists what a server does in one event. */
-    changes: (node: string, clauses: readonly string[]) =>
-      `${node} ${new Intl.ListFormat('en').format(clauses)}.`,
     /** Formats a verdict and its compared values, to be appended to the headline. */
     verdict: (parts: readonly string[]) => `(${parts.join('; ')})`,
     ask: 'Why?',
@@ -370,6 +356,7 @@ export const en = {
     play: 'Play',
     pause: 'Pause',
     held: 'Waiting for your choice',
+    awaitsPlay: 'Paused until you press Play',
     back: 'One step back',
     step: 'One step forward',
     speed: 'Speed',

@@ -13,6 +13,7 @@ export const SYNONYMS: Readonly<Record<string, string>> = {
   learner: 'non voting, nonvoter, observer, 学习者',
   client: 'user, 客户端, 用户端, 使用者, 用户',
   majority: 'quorum, more than half, 多数派, 大多数, 多数, 过半, 半数, 法定人数',
+  'two majorities': 'disjoint majorities, disjoint quorums, separate majorities, 不相交的多数派',
   minority: '少数派',
   election: 'elect, reelect, select, 选举, 选主, 当选, 选出',
   vote: 'ballot, 投票, 选票, 得票',
@@ -103,7 +104,7 @@ export const FILLER_WORDS = `
   my need needed needs of on or our please possible protocol question raft really s scenario shall should so some still
   such t than that the their them then there these they this those to understand understanding us use used uses versus vs was way
   we were what when where whether which while who why will with won work works would you your
-  between confused confusion reason best good idea like look say suppose think thinking wonder
+  between describe problem confused confusion reason best good idea like look say suppose think thinking wonder
   为什么 为何 什么 怎么样 怎么办 怎么 怎样 如何 是否 是不是 会不会 能不能 可以 可能 需要 必须 如果 时候 情况 发生 处理
   保证 问题 算法 演算法 协议 协定 一个 这个 请问 请教 作者 疑问 关于 一下 哪些 之间 以后 一般 的 了 吗 呢 是 会 在 和 与 中 有 时 要 能 被 把 都 就 也 还 它 么
 `;

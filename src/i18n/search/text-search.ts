@@ -28,6 +28,9 @@ const BOOST_BY_FIELD = { titles: 2, keywords: 2, body: 1 } as const;
 /** The weight of a matching pair of terms. It is low, because each term also scores separately. */
 const PAIR_BOOST = 0.25;
 
+/** The weight of an item whose title equals the query. It is far above the weight of any kind of item. */
+const CLOSE_TITLE_WEIGHT = 6;
+
 /** A longer query is cut, so that a pasted page cannot block the search. */
 const MAX_QUERY_WORDS = 100;
 
@@ -44,19 +47,23 @@ export function createTextSearch<Item>(
   });
   index.addAll(documents);
   const titleTerms = documents.map(({ titles }) => titles.map(termsOf));
+  const rarityOf = createRarity(titleTerms.map((titles) => titles.flat()));
   const allText = documents.flatMap(({ titles, keywords, body }) => [...titles, ...keywords, body]);
   const correct = createCorrector([...KNOWN_WORDS, ...allText.flatMap(splitIntoWords)]);
   return (query) => {
     const words = splitIntoWords(query).slice(0, MAX_QUERY_WORDS).map(correct);
     const terms = new Set(searchTermsOf(words));
-    const weightOf = (id: number) =>
-      (documents[id]?.weight ?? 1) * titleBoost(titleTerms[id] ?? [], terms);
+    const weights = documents.map(({ weight }, id) => {
+      const titles = titleTerms[id] ?? [];
+      const closeness = Math.max(0, ...titles.map((title) => closenessOf(title, terms, rarityOf)));
+      return Math.max(weight, CLOSE_TITLE_WEIGHT * closeness) * titleBoost(titles, terms);
+    });
     return index
       .search(query, {
         tokenize: () => [...terms],
         boost: BOOST_BY_FIELD,
         boostTerm: (term) => (term.includes(' ') ? PAIR_BOOST : 1),
-        boostDocument: weightOf,
+        boostDocument: (id: number) => weights[id] ?? 1,
       })
       .flatMap(({ id, queryTerms }) => {
         const item = documents[id as number]?.item;
@@ -72,6 +79,29 @@ function titleBoost(titles: readonly (readonly string[])[], query: ReadonlySet<s
   const shareInQuery = (terms: readonly string[]) =>
     terms.filter((term) => query.has(term)).length / Math.max(1, terms.length);
   return 1 + Math.max(0, ...titles.map(shareInQuery)) ** 2;
+}
+
+/** Returns a function that rates a term higher the fewer titles have it. Pairs and terms of no title get 0. */
+function createRarity(titles: readonly (readonly string[])[]): (term: string) => number {
+  const counts = new Map<string, number>();
+  for (const term of titles.flatMap((terms) => [...new Set(terms)]))
+    if (!/^“|\w \w/.test(term)) counts.set(term, (counts.get(term) ?? 0) + 1);
+  return (term) => Math.log(titles.length / (counts.get(term) ?? titles.length));
+}
+
+/**
+ * Returns 1 if a title and a query have the same terms, and 0 if they share none. Common terms such as "leader" count
+ * little. A term that the query lacks costs more than one that the title lacks, because people add context to a query.
+ */
+function closenessOf(
+  title: readonly string[],
+  query: ReadonlySet<string>,
+  rarityOf: (term: string) => number,
+): number {
+  const sum = (terms: readonly string[]): number =>
+    [...new Set(terms)].reduce((total, term) => total + rarityOf(term), 0);
+  const shared = sum(title.filter((term) => query.has(term)));
+  return shared === 0 ? 0 : (shared / sum(title)) ** 4 * (shared / sum([...query]));
 }
 
 /**

@@ -33,4 +33,5 @@ export const zhClickedEntry = defineChineseTemplates<ClickedEntryPhrase>()({
   'from-earlier-term':
     '它属于任期 {entryTerm}，所以 {leader} 只能把它和任期 {term} 的条目一起标记为已提交。',
   ...zhVoterCounts,
+  'not-counted': '{ids} 也存有这个条目，但不是投票成员。',
 });

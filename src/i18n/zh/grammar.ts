@@ -2,7 +2,7 @@ import { createTemplateDefiner, type DefinePhraseTemplates } from '../phrases.js
 
 const CHINESE = '\\u3001-\\u303f\\u4e00-\\u9fff\\uff01-\\uff5e“”';
 
-export const tidySpaces = (text: string): string =>
+const tidySpaces = (text: string): string =>
   text.trim().replaceAll(new RegExp(`(?<=[${CHINESE}]) (?=[${CHINESE}])`, 'g'), '');
 
 /**

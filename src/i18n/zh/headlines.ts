@@ -14,14 +14,12 @@ import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhActionHeadlines } from './headlines/actions.js';
 import { zhSideEffectHeadlines } from './headlines/side-effects.js';
-import { zhTimerResultHeadlines } from './headlines/timer-results.js';
-import { zhEpisodeNoteHeadlines } from './headlines/episode-notes.js';
-import { zhElectionCauseHeadlines } from './headlines/election-causes.js';
 import { zhDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSpanHeadlines } from './headlines/spans.js';
 import { zhSituationHeadlines } from './headlines/situations.js';
+import { zhReasons } from './reasons.js';
 
 /** All texts about facts, situations and violations. A key may be defined in only one of the parts. */
 export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
@@ -32,9 +30,6 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhSituationHeadlines,
   ...zhActionHeadlines,
   ...zhSideEffectHeadlines,
-  ...zhEpisodeNoteHeadlines,
-  ...zhTimerResultHeadlines,
-  ...zhElectionCauseHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,
@@ -45,6 +40,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhDemonstrationEndHeadlines,
   ...zhPanicHeadlines,
   ...zhViolationHeadlines,
+  ...zhReasons,
   ...zhCapabilityNames,
   ...zhBugNames,
 });

@@ -12,6 +12,7 @@ export const zhLessonUi: LessonWords = {
   yourTurn: '轮到你了',
   goalReached: '目标达成',
   toNext: '下一课',
+  toTest: '做一份测验',
   secondPart: '打开下半部分',
   toList: '全部课程',
   yours: '你的答案不对',
@@ -29,6 +30,7 @@ export const zhLessonUi: LessonWords = {
   earlierVersion: {
     lessonChanged: '这一课在你上次学习之后有改动。没有变的问题，你的回答仍然保留。',
     testChanged: '这份测验在你上次作答之后有改动，所以有新的问题要回答。',
+    texts: '查看你之前写的回答',
     result: (version) => `复制你在版本 ${version} 中的结果`,
   },
   skipped: '已跳过这个问题。继续往下看就能知道答案。',

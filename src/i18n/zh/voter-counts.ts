@@ -5,5 +5,4 @@ export const zhVoterCounts = {
   'of-both': '{oldSize} 个旧成员中有 {oldCount} 个、{size} 个新成员中有 {count} 个',
   'confirmed-by': '{share}已确认存有条目 {index}。',
   'not-running': '{ids} 没有在运行，所以凑不齐多数派。',
-  'not-counted': '{ids} 也存有这个条目，但不是投票成员。',
 } as const;

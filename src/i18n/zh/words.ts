@@ -1,4 +1,3 @@
-import { tidySpaces } from './grammar.js';
 import { formatMs } from '../format-ms.js';
 import type { Words } from '../en/words.js';
 import { formatDurationRange } from '../short-command-formats.js';
@@ -9,7 +8,7 @@ import { zhBugNames } from './bug-names.js';
 import { zhGreeting } from './greeting.js';
 import { zhCommandLabels, zhRunEditLabels } from './command-labels.js';
 import { zhStory } from './story.js';
-import { zhVotesAndLogAnnotations } from './votes-and-log-annotations.js';
+import { zhLogAnnotations } from './log-annotations.js';
 import { zhClientStatus } from './client-status.js';
 import { zhMessageDescriptions } from './message-descriptions.js';
 import { zhCapabilityLabels } from './capability-labels.js';
@@ -27,7 +26,7 @@ export const zh: Words = {
   commandLabels: zhCommandLabels,
   runEditLabels: zhRunEditLabels,
   story: zhStory,
-  votesAndLogAnnotations: zhVotesAndLogAnnotations,
+  logAnnotations: zhLogAnnotations,
   clientStatus: zhClientStatus,
   messageDescriptions: zhMessageDescriptions,
   capabilityLabels: zhCapabilityLabels,
@@ -217,22 +216,11 @@ export const zh: Words = {
       'split-vote': '看看平票如何结束',
       'slow-network': '看看加长超时的作用',
     },
-    rivals: (able, count) =>
-      `${count} 个领导者${able === null ? '都无法' : `中只有 ${able} 能`}提交新的写入。`,
     waitsForEntries: (node, leader) => `${node} 先等待 ${leader} 的条目，再接任`,
     logTooOld: (node) => `${node} 的日志不够新，无法当选。`,
     label: '正在发生的事',
     at: (ms, sentences) => `${ms} 毫秒：${sentences.join('。')}`,
     broken: (what, why) => `${what}。${why}`,
-    several: (title, others) => `${title}，${others} 也一样`,
-    sameFor: (others) => `${others} 也一样。`,
-    also: (node) => `此外，${node}`,
-    theyAre: (servers) => `它们是 ${servers}。`,
-    servers: (count) => `${count} 台服务器`,
-    changes: (node, clauses) =>
-      tidySpaces(
-        `${node} ${clauses.map((clause, i) => (i > 0 && i === clauses.length - 1 ? `并${clause}` : clause)).join('，')}`,
-      ),
     verdict: (parts) => `（${parts.join('；')}）`,
     ask: '为什么？',
     showCauses: '查看原因',
@@ -351,6 +339,7 @@ export const zh: Words = {
     play: '播放',
     pause: '暂停',
     held: '等待你的选择',
+    awaitsPlay: '已暂停，点击“播放”继续',
     back: '后退一步',
     step: '前进一步',
     speed: '速度',

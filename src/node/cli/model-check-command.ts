@@ -1,4 +1,4 @@
-import { EDITABLE_LINES, capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
+import { EDITABLE_LINES } from '../../core/edits/editable-lines.js';
 import { isEditableLineName, validateEditedLine } from '../../core/edits/validate-line.js';
 import { toRunFileJson } from '../../core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
@@ -42,6 +42,7 @@ import {
 import { listIdleEditNotes } from '../../teaching/model-check/idle-edits.js';
 import type { CliOutput } from './output.js';
 import { parseArguments } from './parse-arguments.js';
+import { capabilitiesNeededByEdits } from '../../core/edits/edit-requirements.js';
 
 /*
  * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.

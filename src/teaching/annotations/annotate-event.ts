@@ -4,6 +4,7 @@ import { startsElection } from '../../core/history/news.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer, type World } from '../../core/simulation/world.js';
+import { mayMiscountCopies } from '../explain/counting-lines.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { findRestraints } from '../explain/restraints.js';
@@ -84,6 +85,7 @@ export function annotateEvent(before: World, moment: Moment): RunEvent | null {
     isBackground,
     isWithheldCommitted: isWithheldCommitted(fact, moment),
     deviations,
+    hasDoubtfulCopies: mayMiscountCopies(deviations.lines),
     durationMs,
   };
 }

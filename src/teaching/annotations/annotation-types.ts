@@ -194,6 +194,8 @@ export interface AnnotatedEvent extends WorldsAroundEvent {
   readonly isBug: boolean;
   /** The run's deviations up to this event. Omitted for a highlight target chosen by an author. */
   readonly deviations?: Deviations;
+  /** True if these deviations can have made a leader count copies that do not exist. */
+  readonly hasDoubtfulCopies?: boolean;
   /** True for an event that is only highlighted when the user steps to it, such as the reply to a heartbeat. */
   readonly isBackground?: boolean;
   /** True if the entry that a leader declines to mark as committed is in fact already committed. */

@@ -1,4 +1,3 @@
-import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { BUG_EDITS, type BugName } from '../../core/edits/bugs.js';
 import { withRequiredCapabilities } from '../../core/raft/capabilities.js';
 import type { BugRepro } from './repro-builders.js';
@@ -10,6 +9,7 @@ import { LOG_BUG_REPROS } from './repros/log.js';
 import { MEMBERSHIP_BUG_REPROS } from './repros/membership.js';
 import { READ_BUG_REPROS } from './repros/reads.js';
 import { STATE_MACHINE_BUG_REPROS } from './repros/snapshots-and-sessions.js';
+import { capabilitiesNeededByEdits } from '../../core/edits/edit-requirements.js';
 
 const BASE_REPROS: Readonly<Record<BugName, BugRepro>> = {
   ...BEGINNER_BUG_REPROS,

@@ -3,7 +3,7 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
-import { recentFacts } from '../explain/recent-facts.js';
+import { recentFacts, findLastFact, isAction } from '../explain/recent-facts.js';
 import { hasFailed, recentCalls, type ClientCall } from '../../core/history/client-calls.js';
 
 /**
@@ -20,11 +20,6 @@ export type ClientDisagreement = { readonly command: string; readonly index: num
       readonly result: string | null;
     }
 );
-
-export const isClientTimeout = (fact: Fact): boolean =>
-  fact.kind === 'client-answered' &&
-  'failure' in fact.answer &&
-  fact.answer.failure === 'timed-out';
 
 /**
  * Finds an unconfirmed or repeated write among the entries that these facts commit for the first time. A repeated write
@@ -89,4 +84,14 @@ function findCommittedIndexes(
     if (attempt !== undefined) indexes.set(attempt.request.call, fact.index);
   }
   return indexes;
+}
+
+/** Finds an unconfirmed or repeated client write among the entries committed since the last action or election. */
+export function findLatestClientDisagreement(moment: Moment): ClientDisagreement | null {
+  const start = findLastFact(
+    moment,
+    (fact, timed) => isAction(timed) || fact.kind === 'became-leader',
+  );
+  const facts = Array.from(recentFacts(moment, (start?.event ?? 1) - 1), ({ fact }) => fact);
+  return findClientDisagreement(moment, facts);
 }

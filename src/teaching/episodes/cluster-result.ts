@@ -1,4 +1,3 @@
-import { restoresContactWith } from '../../core/history/fault-facts.js';
 import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
@@ -13,10 +12,7 @@ import { followersOf } from '../../core/raft/quorum.js';
 import { logContainsEntry } from '../../core/safety/safety-state.js';
 import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import {
-  couldWinElection,
-  followsCorrectRules,
   hasAllReplicatedEntries,
-  holdersOf,
   isEntryCommitted,
   isCorrectFixedMemberCluster,
   isRecording,
@@ -29,19 +25,16 @@ import {
   nodesConnectedTo,
 } from '../../core/simulation/reachable-nodes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
-import { electionFactsAfter, willBeDeposed } from './election-forecast.js';
-import { findTakeoverCause, type TimeoutCause } from './timeout-cause.js';
-import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import {
+  findLastFact,
+  isAction,
+  isImpossibleAction,
+  recentFacts,
+} from '../explain/recent-facts.js';
+import { type TakeoverCause, findTakeoverCause } from './takeover-cause.js';
 
 export interface IndexedEntry extends Entry {
   readonly index: number;
-}
-
-/** The uncommitted writes from earlier terms that this leader does not have. */
-export interface DroppedWrites {
-  readonly writes: readonly IndexedEntry[];
-  /** A server that has all of `writes`, and could still win an election and commit them. */
-  readonly contender: NodeId | null;
 }
 
 /** The last command that a leader has from an earlier term, if no server has marked it as committed. */
@@ -67,15 +60,12 @@ export interface WorkingCluster {
   /** The members that the leader can exchange messages with, including itself, and the other members. */
   readonly present: readonly NodeId[];
   readonly absent: readonly NodeId[];
-  /** True if some members are absent, and the leader will stay without them. */
-  readonly carriesOn: boolean;
   /** A server that still leads an earlier term, because it has not heard of the current leader. */
   readonly deposed: NodeId | null;
-  readonly dropped: DroppedWrites | null;
+  /** The uncommitted writes from earlier terms that another server has, but this leader does not. */
+  readonly dropped: readonly IndexedEntry[];
   readonly leftovers: LeftoverEntries | null;
   readonly pending: UncommittedEarlierTermWrite | null;
-  /** True if the servers follow correct Raft. With a bug or an edit, the usual explanations may not hold. */
-  readonly isCorrect: boolean;
   /** The number of the event that caused this outcome. */
   readonly event: number;
 }
@@ -89,12 +79,12 @@ export type ClusterResult = WorkingCluster &
         readonly previousLeader: NodeId | null;
         /** The number of committed entries from earlier terms. */
         readonly count: number;
-        /** True if the leader does not know yet that all these entries are committed. */
-        readonly isUnaware: boolean;
+        /** The last of them, if the leader does not know that it is committed. It may have known that before a crash. */
+        readonly unknownCommit: { readonly index: number; readonly isForgotten: boolean } | null;
         /** True if correct rules and intact disks guarantee that any winner has these entries. */
         readonly isGuaranteed: boolean;
         readonly disruption: DisruptiveServerStepDown | null;
-        readonly cause: TimeoutCause | null;
+        readonly cause: TakeoverCause | null;
       }
     /** The run began with this leader, and these servers lack some of its entries. */
     | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
@@ -105,16 +95,8 @@ export type ClusterResult = WorkingCluster &
         readonly kind: 'still-leads';
         /** The servers that lack some of the leader's entries. */
         readonly behind: readonly NodeId[];
-        /** The servers that have the leader's whole log and further entries. */
-        readonly longer: readonly NodeId[];
-        /** The servers that have applied more entries than the leader. */
-        readonly ahead: readonly NodeId[];
         /** The servers whose logs have been repaired since the action. */
         readonly caughtUp: readonly NodeId[];
-        /** Some servers are not members, so their logs may differ. */
-        readonly hasNonMembers: boolean;
-        /** True if the action might have delayed heartbeats, but no follower will time out. */
-        readonly isUnchallenged: boolean;
         /** The last committed command, if the leader has not marked it as committed. */
         readonly unmarked: IndexedEntry | null;
       }
@@ -143,13 +125,13 @@ export function findClusterResult(moment: Moment): ClusterResult | null {
   const cluster = describeCluster(moment, node, cause.event);
   // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
   const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
-  const seen = seesAll ? cluster : { ...cluster, absent: [], carriesOn: false };
+  const seen = seesAll ? cluster : { ...cluster, absent: [] };
   if (world.stream !== null) return { ...seen, kind: 'committing' };
   if (cause.fact.kind === 'became-leader')
     return previousLeaderOf(moment, node) === null && seen.pending === null
       ? null
       : takeover(moment, node, seen);
-  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster, cause) : null;
+  return seesAll && isAction(cause) ? continuedLeadership(moment, node, cluster) : null;
 }
 
 /** Describes a leader that has logs to repair, although nothing has happened to the cluster. */
@@ -180,7 +162,9 @@ function hasEveryCommittedEntry(moment: Moment, { log }: RaftNode) {
 const findCause = (moment: Moment, { id }: RaftNode): TimedFact | null =>
   findLastFact(moment, (fact, timed) => {
     const isRequest = fact.kind === 'entry-stored' && fact.command !== '';
-    return fact.kind === 'became-leader' || isRequest ? fact.node === id : isAction(timed);
+    return fact.kind === 'became-leader' || isRequest
+      ? fact.node === id
+      : isAction(timed) && !isImpossibleAction(timed);
   });
 
 function describeCluster(moment: Moment, node: RaftNode, event: number): WorkingCluster {
@@ -194,20 +178,14 @@ function describeCluster(moment: Moment, node: RaftNode, event: number): Working
     (server) => server.status === 'up' && server.node.currentTerm < term,
   );
   const absent = members.filter((id) => !connected.includes(id));
-  const start = findLastFact(
-    moment,
-    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
-  );
   return {
     leader,
     term,
     present: members.filter((id) => connected.includes(id)),
     absent,
-    carriesOn: absent.length > 0 && !(start !== null && willBeDeposed(moment, start, node)),
     deposed: deposed?.id ?? null,
     dropped: findDroppedWrites(moment, node),
     leftovers: findLeftoverEntries(moment),
-    isCorrect: followsCorrectRules(moment),
     pending: findPendingWrite(moment, node),
     event,
   };
@@ -238,25 +216,21 @@ const countMarkedEntries = ({ world, safety }: Moment) =>
 const countCommittedEntries = (moment: Moment) =>
   Math.max(countMarkedEntries(moment), lastCommittedEntry(moment).index);
 
-function findDroppedWrites(moment: Moment, leader: RaftNode): DroppedWrites | null {
-  const { world } = moment;
+function findDroppedWrites(moment: Moment, leader: RaftNode): readonly IndexedEntry[] {
   const committed = lastCommittedEntry(moment);
   // A write is left out if it conflicts with an entry that is committed, although no server knows that yet.
-  const writes = moment.outcomes.writes
+  return moment.outcomes.writes
     .filter(({ index, term }) => index > committed.index && term >= (committed.entry?.term ?? 0))
     .filter(
       ({ index, term }) =>
         term < leader.currentTerm && !(leader.log.has(index) && leader.log.at(index).term === term),
     )
+    .filter(({ index, term }) =>
+      moment.world.servers.some(
+        ({ node: { log } }) => log.has(index) && log.at(index).term === term,
+      ),
+    )
     .map(({ index, term, command }) => ({ index, term, command }));
-  if (writes.length === 0) return null;
-  const hasAll = (id: NodeId): boolean =>
-    writes.every((write) => holdersOf(world, write.index, write).includes(id));
-  const contender = world.servers.find(({ id }) => hasAll(id) && couldWinElection(world, id));
-  return {
-    writes,
-    contender: isCorrectFixedMemberCluster(moment) ? (contender?.id ?? null) : null,
-  };
 }
 
 function findPendingWrite(moment: Moment, leader: RaftNode): UncommittedEarlierTermWrite | null {
@@ -289,13 +263,27 @@ function takeover(moment: Moment, node: RaftNode, cluster: WorkingCluster): Clus
     ...cluster,
     kind: 'took-over',
     previousLeader: previous?.node ?? null,
-    cause: previous && findTakeoverCause(moment, previous.node, previous.term),
+    cause:
+      previous && findTakeoverCause(moment, previous, { node: node.id, term: node.currentTerm }),
     count,
-    isUnaware: commitIndex < count,
+    unknownCommit:
+      commitIndex < count
+        ? { index: count, isForgotten: hasKnownCommit(moment, node, count) }
+        : null,
     isGuaranteed: isCorrectFixedMemberCluster(moment),
     disruption: findDisruption(moment, node),
   };
 }
+
+/** True if a server has marked an index as committed at some time. */
+const hasKnownCommit = (moment: Moment, { id }: RaftNode, index: number): boolean =>
+  findLastFact(
+    moment,
+    (fact) =>
+      (fact.kind === 'committed' || fact.kind === 'commit-learned') &&
+      fact.node === id &&
+      fact.to >= index,
+  ) !== null;
 
 /**
  * Finds the server whose rising term deposed the previous leader. That server must have timed out more than once under
@@ -325,7 +313,6 @@ function continuedLeadership(
   moment: Moment,
   leader: RaftNode,
   cluster: WorkingCluster,
-  action: TimedFact,
 ): ClusterResult | null {
   const { log, commitIndex, currentTerm } = leader;
   const presentWhere = (holds: (node: RaftNode) => boolean) =>
@@ -341,17 +328,7 @@ function continuedLeadership(
     ...cluster,
     kind: 'still-leads',
     behind: presentWhere((node) => !hasWholeLog(node.log, leader)),
-    longer: presentWhere((node) => hasWholeLog(node.log, leader) && node.log.length > log.length),
-    ahead: presentWhere((node) => node.commitIndex > commitIndex),
     caughtUp: presentWhere((node) => repaired.includes(node.id) && hasWholeLog(node.log, leader)),
-    hasNonMembers: cluster.present.length + cluster.absent.length < moment.world.servers.length,
-    isUnchallenged:
-      !moment.isObserved &&
-      cluster.present.length > 1 &&
-      cluster.absent.length === 0 &&
-      presentWhere(({ candidacy }) => candidacy !== null).length === 0 &&
-      !cluster.present.some((id) => restoresContactWith(action.fact, id)) &&
-      electionFactsAfter(moment, action).length === 0,
     unmarked: committed > commitIndex ? { ...log.at(committed), index: committed } : null,
   };
 }

@@ -1,17 +1,17 @@
-/* Selects the side effects that the headline shows beside an episode, and the one that replaces its title. */
+/* Selects the side effect that replaces an episode's title. */
 import type { Moment } from '../../core/history/moment.js';
+import { startsElection } from '../../core/history/news.js';
 import type { RunOutcome, WonElection } from '../../core/history/outcomes/outcome-types.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import { areCommitsSafe } from '../explain/entry-status.js';
-import { findLastFact, isAction } from '../explain/recent-facts.js';
+import { lacksMajority, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
 import { conclusionOf, type ClosedEpisode, type Episode } from './episode-types.js';
 import type { RequestResult } from './request-result.js';
-import type { SideEffect } from './side-effects.js';
+import type { SideEffect, News } from './side-effects.js';
 
 /**
- * Returns the newest outcome that followed an event. A candidate's repeated failure is none. Nor is an old leader's
- * step-down, if the episode already tells who took over.
+ * Returns the newest outcome that followed an event. A candidate's repeated failure is none. A takeover also
+ * keeps the title when the old leader sees the higher term, or a server in a minority times out.
  */
 export function findNewestOutcome(
   { outcomes, world }: Moment,
@@ -21,8 +21,8 @@ export function findNewestOutcome(
   const hasTakeover = episode?.phase === 'decided' && episode.outcome.kind === 'took-over';
   const isNews = (outcome: RunOutcome): boolean =>
     outcome.kind === 'lost-election'
-      ? !outcome.isRepeat
-      : !(outcome.kind === 'step-down' && hasTakeover);
+      ? !outcome.isRepeat && !(hasTakeover && lacksMajority(outcome))
+      : !(outcome.kind === 'step-down' && outcome.reason === 'higher-term' && hasTakeover);
   for (const outcome of outcomesSince(outcomes, since?.event ?? 0))
     if (outcome.event <= world.events && isNews(outcome)) return outcome;
   return null;
@@ -48,13 +48,35 @@ export function findNews(
   effects: readonly SideEffect[],
   newest: RunOutcome | null,
   episode: Episode,
-): SideEffect | null {
+): News | null {
   if (episode.phase === 'open' || coversOutcome(episode, newest)) return null;
   // Some commits, such as that of a no-op, have no outcome, but still make earlier news old.
-  const effect = effects.find((one) => one.kind === 'committed' || describesOutcome(one, newest));
+  const effect = effects.find(
+    (one): one is News => one.kind === 'committed' || describesOutcome(one, newest),
+  );
   return effect === undefined || effect.kind === 'committed' || statesEffect(episode, effect)
     ? null
     : effect;
+}
+
+/**
+ * Returns the win or commit that has come although it is still open who will lead. For example, a leader can commit a
+ * write while the vote request that will depose it is on its way. The next outcome or election ends this news.
+ */
+export function findInterimResult(
+  effects: readonly SideEffect[],
+  newest: RunOutcome | null,
+  episode: Episode,
+  moment: Moment,
+): News | null {
+  if (episode.phase !== 'open' || !['election', 'handover'].includes(episode.opening.kind))
+    return null;
+  if (newest === null || newest !== moment.outcomes.list.last()) return null;
+  if ([...recentFacts(moment, newest.event)].some(({ fact }) => startsElection(fact))) return null;
+  if (newest.kind === 'won-election')
+    return { kind: 'won', node: newest.candidate, term: newest.term };
+  const commit = effects.find((effect) => effect.kind === 'committed');
+  return newest.kind === 'committed-write' ? (commit ?? null) : null;
 }
 
 const ANSWERED_REQUESTS: ReadonlySet<string> = new Set<RequestResult['kind']>([
@@ -80,61 +102,12 @@ export function describesOutcome({ kind, node }: SideEffect, outcome: RunOutcome
   return outcome?.kind === 'lost-election' && kind === 'no-majority' && node === outcome.candidate;
 }
 
-/**
- * Maps a side effect to the earlier effects that stay in the headline instead of it. Without this priority, a log
- * repair or a client's timeout would replace their text before the user has read it.
- */
-const YIELDS_TO: Partial<Record<SideEffect['kind'], readonly SideEffect['kind'][]>> = {
-  searching: ['deleted', 'caught-up', 'older-writes'],
-  'client-gave-up': ['older-writes'],
-  'no-majority': ['deleted', 'caught-up', 'older-writes'],
-  'caught-up': ['deleted', 'older-writes'],
-};
-
-/**
- * Selects the side effects to display, searching from the newest. The search stops at a win or commit that the title
- * already mentions, because earlier effects are outdated.
- */
-export function findUnstatedEffects(
-  moment: Moment,
-  effects: Iterable<SideEffect>,
-  episode: Episode,
-): readonly SideEffect[] {
-  let found: SideEffect | null = null;
-  let inVain: readonly SideEffect[] = [];
-  for (const effect of effects) {
-    if (effect.kind === 'older-writes' && !areCommitsSafe(moment)) continue;
-    const isStated = statesEffect(episode, effect);
-    if (isStated && (effect.kind === 'caught-up' || effect.kind === 'no-majority')) continue;
-    if (isStated) break;
-    if (found?.kind === 'older-writes' && effect.kind === 'committed')
-      return [effect, found, ...inVain];
-    // A candidate whose replies are lost still deposes the leader, which must not hide why it cannot win.
-    if (found?.kind === 'stepped-down' && effect.kind === 'no-majority') return [found, effect];
-    if (found !== null && !(found.kind in YIELDS_TO)) break;
-    if (found !== null && !YIELDS_TO[found.kind]?.includes(effect.kind)) continue;
-    // A failed election is an outcome too, so it follows the effect to which it yields.
-    if (found?.kind === 'no-majority') inVain = [found];
-    found = effect;
-  }
-  // After a lost election, omit low-priority effects such as a log repair, so that the headline can say why it was
-  // lost.
-  const isLost = episode.phase === 'decided' && episode.outcome.kind === 'lost-election';
-  return found === null || (isLost && found.kind in YIELDS_TO) ? [] : [found, ...inVain];
-}
-
-function statesEffect(episode: Episode, { kind, node }: SideEffect): boolean {
+function statesEffect(episode: ClosedEpisode, { kind, node }: SideEffect): boolean {
   if (kind === 'no-majority') return episode.phase === 'waiting' && !episode.canAnyLead;
-  if (episode.phase === 'open') return kind === 'won' && episode.opening.kind === 'no-op';
   const conclusion = conclusionOf(episode);
   if (conclusion.kind === 'still-leads')
-    return kind === 'caught-up'
-      ? conclusion.caughtUp.includes(node)
-      : conclusion.caughtUp.length > 0 && (kind === 'won' || kind === 'committed');
-  if (conclusion.kind === 'lost-election' && kind === 'stepped-down')
-    return conclusion.leader !== null;
-  // Without a majority, the title names no leader.
-  if (episode.phase === 'waiting' && !episode.canAnyLead) return false;
-  if (kind === 'won') return 'leader' in conclusion && conclusion.leader === node;
-  return kind === 'committed' && ANSWERED_REQUESTS.has(conclusion.kind);
+    return kind === 'caught-up' && conclusion.caughtUp.includes(node);
+  return (
+    conclusion.kind === 'lost-election' && kind === 'stepped-down' && conclusion.leader !== null
+  );
 }

@@ -1,4 +1,3 @@
-import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
 import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
@@ -17,7 +16,6 @@ import { isPendingRequest } from '../../core/simulation/exchange.js';
 export type SettingCausingElections = { readonly min: number; readonly max: number } & (
   | { readonly kind: 'equal-timeouts' }
   | { readonly kind: 'close-timeouts' }
-  | { readonly kind: 'slow-heartbeats'; readonly interval: number }
   | { readonly kind: 'slow-votes'; readonly roundTrip: number }
   | ({ readonly kind: 'slow-link' } & DecidingVote)
   /** `wait` is the shortest election timeout on the candidate's clock. */
@@ -32,33 +30,35 @@ export interface DecidingVote {
   readonly roundTrip: number;
 }
 
-/** The reason why one election has begun, or is still undecided. */
-export type ElectionCause =
-  | { readonly kind: 'timed-out-first'; readonly node: NodeId; readonly leader: NodeId }
-  /** `node` was the first server to time out after a split vote in `term`. */
-  | { readonly kind: 'random-timeouts'; readonly node: NodeId; readonly term: number };
+/** `node` has timed out after it regained contact, and before it heard from `leader`. */
+export interface EarlyTimeout {
+  readonly node: NodeId;
+  readonly leader: NodeId;
+}
+
+/** `node` was the first server to time out after a split vote in `term`. */
+export interface TieBreak {
+  readonly node: NodeId;
+  readonly term: number;
+}
 
 /** Finds a setting that explains the elections since the last action. A single failed election needs no such cause. */
 export function findSettingCausingElections(moment: Moment): SettingCausingElections | null {
   const { settings } = moment.world;
   if (moment.isObserved) return null;
-  const { heartbeatInterval: interval, latency, loss } = settings;
+  const { latency, loss } = settings;
   const [min, max] = settings.electionTimeout;
-  const { retriers, hasChallengedLeader } = summarizeAttempts(moment);
+  const retriers = listRetriers(moment);
+  if (retriers.length === 0) return null;
   for (const node of retriers) {
     const cause = findFastClockOrSlowLink(moment.world, node);
     if (cause !== null) return cause;
   }
-  const hasRetried = retriers.length > 0;
-  if (hasRetried) {
-    const roundTrip = slowestRoundTripMs(moment.world);
-    if (roundTrip > min) return { kind: 'slow-votes', min, max, roundTrip };
-    if (min === max) return { kind: 'equal-timeouts', min, max };
-    if (max - min <= latency[1]) return { kind: 'close-timeouts', min, max };
-  }
-  if (hasChallengedLeader && interval >= min)
-    return { kind: 'slow-heartbeats', min, max, interval };
-  return (hasRetried || hasChallengedLeader) && loss >= MIN_HARMFUL_LOSS
+  const roundTrip = slowestRoundTripMs(moment.world);
+  if (roundTrip > min) return { kind: 'slow-votes', min, max, roundTrip };
+  if (min === max) return { kind: 'equal-timeouts', min, max };
+  if (max - min <= latency[1]) return { kind: 'close-timeouts', min, max };
+  return loss >= MIN_HARMFUL_LOSS
     ? { kind: 'lossy-network', min, max, percent: Math.round(loss * 100) }
     : null;
 }
@@ -99,33 +99,43 @@ function slowestRoundTripMs(world: World): number {
 }
 
 /**
- * Returns the servers that have timed out twice since the last won election, and whether any timed out under a working
- * leader. The servers are sorted by name, so that the headline does not alternate between them.
+ * Returns the servers that have timed out twice since the last action or win. They are sorted by name, so that the
+ * headline does not alternate between them.
  */
-function summarizeAttempts(moment: Moment): {
-  retriers: readonly NodeId[];
-  hasChallengedLeader: boolean;
-} {
-  const { world } = moment;
-  const action = findLastFact(moment, (_, timed) => isAction(timed));
+function listRetriers(moment: Moment): readonly NodeId[] {
   const candidates: NodeId[] = [];
-  let leader = findLeader(world)?.id;
-  let [hasWinner, hasChallengedLeader] = [false, false];
-  for (const { fact } of recentFacts(moment, action?.event)) {
-    if (fact.kind === 'became-leader') [leader, hasWinner] = [undefined, true];
-    else if (factTrait(fact, 'story') === 'step-down' && 'rule' in fact) leader = fact.node;
-    else if (isViableElectionStart(world, fact)) {
-      if (!hasWinner) candidates.push(fact.node);
-      hasChallengedLeader ||= leader !== undefined && isConnectedToMajority(world, leader);
-    }
-    if (hasWinner && hasChallengedLeader) break;
+  for (const timed of recentFacts(moment)) {
+    if (timed.fact.kind === 'became-leader' || isAction(timed)) break;
+    if (isViableElectionStart(moment.world, timed.fact)) candidates.push(timed.fact.node);
   }
-  const retriers = new Set(candidates.filter((id, i) => candidates.indexOf(id) < i));
-  return { retriers: [...retriers].toSorted(), hasChallengedLeader };
+  return [...new Set(candidates.filter((id, i) => candidates.indexOf(id) < i))].toSorted();
+}
+
+/**
+ * Lists the servers that could elect a leader among themselves, but whose timers a candidate without a majority keeps
+ * resetting. Each has voted for it at least twice, and has not timed out since the first of these votes.
+ */
+export function findVotersHeldBack(moment: Moment, candidate: NodeId): readonly NodeId[] {
+  const { world } = moment;
+  const votes: NodeId[] = [];
+  for (const timed of recentFacts(moment)) {
+    const { fact } = timed;
+    if (fact.kind === 'became-leader' || isAction(timed)) break;
+    if (isViableElectionStart(world, fact)) break;
+    if (
+      fact.kind === 'vote-granted' &&
+      fact.candidate === candidate &&
+      fact.votedFor === null &&
+      fact.restartsTimer
+    )
+      votes.push(fact.node);
+  }
+  const voters = new Set(votes.filter((id, i) => votes.indexOf(id) < i));
+  return [...voters].filter((id) => isConnectedToMajority(world, id)).toSorted();
 }
 
 /** Explains the latest election since an action, for as long as its candidate is still trying. */
-export function findElectionCause(moment: Moment, action: LatestAction): ElectionCause | null {
+export function findElectionCause(moment: Moment, action: LatestAction): EarlyTimeout | null {
   const { world } = moment;
   const facts = Array.from(recentFacts(moment, action.event - 1), ({ fact }) => fact);
   const start = facts.find((fact) => isViableElectionStart(world, fact));
@@ -133,9 +143,7 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
   if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
   const { node } = start;
   const leader = connectedLeaderOf(world, node);
-  return leader !== null && restoresContactWith(action.fact, node)
-    ? { kind: 'timed-out-first', node, leader }
-    : null;
+  return leader !== null && restoresContactWith(action.fact, node) ? { node, leader } : null;
 }
 
 /**
@@ -143,7 +151,7 @@ export function findElectionCause(moment: Moment, action: LatestAction): Electio
  * timed out or a leader is elected, if a timer was forced or set, or if the timeouts are too close together to break a tie.
  * That includes a rival whose timer will run out before the request for its vote arrives.
  */
-export function findTieBreak(moment: Moment): ElectionCause | null {
+export function findTieBreak(moment: Moment): TieBreak | null {
   const { world } = moment;
   const [min, max] = world.settings.electionTimeout;
   if (moment.isObserved || max - min <= world.settings.latency[1]) return null;
@@ -163,7 +171,7 @@ export function findTieBreak(moment: Moment): ElectionCause | null {
     isAfterSplit = fact.term > term;
     if (isAfterSplit && (fact.node !== node || fact.rule === 'transfer')) return null;
   }
-  return { kind: 'random-timeouts', node, term };
+  return { node, term };
 }
 
 function hasRivalAboutToTimeOut(world: World, candidate: NodeId): boolean {

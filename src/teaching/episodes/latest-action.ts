@@ -8,13 +8,13 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
-import { forecastMsOf } from './election-forecast.js';
+import { forecastMsOf, endangersLeader } from './election-forecast.js';
 import { isReplicating } from '../explain/leader-log.js';
 import { findLastFact, isAction, recentFacts, withFactsUpTo } from '../explain/recent-facts.js';
 
 /** The latest action on the cluster, or a later election timeout that the headline treats as a new action. */
 export interface LatestAction extends TimedFact {
-  /** The action and its quick repeats, the oldest first. */
+  /** The action and its quick repeats, or the timeouts of one election. The oldest is first. */
   readonly repeats: readonly TimedFact[];
   /** The facts that followed it, the oldest first. */
   readonly since: readonly TimedFact[];
@@ -45,7 +45,10 @@ export function findLatestAction(moment: Moment): LatestAction | null {
   const action = findUnexpectedTimeout(moment, done, later) ?? done;
   if (action === null) return null;
   const since = later.slice(later.indexOf(action) + 1);
-  const repeats = action === done ? repeatsOf(moment, action) : [action];
+  const repeats =
+    action === done
+      ? repeatsOf(moment, action)
+      : [action, ...since.filter(({ fact }) => isViableElectionStart(moment.world, fact))];
   return {
     ...action,
     repeats,
@@ -57,6 +60,10 @@ export function findLatestAction(moment: Moment): LatestAction | null {
       [...outcomesSince(moment.outcomes, action.event)].some(isRefusedCandidate),
   };
 }
+
+/** True for something that could not be done. A client's request that no leader has taken still counts as a request. */
+export const isRefusal = ({ fact, refusedRequest }: TimedFact): boolean =>
+  factTrait(fact, 'episode') === 'refusal' && refusedRequest === undefined;
 
 /**
  * Returns true for an election or pre-vote that a timeout started on a server that can reach a majority. An election
@@ -72,13 +79,15 @@ export const isViableElectionStart = (
 
 /**
  * Returns the election timeout that began the latest election. Returns null if it began the first election soon
- * after the action, because such a timeout is an expected result of the action.
+ * after the action, because such a timeout is an expected result of the action. Under a running leader, it is expected
+ * only if the action has made the difference.
  */
 function findUnexpectedTimeout(
-  { world }: Moment,
+  moment: Moment,
   action: TimedFact | null,
   later: readonly TimedFact[],
 ): TimedFact | null {
+  const { world } = moment;
   if (world.weather !== null) return null;
   const { electionTimeout, latency } = world.settings;
   const electionMs = electionTimeout[1] + latency[1];
@@ -87,7 +96,10 @@ function findUnexpectedTimeout(
   const first = later.find(({ fact }) => isViableElectionStart(world, fact));
   const isExpected =
     isForecast && first !== undefined && first.at <= action.at + forecastMsOf(world);
-  let electionEndsAt = Math.max((action?.at ?? 0) + electionMs, isExpected ? first.at + 1 : 0);
+  const isUnrelated = isExpected && first.missed !== undefined && !endangersLeader(moment, action);
+  let electionEndsAt = isUnrelated
+    ? 0
+    : Math.max((action?.at ?? 0) + electionMs, isExpected ? first.at + 1 : 0);
   let term = Infinity;
   const startsLaterTerm = (fact: Fact): boolean =>
     fact.kind === 'election-started' &&

@@ -1,125 +1,79 @@
-/* Recognizes a cluster that replaces one leader after another, although nobody acts. */
+/*
+ * Recognizes from the past that a cluster replaces one leader after another, although nobody acts. For example, after the
+ * link between S3 and S1 is cut, S1 deposes S3. Once S3 has deposed S1 in turn, that is a cycle. It ends when a leader stays.
+ */
+import type { MissedHeartbeat } from '../../core/history/missed-heartbeat.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { latencyOf, type World } from '../../core/simulation/world.js';
-import { followsCorrectRules } from '../explain/entry-status.js';
+import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
+import {
+  isConnectedToMajority,
+  nodesReachableFrom,
+} from '../../core/simulation/reachable-nodes.js';
+import { type World, findServer } from '../../core/simulation/world.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
-import { electionFactsAfter, FORECAST_WINS, forecastMsOf } from './election-forecast.js';
-import { findHeartbeatObstacle, isChallenge, type HeartbeatObstacle } from './timeout-cause.js';
+import { findTimeoutOf } from './takeover-cause.js';
 
 export interface LeaderCycle {
   readonly kind: 'leader-cycle';
-  /** The servers whose timeouts keep deposing the leader. */
+  /** The servers whose timeouts have deposed a leader. */
   readonly nodes: readonly NodeId[];
-  /** True if they are two servers, and each times out only while the other leads. */
+  /** True if they are two servers, and each has timed out only while the other led. */
   readonly isMutual: boolean;
-  /** One example of each kind of obstacle. */
-  readonly causes: readonly CycleCause[];
+  /** The first timeout with the most frequent cause. `isBothWays` says that the leader has missed heartbeats in the same way. */
+  readonly cause: (MissedHeartbeat & { readonly isBothWays: boolean }) | null;
 }
 
-export interface CycleCause {
-  readonly kind: HeartbeatObstacle;
-  readonly node: NodeId;
-  readonly leader: NodeId;
-  /** The longest time in ms that a message takes from the leader to the server. */
-  readonly ms: number;
-  /** True if the same obstacle lies in the other direction too. */
-  readonly isBothWays: boolean;
-  readonly settings: World['settings'];
+/** True for an election whose higher term can spread to a majority. Others cannot disturb a leader. */
+export const isChallenge = (world: World, fact: Fact): fact is FactOfKind<'election-started'> =>
+  fact.kind === 'election-started' &&
+  nodesReachableFrom(world, fact.node).some((id) => isConnectedToMajority(world, id)) &&
+  findServer(world, fact.node)?.status === 'up';
+
+/** A leader counts as staying once the slowest server could have timed out twice. */
+function calmMsOf({ settings, oddities }: World): number {
+  const slowest = Math.min(1, ...Object.values(oddities.clocks));
+  return (2 * settings.electionTimeout[1]) / slowest;
 }
 
-/** `node` times out under `leader` in the event `from`, and some server wins the resulting election in the event `to`. */
-interface Deposal {
-  readonly node: NodeId;
-  readonly leader: NodeId;
-  readonly from: number;
-  readonly to: number;
-  /** True if the leader had lasted so long that earlier deposals belong to another story. */
-  readonly followsCalm: boolean;
-}
-
-/**
- * Returns the cycle that is under way. It begins with the timeout that deposes the first leader elected since the last
- * action, provided that the next leader will be deposed too. It ends with the win of a leader that stays.
- */
+/** Returns the cycle that is under way, which needs two deposed leaders in a row since the last action. */
 export function findLeaderCycle(moment: Moment): LeaderCycle | null {
   const { world } = moment;
-  const deposals = listDeposals(moment);
-  while (deposals.length > 0) {
-    const sample = takeWhileAlike(deposals.slice(0, FORECAST_WINS - 1), () => true);
-    const nodes = [...new Set(sample.map(({ node }) => node))].toSorted();
-    const cycle = takeWhileAlike(deposals, ({ node }) => nodes.includes(node));
-    const [first, last] = [cycle[0]!, cycle.at(-1)!];
-    if (cycle.length > 1 && first.from <= world.events && world.events < last.to)
-      return describeCycle(moment, nodes, sample);
-    deposals.splice(0, cycle.length);
-  }
-  return null;
-}
-
-function takeWhileAlike(
-  deposals: readonly Deposal[],
-  isAlike: (deposal: Deposal) => boolean,
-): readonly Deposal[] {
-  const end = deposals.findIndex((one, i) => i > 0 && (one.followsCalm || !isAlike(one)));
-  return end < 0 ? deposals : deposals.slice(0, end);
-}
-
-/** Lists the past and coming deposals of the leaders that were elected since the last action. */
-function listDeposals(moment: Moment): Deposal[] {
-  const { world } = moment;
   const action = findLastFact(moment, (_, timed) => isAction(timed));
-  const past = [...recentFacts(moment, action?.event)].toReversed();
-  const [firstWin, lastWin] = [past.findIndex(isWin), past.findLastIndex(isWin)];
-  const isChallenged = past.slice(firstWin).some(({ fact }) => isChallenge(world, fact));
-  if (firstWin < 0 || !isChallenged) return [];
-  const deposals: Deposal[] = [];
-  let [win, challenge]: (TimedFact | undefined)[] = [];
-  for (const timed of [
-    ...past.slice(firstWin, lastWin + 1),
-    ...electionFactsAfter(moment, past[lastWin]!),
-  ]) {
-    const { fact, event, at } = timed;
-    const leader = win?.fact.kind === 'became-leader' ? win.fact : null;
-    if (isChallenge(world, fact) && fact.term > (leader?.term ?? 0)) challenge ??= timed;
-    if (fact.kind !== 'became-leader' || fact.term < (leader?.term ?? 0)) continue;
-    if (leader !== null && challenge?.fact.kind === 'election-started')
-      deposals.push({
-        node: challenge.fact.node,
-        leader: leader.node,
-        from: challenge.event,
-        to: event,
-        followsCalm: at - win!.at > forecastMsOf(world),
-      });
+  const facts = [...recentFacts(moment, action?.event)].toReversed();
+  let deposals: MissedHeartbeat[] = [];
+  let win: TimedFact | undefined;
+  let challenge: TimedFact | undefined;
+  for (const [i, timed] of facts.entries()) {
+    if (challenge === undefined && isChallenge(world, timed.fact)) {
+      challenge = findTimeoutOf(facts.slice(0, i + 1));
+      if (challenge.at - (win?.at ?? 0) > calmMsOf(world)) deposals = [];
+    }
+    if (timed.fact.kind !== 'became-leader') continue;
+    deposals = challenge?.missed ? [...deposals, challenge.missed] : [];
     [win, challenge] = [timed, undefined];
   }
-  return deposals;
+  if (deposals.length < 2 || win?.fact.kind !== 'became-leader') return null;
+  const cycle = describeCycle(deposals);
+  const hasCalmed = challenge === undefined && world.time - win.at > calmMsOf(world);
+  // Two servers that cannot hear each other both follow a third.
+  const hasMediator = cycle.isMutual && !cycle.nodes.includes(win.fact.node);
+  return hasCalmed || hasMediator ? null : cycle;
 }
 
-const isWin = ({ fact }: TimedFact): boolean => fact.kind === 'became-leader';
-
-function describeCycle(
-  moment: Moment,
-  nodes: readonly NodeId[],
-  deposals: readonly Deposal[],
-): LeaderCycle {
-  const causes = deposals
-    .flatMap((deposal) => causeOf(moment.world, deposal) ?? [])
-    .filter(({ kind }) => kind === 'cut-link' || followsCorrectRules(moment));
+function describeCycle(deposals: readonly MissedHeartbeat[]): LeaderCycle {
+  const nodes = [...new Set(deposals.map(({ node }) => node))].toSorted();
+  const alike = ({ cause }: MissedHeartbeat): readonly MissedHeartbeat[] =>
+    deposals.filter((one) => one.cause === cause);
+  const [first] = deposals
+    .filter(({ cause }) => cause !== null)
+    .toSorted((a, b) => alike(b).length - alike(a).length);
   return {
     kind: 'leader-cycle',
     nodes,
-    isMutual:
-      nodes.length === 2 &&
-      deposals.every(({ node, leader }) => leader !== node && nodes.includes(leader)),
-    causes: causes.filter(({ kind }, i) => causes.findIndex((one) => one.kind === kind) === i),
+    isMutual: nodes.length === 2 && deposals.every(({ leader }) => nodes.includes(leader)),
+    cause: first
+      ? { ...first, isBothWays: alike(first).some(({ node }) => node === first.leader) }
+      : null,
   };
-}
-
-function causeOf(world: World, { node, leader }: Deposal): CycleCause | null {
-  const kind = node === leader ? null : findHeartbeatObstacle(world, node, leader);
-  const ms = latencyOf(world, leader, node)[1];
-  const isBothWays =
-    kind === findHeartbeatObstacle(world, leader, node) && ms === latencyOf(world, node, leader)[1];
-  return kind && { kind, node, leader, ms, isBothWays, settings: world.settings };
 }

@@ -1,3 +1,4 @@
+import { type RaftServer } from '../../core/server/raft-server.js';
 import type { Moment } from '../../core/history/moment.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import { restoresContactWith, isFaultOrRepair } from '../../core/history/fault-facts.js';
@@ -16,10 +17,9 @@ import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
-import { willBeDeposed } from './election-forecast.js';
+import { endangersLeader } from './election-forecast.js';
 import { findFailingElections, type FailingElections } from './failing-elections.js';
 import { findLeaderCycle, type LeaderCycle } from './leader-cycle.js';
-import { isChallenge } from './timeout-cause.js';
 import { isViableElectionStart } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
 import { findLastFact, isAction, type WorldWithFacts } from '../explain/recent-facts.js';
@@ -81,12 +81,15 @@ export function findOpenQuestion(run: Moment): OpenQuestion | null {
   if (world.weather !== null) return { kind: 'random-faults' };
   const situation = classifySituation(world);
   const leader = findLeader(world)?.node;
-  const isDeposalComing = (): boolean => leader !== undefined && isAboutToBeDeposed(run, leader);
+  const isDeposalComing = (): boolean => leader !== undefined && isAboutToBeDeposed(run);
   if (!canAnyServerLead(world)) return null;
   if (BLOCKING_SITUATIONS.has(situation.kind) && !isDeposalComing()) return null;
   const opening =
     findLeaderCycle(run) ??
-    (leader !== undefined && canKeepLeading(world, leader) && !isDeposalComing()
+    (leader !== undefined &&
+    canKeepLeading(world, leader) &&
+    !isChallenged(world, leader) &&
+    !isDeposalComing()
       ? (requestOpening(run, leader) ?? repairOpening(run, leader))
       : undecidedElection(run, situation));
   return opening !== null &&
@@ -96,20 +99,27 @@ export function findOpenQuestion(run: Moment): OpenQuestion | null {
     : opening;
 }
 
-/**
- * True if the latest action or timeout will cost a leader its place. A request or a win comes with a question or a
- * result of its own, which stays until somebody times out.
- */
-function isAboutToBeDeposed(run: Moment, leader: RaftNode): boolean {
-  const last = findLastFact(
-    run,
-    (fact, timed) =>
-      isAction(timed) ||
-      fact.kind === 'became-leader' ||
-      (isChallenge(run.world, fact) && fact.term > leader.currentTerm),
+export const isCampaigning = ({ status, node }: RaftServer): boolean =>
+  status === 'up' && node.candidacy?.term === node.currentTerm;
+
+/** True if a candidate of a later term can reach a majority and has not been refused, even if the leader cannot hear it. */
+const isChallenged = (world: World, leader: RaftNode): boolean =>
+  world.servers.some(
+    (server) =>
+      isCampaigning(server) &&
+      server.node.currentTerm > leader.currentTerm &&
+      server.node.candidacy?.refused.length === 0 &&
+      isConnectedToMajority(world, server.id),
   );
+
+/**
+ * True if the latest action will cost the leader its place. A request or a win comes with a question or a result of its
+ * own, which stays until somebody times out.
+ */
+function isAboutToBeDeposed(run: Moment): boolean {
+  const last = findLastFact(run, (fact, timed) => isAction(timed) || fact.kind === 'became-leader');
   if (last === null || ['became-leader', 'client-asked'].includes(last.fact.kind)) return false;
-  return willBeDeposed(run, last, leader);
+  return endangersLeader(run, last);
 }
 
 function undecidedElection(run: Moment, situation: ClusterSituation): OpenQuestion | null {

@@ -1,31 +1,48 @@
-import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { majorityOutlookOf } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { findAllLeaders } from '../../core/simulation/world.js';
+import type { RaftServer } from '../../core/server/raft-server.js';
+import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
-import { findLastFact, isAction } from '../explain/recent-facts.js';
 
-/**
- * If several servers act as leader, returns the one that can get a majority for a new write, if any.
- * Returns null if that is not certain, because the servers are real or do not follow Raft.
- */
-export function findRivalLeaders(moment: Moment): { readonly able: NodeId | null } | null {
-  const { world } = moment;
-  const leaders = findAllLeaders(world);
-  if (leaders.length < 2 || moment.isObserved || !followsCorrectRules(moment)) return null;
-  const able = leaders.filter(
-    ({ id, node }) => majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible',
-  );
-  return able.length > 1 ? null : { able: able[0]?.id ?? null };
+/** `leader` leads the latest `term`, and the running servers in `deposed` still act as leaders of earlier terms. */
+export interface RivalLeaders {
+  readonly leader: NodeId;
+  readonly term: number;
+  readonly deposed: readonly NodeId[];
+  /** True if it is certain that `leader`, and none of the others, can get a majority for a new write. */
+  readonly isOnlyAble: boolean;
+  /** A write that one of the others has stored, and cannot commit. */
+  readonly stuckWrite: {
+    readonly node: NodeId;
+    readonly command: string;
+    readonly index: number;
+  } | null;
 }
 
-/** True from a win until the next action, and after a fault that leaves no leader `able` to commit. */
-export function areRivalsNews(moment: Moment, able: NodeId | null): boolean {
-  const last = findLastFact(
-    moment,
-    (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
-  )?.fact;
-  if (last === undefined) return false;
-  return last.kind === 'became-leader' || (able === null && isFaultOrRepair(last));
+export function findRivalLeaders(moment: Moment): RivalLeaders | null {
+  const { world, outcomes } = moment;
+  const newest = findLeader(world);
+  if (newest === null) return null;
+  const term = newest.node.currentTerm;
+  const others = findAllLeaders(world).filter(
+    ({ status, node }) => status === 'up' && node.currentTerm < term,
+  );
+  if (others.length === 0) return null;
+  const isAble = ({ id, node }: RaftServer): boolean =>
+    majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible';
+  const isOnlyAble =
+    !moment.isObserved && followsCorrectRules(moment) && isAble(newest) && !others.some(isAble);
+  const write = outcomes.writes.findLast(
+    (one) =>
+      one.stuckBy !== null &&
+      others.some(({ id, node }) => id === one.leader && node.currentTerm === one.term),
+  );
+  return {
+    leader: newest.id,
+    term,
+    deposed: others.map(({ id }) => id),
+    isOnlyAble,
+    stuckWrite: isOnlyAble && write ? { ...write, node: write.leader } : null,
+  };
 }

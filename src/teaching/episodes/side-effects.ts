@@ -15,19 +15,15 @@ import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { isEntryCommitted } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
-import { isClientTimeout } from './client-disagreement.js';
 import type { IndexedEntry } from './cluster-result.js';
 import { hasWholeLog, isClientEntry } from '../explain/leader-log.js';
 import { recentFacts } from '../explain/recent-facts.js';
 
 /** Something that has followed the latest action, and that still holds. */
 export type SideEffect = { readonly node: NodeId } & (
-  | { readonly kind: 'won'; readonly term: number; readonly hasLaterTerm: boolean }
-  | {
-      readonly kind: 'committed' | 'retry-skipped';
-      readonly index: number;
-      readonly command: string;
-    }
+  | { readonly kind: 'won'; readonly term: number }
+  | { readonly kind: 'committed'; readonly index: number; readonly command: string }
+  | { readonly kind: 'retry-skipped'; readonly index: number; readonly command: string }
   | { readonly kind: 'stepped-down'; readonly cause: StepDown['reason'] }
   /** One or more servers have deleted entries in the same repair. */
   | { readonly kind: 'deleted'; readonly deletions: readonly Deletion[] }
@@ -37,7 +33,6 @@ export type SideEffect = { readonly node: NodeId } & (
       readonly committed: readonly IndexedEntry[];
       readonly lost: readonly IndexedEntry[];
     }
-  | { readonly kind: 'client-gave-up'; readonly command: string }
   | { readonly kind: 'searching' }
   /** A candidate cannot win while its majority is missing. */
   | {
@@ -47,6 +42,9 @@ export type SideEffect = { readonly node: NodeId } & (
     }
   | { readonly kind: 'caught-up'; readonly nodes: readonly NodeId[] }
 );
+
+/** A side effect that can be a headline's title. The others are reasons. */
+export type News = Exclude<SideEffect, { kind: 'retry-skipped' | 'older-writes' | 'searching' }>;
 
 export interface Deletion {
   readonly node: NodeId;
@@ -62,7 +60,10 @@ export interface Deletion {
 const MAX_FACTS = 200;
 
 /** Yields the side effects of `action`, newest first. If `action` is null, yields all recent side effects. */
-export function* findSideEffects(moment: Moment, action: TimedFact | null): Generator<SideEffect> {
+export function* findSideEffects(
+  moment: Moment,
+  action: Pick<TimedFact, 'event'> | null,
+): Generator<SideEffect> {
   let count = 0;
   const crashedSince = new Set<NodeId | null>();
   for (const timed of recentFacts(moment)) {
@@ -74,8 +75,6 @@ export function* findSideEffects(moment: Moment, action: TimedFact | null): Gene
     const { fact } = timed;
     if (startsElection(fact) || isFaultOrRepair(fact))
       yield* candidatesWithoutMajority(moment, timed.event);
-    if (fact.kind === 'client-answered' && isClientTimeout(fact) && moment.world.stream === null)
-      yield { kind: 'client-gave-up', node: fact.node, command: fact.command };
     // Report a commit even if its leader has since crashed, because the entries stay committed.
     if (fact.kind === 'committed') yield* commitOf(moment, fact, timed.event);
   }
@@ -110,8 +109,8 @@ function sideEffectsOf(moment: Moment, timed: TimedFact, node: RaftNode): readon
         : [],
     );
   if (fact.kind === 'entries-deleted') {
-    const deletions = findDeletionsOfRepair(moment, fact, timed.event).flatMap((one) =>
-      deletionOf(moment, one),
+    const deletions = findDeletionsOfRepair(moment, fact, timed.event).flatMap(
+      (one) => findDeletion(moment, one) ?? [],
     );
     return deletions.length === 0 ? [] : [{ kind: 'deleted', node: node.id, deletions }];
   }
@@ -124,12 +123,8 @@ function effectsAtLeader(
   { fact, event }: TimedFact,
   leader: RaftNode,
 ): readonly SideEffect[] {
-  const { id: node, currentTerm: term } = leader;
+  const node = leader.id;
   switch (fact.kind) {
-    case 'became-leader': {
-      const hasLaterTerm = moment.world.servers.some((server) => server.node.currentTerm > term);
-      return fact.term === term ? [{ kind: 'won', node, term, hasLaterTerm }] : [];
-    }
     case 'committed': {
       const committed = olderWritesCommittedBy(moment, fact, leader);
       const lost = outcomesIn(moment, event).flatMap((one) =>
@@ -205,22 +200,21 @@ function findDeletionsOfRepair(
   return repairs.find((deletions) => deletions.some(isSame)) ?? [deletion];
 }
 
-function deletionOf(moment: Moment, fact: FactOfKind<'entries-deleted'>): readonly Deletion[] {
+/** Returns what a follower has deleted, or null if the run has never seen that entry. */
+export function findDeletion(moment: Moment, fact: FactOfKind<'entries-deleted'>): Deletion | null {
   const { node, from: index, to, ownTerm } = fact;
   const { stored } = moment.safety;
   const seen = index <= stored.length ? stored.at(index) : [];
   const entry = seen.find((one) => one.entry.term === ownTerm)?.entry;
-  if (entry === undefined) return [];
+  if (entry === undefined) return null;
   const isUncommitted = isEntryCommitted(moment, index, entry) === false;
-  return [
-    {
-      node,
-      first: { ...entry, index },
-      count: to - index + 1,
-      isUncommitted,
-      hadConflict: fact.despite === undefined,
-    },
-  ];
+  return {
+    node,
+    first: { ...entry, index },
+    count: to - index + 1,
+    isUncommitted,
+    hadConflict: fact.despite === undefined,
+  };
 }
 
 const storesEntries = (fact: Fact): boolean =>

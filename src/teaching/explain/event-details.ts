@@ -8,9 +8,6 @@ import { findServer, type World } from '../../core/simulation/world.js';
 
 /** Extra details of an event. Which fields are set depends on the kind of its main fact. */
 export interface EventDetails {
-  /** The time of a timer's event, in ms. */
-  readonly timerAt?: number;
-  readonly sentRequests?: readonly AppendExchange[];
   /** The heartbeats that the headline names, because they carry entries or a new commit index. */
   readonly sentWithNews?: readonly AppendExchange[];
   readonly copies?: CountedCopies | null;
@@ -21,11 +18,7 @@ export interface EventDetails {
 export function findEventDetails(fact: Fact, world: World): EventDetails {
   switch (fact.kind) {
     case 'heartbeat-sent':
-      return { timerAt: world.time, sentWithNews: findHeartbeatsWithNews(fact.node, world) };
-    case 'votes-requested-again':
-      return { timerAt: world.time };
-    case 'became-leader':
-      return { sentRequests: appendRequestsSentBy(fact.node, world) };
+      return { sentWithNews: findHeartbeatsWithNews(fact.node, world) };
     case 'append-acknowledged':
       return { copies: countAcknowledgedCopies(fact, world) };
     case 'append-accepted':

@@ -4,7 +4,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
-import { followsCorrectRules, isEntryCommitted } from './entry-status.js';
+import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
 import { findLastFact } from './recent-facts.js';
@@ -30,8 +30,6 @@ export interface EventSummary extends EventDetails {
   /** The ms that `set-timer` had given the election timer that ran out in the event. */
   readonly setTimerMs: number | null;
   readonly restart: Restart | null;
-  /** True if a follower refuses a vote, and its election timer keeps running. */
-  readonly keepsTimer: boolean;
 }
 
 /** What a simulated server has after a restart, and what it lost while it was down. */
@@ -63,7 +61,6 @@ export function summarizeEvent(
     withoutLeader: knowsNoLeader ? refusal.node : null,
     setTimerMs: isLatest ? findSetTimerMs(mainFact, moment) : null,
     restart: isLatest ? findRestart(mainFact, moment) : null,
-    keepsTimer: isLatest && keepsElectionTimer(mainFact, moment),
     skipsClock:
       isLatest &&
       event.kind === 'command' &&
@@ -72,7 +69,7 @@ export function summarizeEvent(
   };
 }
 
-function findRestart(fact: Fact, moment: Moment): Restart | null {
+export function findRestart(fact: Fact, moment: Moment): Restart | null {
   if (fact.kind !== 'restarted' || fact.recorded !== undefined) return null;
   const { id, currentTerm: term, votedFor } = findServer(moment.world, fact.node)!.node;
   const stop = findLastFact(
@@ -82,16 +79,6 @@ function findRestart(fact: Fact, moment: Moment): Restart | null {
   )?.fact;
   const loses = stop?.kind === 'wiped' ? 'wiped' : stop && 'loses' in stop ? stop.loses : [];
   return { node: id, term, votedFor, loses };
-}
-
-export function keepsElectionTimer(fact: Fact, moment: Moment): boolean {
-  if (fact.kind !== 'vote-refused' || moment.isObserved || !followsCorrectRules(moment))
-    return false;
-  const { candidacy, electionTimer } = findServer(moment.world, fact.node)!.node;
-  const hasChangedRole = moment.world.event.facts.some(
-    (one) => one.kind === 'term-adopted' && one.role !== 'follower',
-  );
-  return candidacy === null && electionTimer !== null && !hasChangedRole;
 }
 
 function findSetTimerMs(start: Fact, moment: Moment): number | null {

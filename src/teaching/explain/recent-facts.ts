@@ -51,3 +51,11 @@ export function isAction({ fact, at, isAutomatic }: TimedFact): boolean {
   const part = factTrait(fact, 'episode');
   return isAutomatic ? isFaultOrRepair(fact) : part === 'action' || part === 'refusal';
 }
+
+/** True for a command that cannot be carried out, such as timing out a crashed server. A request without a leader is none. */
+export const isImpossibleAction = ({ fact, refusedRequest }: TimedFact): boolean =>
+  fact.kind === 'command-refused' && refusedRequest === undefined;
+
+export const isAtImpossibleAction = (run: WorldWithFacts): boolean =>
+  run.world.event.kind === 'command' &&
+  [...recentFacts(run, run.world.events - 1)].some(isImpossibleAction);

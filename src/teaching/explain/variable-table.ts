@@ -1,6 +1,8 @@
 import { lastLogTerm, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { isServerRunning } from '../../core/server/raft-server.js';
 import { findServer, type World } from '../../core/simulation/world.js';
+import type { PeerKnowledge } from './knowledge/knowledge-from-messages.js';
+import type { NodeKnowledge } from './knowledge/node-knowledge.js';
 
 /** The value of a variable that is null, or that does not exist, as in the memory of a crashed server. */
 export const NO_VALUE = '–';
@@ -43,15 +45,15 @@ export type VariableRow = Variable & { readonly cells: readonly VariableCell[] }
 
 /**
  * Returns the table's rows: one per variable, with a cell per server. Each server that leads in `before` or `after`
- * adds a nextIndex row and a matchIndex row. With a `viewer`, the variables of all other servers are unknown.
+ * adds a nextIndex row and a matchIndex row. With a `viewer`, the other servers have only the values that it has learned.
  */
 export function variableRowsOf(
   before: World,
   after: World,
   unknownFields: ReadonlySet<string> = new Set(),
-  viewer?: NodeId,
+  viewer?: Pick<NodeKnowledge, 'node' | 'others'>,
 ): readonly VariableRow[] {
-  const isVisible = (id: NodeId): boolean => viewer === undefined || id === viewer;
+  const isVisible = (id: NodeId): boolean => viewer === undefined || id === viewer.node;
   const nodes = [...before.servers, ...after.servers]
     .filter(({ id }) => isVisible(id))
     .map(({ node }) => node);
@@ -63,7 +65,10 @@ export function variableRowsOf(
   const toRow = (variable: Variable): VariableRow => ({
     ...variable,
     cells: after.servers.map(({ id }) => {
-      if (!isVisible(variable.leader ?? id)) return { id, value: UNKNOWN_VALUE, old: null };
+      if (!isVisible(variable.leader ?? id)) {
+        const peer = viewer?.others.find((other) => other.id === id);
+        return { id, value: (peer && learnedValue(peer, variable)) ?? UNKNOWN_VALUE, old: null };
+      }
       const old = valueIn(before, variable, id, unknownFields);
       const value = valueIn(after, variable, id, unknownFields);
       return { id, value, old: old === value ? null : old };
@@ -73,6 +78,18 @@ export function variableRowsOf(
     ...SERVER_VARIABLES.filter(({ name }) => hasSnapshots || name !== 'snapshot'),
     ...(leaderVariables.length > 0 ? leaderVariables : LEADER_VARIABLES),
   ].map(toRow);
+}
+
+/** Returns the value that a server has learned from a peer's messages, or null. */
+function learnedValue(peer: PeerKnowledge, { name }: Variable): VariableValue | null {
+  if (name === 'currentTerm') return peer.term;
+  if (name === 'votedFor' || name === 'commitIndex') return peer[name];
+  if (peer.reaches?.exactly !== true) return null;
+  const { log, reaches } = peer;
+  if (name === 'log.lastIndex') return reaches.index;
+  return name === 'log.lastTerm' && log.length === reaches.index
+    ? termOrUnknown(lastLogTerm(log))
+    : null;
 }
 
 const variablesOfLeader = (leader: NodeId): readonly Variable[] => [

@@ -1,4 +1,3 @@
-import { capabilitiesNeededByEdits } from '../../core/edits/editable-lines.js';
 import { Dice } from './dice.js';
 import type { ModelCluster } from './model-cluster.js';
 import { isOccasionalRequest, riskOf } from './risk-score.js';
@@ -12,6 +11,7 @@ import {
   type ModelMessage,
   type ModelState,
 } from './model-state.js';
+import { capabilitiesNeededByEdits } from '../../core/edits/edit-requirements.js';
 
 /** A state and the moves that lead to it. */
 interface SearchPath {

@@ -10,7 +10,7 @@ import {
 } from '../../core/history/json-validators.js';
 import type { Validator } from '../../core/history/validation.js';
 import { SCENARIO_LIMITS } from './expectation-validators.js';
-import { LESSON_NAMES, type LessonName } from './lesson-loaders.js';
+import { LESSON_NAMES, type LessonName } from './lesson-names.js';
 import { localizedTextValidator } from './lesson-steps.js';
 import type { LocalizedText } from './localized-text.js';
 import { SCENARIO_NAMES, type ScenarioName } from './scenario-names.js';

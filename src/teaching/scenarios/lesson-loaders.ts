@@ -1,5 +1,8 @@
-/** The lessons of the course, in order. Each file is loaded when someone starts the lesson. */
-const COURSE_LOADERS = {
+import type { LessonName } from './lesson-names.js';
+
+/** Each lesson's file is loaded when someone starts the lesson. */
+export const LESSON_LOADERS = {
+  '30-minutes': () => import('./lessons/30-minutes.json'),
   'one-two': () => import('./lessons/one-two.json'),
   majority: () => import('./lessons/majority.json'),
   leader: () => import('./lessons/leader.json'),
@@ -10,11 +13,6 @@ const COURSE_LOADERS = {
   disk: () => import('./lessons/disk.json'),
   'own-term': () => import('./lessons/own-term.json'),
   'figure-2': () => import('./lessons/figure-2.json'),
-} as const;
-
-/** The course, followed by optional lessons about what real systems add to Figure 2. */
-export const NUMBERED_LESSON_LOADERS = {
-  ...COURSE_LOADERS,
   'came-back': () => import('./lessons/came-back.json'),
   'still-true': () => import('./lessons/still-true.json'),
   leases: () => import('./lessons/leases.json'),
@@ -23,18 +21,7 @@ export const NUMBERED_LESSON_LOADERS = {
   'only-once': () => import('./lessons/only-once.json'),
   'fourth-server': () => import('./lessons/fourth-server.json'),
   'joint-consensus': () => import('./lessons/joint-consensus.json'),
-} as const;
-
-/** The name of the lesson for newcomers. It stands before the course, and has no number. */
-export const INTRODUCTION_NAME = '30-minutes';
-
-/** The lesson that follows the introduction, which covers most of the lessons before this one. */
-export const LESSON_AFTER_INTRODUCTION = 'five-logs';
-
-export const LESSON_LOADERS = {
-  [INTRODUCTION_NAME]: () => import('./lessons/30-minutes.json'),
-  ...NUMBERED_LESSON_LOADERS,
-} as const;
+} as const satisfies Record<LessonName, unknown>;
 
 /** The test for before and after the course, in two forms. */
 export const COURSE_EXAM_LOADERS = {
@@ -46,16 +33,3 @@ export const COURSE_EXAM_LOADERS = {
 export const QUESTION_SET_LOADERS = {
   'edit-figure-2': () => import('./questions/edit-figure-2.json'),
 } as const;
-
-export type LessonName = keyof typeof LESSON_LOADERS;
-
-export const LESSON_NAMES = Object.keys(LESSON_LOADERS) as LessonName[];
-
-/** Returns the number of a built-in lesson, from 1. Any other name, and the introduction, have none. */
-export function lessonNumberOf(name: string | null | undefined): number | undefined {
-  const index = Object.keys(NUMBERED_LESSON_LOADERS).findIndex((one) => one === name);
-  return index < 0 ? undefined : index + 1;
-}
-
-/** The lessons that are not optional. The test covers only these. */
-export const CORE_LESSON_NAMES = Object.keys(COURSE_LOADERS) as LessonName[];

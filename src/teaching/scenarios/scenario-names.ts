@@ -1,5 +1,5 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
-import type { LessonName } from './lesson-loaders.js';
+import type { LessonName } from './lesson-names.js';
 
 /**
  * A copy of `CAPABILITY_NAMES`. Importing the original would add the code of all capabilities to the initial bundle.

@@ -51,6 +51,8 @@ export interface StoryStop extends ScenarioStop {
   readonly number: number;
   /** The event after which the stop is named, if its author gave it no name. */
   readonly event?: StoryEvent;
+  /** True if Play pauses here, as it does in a bug's demonstration. At other stops, it only lingers. */
+  readonly pauses?: boolean;
 }
 
 export interface ScenarioOutline {

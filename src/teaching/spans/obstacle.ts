@@ -13,7 +13,6 @@ import {
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { canAnyServerLead } from '../episodes/open-question.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
-import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import {
   isMajorityOutOfReach,
@@ -22,7 +21,7 @@ import {
 } from '../../core/history/majority-outlook.js';
 import { recentCalls } from '../../core/history/client-calls.js';
 
-interface StoppedServers {
+export interface StoppedServers {
   readonly down: readonly NodeId[];
   readonly frozen: readonly NodeId[];
 }
@@ -50,7 +49,7 @@ export type Obstacle =
       readonly isNew: boolean;
     });
 
-/** Finds what keeps an event's election or request from succeeding, or the majority that a fault has just ended. */
+/** Finds what keeps an event's request from succeeding, or the majority that a fault has just ended. */
 export function findObstacle(event: RunEvent): Obstacle | null {
   const { before, after } = event;
   if (!canCountMajorities(after)) return null;
@@ -58,16 +57,10 @@ export function findObstacle(event: RunEvent): Obstacle | null {
   if (facts.some(isFaultOrRepair)) return findEndedMajority(before, after);
   for (const fact of facts) {
     if (fact.kind === 'command-refused' && fact.reason === 'no-leader') return noMajority(after);
-    if (
-      fact.kind === 'client-asked' ||
-      (fact.kind === 'client-answered' && !('index' in fact.answer))
-    )
+    if (fact.kind === 'client-asked' || (fact.kind === 'client-answered' && 'error' in fact.answer))
       return obstacleOfRequest(event, fact);
   }
-  const sender = findExchangeOfEvent(before, after)?.from;
-  const actor = 'node' in event.fact ? event.fact.node : null;
-  const waiting = [actor, sender].find((id) => id != null && needsMajority(after, id));
-  return waiting == null ? null : minority(after, waiting);
+  return null;
 }
 
 /** Finds what keeps one server from exchanging messages with a majority. */
@@ -83,15 +76,8 @@ function canCountMajorities(world: World): boolean {
   );
 }
 
-/** True for a candidate, and for a leader with an uncommitted entry or an unanswered read. */
-function needsMajority(world: World, id: NodeId): boolean {
-  const node = findServer(world, id)?.node;
-  if (node?.leadership == null) return node?.candidacy != null;
-  return node.commitIndex < node.log.length || (node.leadership.beyond?.reads.length ?? 0) > 0;
-}
-
 function findEndedMajority(before: World, after: World): Obstacle | null {
-  if (!canAnyServerLead(after)) return noMajority(after, canAnyServerLead(before));
+  if (!canAnyServerLead(after)) return canAnyServerLead(before) ? noMajority(after, true) : null;
   const leader = findAllLeaders(after).find(
     ({ id }) => isConnectedToMajority(before, id) && !isConnectedToMajority(after, id),
   );

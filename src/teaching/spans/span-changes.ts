@@ -27,6 +27,9 @@ const MAJOR_RANK = 5;
 /** A candidate that gives up matters more than a refusal to vote twice, and less than anything that changes a log. */
 const CONCESSION_RANK = MAJOR_RANK + 0.25;
 
+/** The rank of a refused pre-vote in a span that ends with a real vote, which matters more. */
+const PRE_VOTE_REFUSAL_RANK = MAJOR_RANK + 0.75;
+
 /** This is added to the rank of a fact that ends a round, which matters more than any decision. */
 const ROUND_END_RANK = 20;
 
@@ -182,13 +185,16 @@ const isOutdatedRejection = (
 export function listSpanChanges(events: readonly RunEvent[]): readonly SpanChange[] {
   const changes = new Map<string, SpanChange>();
   const news = listNews(events);
+  const endsWithVote = events.at(-1)?.fact.kind === 'vote-granted';
   const secondVotes = news.map(({ fact }) => fact).filter(isSecondVote);
   for (const { fact, event, since } of news) {
     const refusesSecondVotes =
       isSecondVote(fact) &&
       secondVotes.some(({ term, candidate }) => term === fact.term && candidate !== fact.candidate);
     const shared = refusesSecondVotes ? [fact.term] : sharedValuesOf(fact);
-    const rank = isOutdatedRejection(fact, event, events) ? MAJOR_RANK : rankOf(fact);
+    const ownRank =
+      fact.kind === 'pre-vote-refused' && endsWithVote ? PRE_VOTE_REFUSAL_RANK : rankOf(fact);
+    const rank = isOutdatedRejection(fact, event, events) ? MAJOR_RANK : ownRank;
     const key = JSON.stringify([fact.kind, rank, ...shared]);
     const { facts = [], nodes = [], events: earlier = [] } = changes.get(key) ?? {};
     const node = 'node' in fact ? (fact.node ?? []) : [];

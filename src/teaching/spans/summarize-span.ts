@@ -1,6 +1,6 @@
 /*
  * Every move through a run covers a span of events: a step, one delivery, Deliver all, or a jump. `summarizeSpan`
- * chooses the span's one subject. The headline, the first sentence of its explanation, the highlight with its verdicts,
+ * chooses the span's one subject. The headline's title and reason, the highlight with its verdicts,
  * the emphasised messages, the announcement and the captions of pictures all take it from there, so they cannot disagree.
  */
 import { factPriority } from '../../core/history/fact-priority.js';
@@ -14,6 +14,7 @@ import {
   findSettledFailure,
   type FailedElection,
 } from '../explain/failed-election.js';
+import { mainFactOf } from '../explain/main-fact.js';
 import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
 import { isBookkeeping, isMajorChange, listSpanChanges, type SpanChange } from './span-changes.js';
 import { includesEvent } from '../annotations/same-event.js';
@@ -23,7 +24,7 @@ export interface SpanSummary {
   readonly events: readonly RunEvent[];
   /** What the span is about, or null if several messages brought no news. */
   readonly subject: SpanSubject | null;
-  /** What the servers did apart from the subject, in the order in which it happened. */
+  /** What the servers did apart from the subject, in the order in which it happened. The picture shows it, and screen readers hear it. */
   readonly otherChanges: readonly SpanChange[];
   readonly obstacle: Obstacle | null;
 }
@@ -49,7 +50,7 @@ export function summarizeSpan(events: readonly RunEvent[]): SpanSummary {
   return {
     events,
     subject,
-    otherChanges: subject === null ? [] : listOtherChanges(subject, events, changes),
+    otherChanges: subject === null ? [] : listOtherChanges(subject, changes),
     obstacle:
       end && subject?.failure?.kind === 'lost-election'
         ? findMinorityOf(end, subject.failure.candidate)
@@ -136,14 +137,13 @@ function findFailedElection(events: readonly RunEvent[]): SpanSubject | null {
 
 function listOtherChanges(
   subject: SpanSubject,
-  events: readonly RunEvent[],
   changes: readonly SpanChange[],
 ): readonly SpanChange[] {
-  // The headline of a single event says everything that happened in that event.
-  const others =
-    subject.changes.length === 0 && subject.failure === null
-      ? listSpanChanges(events.filter((event) => !includesEvent(subject.events, event)))
-      : changes.filter((change) => !subject.changes.includes(change));
+  const isSingle = subject.changes.length === 0 && subject.failure === null;
+  const main = isSingle ? mainFactOf(subject.events[0]!.after.event.facts) : undefined;
+  const others = changes.filter(
+    (change) => !subject.changes.includes(change) && !change.facts.every((fact) => fact === main),
+  );
   const hasMajorNews = subject.failure !== null || changes.some(isMajorChange);
   return hasMajorNews ? others.filter((change) => !isBookkeeping(change)) : others;
 }

@@ -13,7 +13,7 @@ export interface TimeoutsNote {
 }
 
 /** Returns the consecutive timeouts that took a server to a term. Returns null if it got there in another way. */
-export function findTimeouts(moment: Moment, node: NodeId, term: number): TimeoutsNote | null {
+function findTimeouts(moment: Moment, node: NodeId, term: number): TimeoutsNote | null {
   let first: FactOfKind<'election-started'> | null = null;
   for (const { fact } of recentFacts(moment)) {
     if (!('node' in fact) || fact.node !== node) continue;

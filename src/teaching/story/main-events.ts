@@ -1,8 +1,8 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
+import type { Fact } from '../../core/simulation/facts.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
-import { isClientTimeout } from '../episodes/client-disagreement.js';
 import { findStoredEntries } from '../explain/event-summary.js';
 import {
   addStoryEvent,
@@ -155,3 +155,8 @@ function entriesOf(
   }
   return { from, to };
 }
+
+const isClientTimeout = (fact: Fact): boolean =>
+  fact.kind === 'client-answered' &&
+  'failure' in fact.answer &&
+  fact.answer.failure === 'timed-out';

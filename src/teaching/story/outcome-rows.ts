@@ -1,6 +1,8 @@
 import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
 import { OUTLINE_LIMITS } from './merge-events.js';
+import { isSettled } from '../explain/failed-election.js';
+import type { Moment } from '../../core/history/moment.js';
 
 /** An outcome with a row of its own. A commit, a step-down and an ordinary win are main events already. */
 export type StoryOutcome = Exclude<RunOutcome, { kind: 'step-down' }>;
@@ -12,6 +14,12 @@ function hasOwnRow(outcome: RunOutcome): outcome is StoryOutcome {
   if (outcome.kind === 'won-election') return outcome.regained.length > 0;
   return outcome.kind !== 'step-down' && outcome.kind !== 'committed-write';
 }
+
+/** True if a step has told an outcome by a moment. A failed election is told only when its tallies are final. */
+export const isAnnounced = (outcome: RunOutcome, moment: Moment): boolean =>
+  outcome.event <= moment.world.events &&
+  ((outcome.kind !== 'split-election' && outcome.kind !== 'lost-election') ||
+    isSettled(outcome, moment));
 
 /**
  * Inserts the run's outcomes among its main events, oldest first. Only the Story tab has these rows, because the main

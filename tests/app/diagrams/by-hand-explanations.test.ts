@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
-import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
+import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
+import {
+  formatSubject,
+  headlineForMoment,
+} from '../../../src/app/diagrams/headline/headline-content.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { isTriggerFact } from '../../../src/core/history/fact-priority.js';
 import {
@@ -71,7 +74,10 @@ function explanationOf(moments: readonly Moment[], event: number): object {
   const highlight = annotated && highlightOfEvents(annotated);
   return {
     headline: headlineForMoment(moment, en, facts),
-    playing: episodeHeadline(reportEpisode(moment), en, false, true),
+    playing: formatSubject(
+      { subject: choosePlayingSubject(reportEpisode(moment), false), moment },
+      en,
+    ),
     deviation: moment.deviations.current,
     isDuplicated: isAtDuplicatedMessage(moment),
     fact: annotated?.fact,
@@ -110,7 +116,7 @@ describe('A delivery by hand', { tags: 'slow' }, () => {
 });
 
 describe('A forced heartbeat', () => {
-  it('says what it carries, and does not say that the timer ran out', () => {
+  it('says what it carries, and why', () => {
     const asked = applyUserCommand(firstLeaderMoment(), {
       do: 'request',
       to: 'leader',
@@ -119,7 +125,6 @@ describe('A forced heartbeat', () => {
     const node = findLeader(asked.world)!.id;
     const { title, why } = headlineForMoment(applyUserCommand(asked, { do: 'beat', node }), en);
     expect(title).toMatch(factPattern('heartbeats-with-range', { node }));
-    expect(why).toMatch(factPattern('you-made-beat', { node }));
-    expect(why).not.toMatch(factPattern('heartbeat-due'));
+    expect(why).toMatch(factPattern('resends-until-confirmed'));
   });
 });

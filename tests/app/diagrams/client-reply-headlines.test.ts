@@ -43,7 +43,7 @@ it('The headline names the snapshot when installing it ends the waiting requests
   const moment = replyAfterHealing({ at: 200, command: { do: 'compact', node: 'S2' } });
   const { title, why } = headlineForMoment(moment, en);
   expect(title).toMatch(factPattern('installs-snapshot'));
-  expect(why).toMatch(factPattern('replies-unknown', { node: 'S1' }));
+  expect(why).toMatch(factPattern('replaces-log', { node: 'S1' }));
 });
 
 it('The headline does not repeat itself when two clients get the same reply', () => {

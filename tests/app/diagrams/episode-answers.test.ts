@@ -80,7 +80,7 @@ const DIALOGUES: Record<Question, readonly (readonly [() => Raftarium, RegExp])[
   'no-op': [
     [
       () => start(EPISODE_RUNS['election with a no-op']),
-      /(S\d) won\. Can it commit its no-op\?.*\n\1 has committed its no-op/,
+      /(S\d) won\. Can it commit its no-op\?.*\n\1 took over, and has committed its no-op/,
     ],
   ],
   membership: [
@@ -146,9 +146,9 @@ function stuckWrite(): Raftarium {
 }
 
 describe('A client that gives up', () => {
-  it('is named in the playing headline and in the Story', () => {
+  it('is in the Story, while the headline says why its write is stuck', () => {
     const page = stuckWrite();
-    expect(textAfter(page, 1010)).toContain('The client gave up on x = 13.');
+    expect(textAfter(page, 1010)).toContain('S3 stored it, but cannot commit without a majority.');
     expect(mainEventsOf(page.playhead().moment.feed).items.at(-1)?.fact.kind).toBe(
       'client-answered',
     );
@@ -202,7 +202,7 @@ describe('A write that is sent again', () => {
 describe('The cause of elections', () => {
   it.each([
     [{ electionTimeout: [150, 150] }, 'Every election timeout is 150 ms'],
-    [{ heartbeatInterval: 400 }, 'every 400 ms, but followers wait at most 300 ms'],
+    [{ heartbeatInterval: 400 }, 'a heartbeat only every 400 ms'],
     [{ latency: [300, 400] }, 'Getting a vote takes up to 800 ms'],
   ] as const)('stays in the headline with %j', { tags: 'slow' }, (settings, sentence) => {
     const page = open({ seed: 1, settings });
@@ -213,14 +213,15 @@ describe('The cause of elections', () => {
   it('is named when the user steps onto a timeout', () => {
     const page = open({ seed: 1, settings: { heartbeatInterval: 400 } });
     page.seekBy(1000);
-    expect(stepTo(page, 'election-started')).toContain('Heartbeats come every 400 ms');
+    expect(stepTo(page, 'election-started')).toContain('a heartbeat only every 400 ms');
   });
 
-  it('stays in the headline after the server that forced an election has caught up', () => {
+  it('is named after a returning server has forced one', () => {
     const page = start({
       before: [{ do: 'partition', groups: [['S1']] }, send('SET x = 5')],
       actions: [{ do: 'heal-all' }],
     });
-    expect(textAfter(page, 1500)).toMatch(/^S1 has caught up.*S1’s failed elections had raised/);
+    const texts = Array.from({ length: 75 }, () => textAfter(page, 20));
+    expect(texts.join('\n')).toContain('S1’s failed elections had raised its term');
   });
 });

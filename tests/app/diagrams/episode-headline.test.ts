@@ -21,7 +21,12 @@ const matching = (patterns: readonly RegExp[]) =>
 
 const kept = outcome('committed-kept');
 const caughtUp = outcome('have-stored-missing', { count: 1 });
-const failedRound = [outcome('split-without'), action('servers-timed-out')];
+const rivals = action('servers-timed-out', { nodes: 'S1 and S2' });
+const failedRound = [
+  rivals,
+  outcome('split-without'),
+  action('servers-timed-out', { nodes: 'S2' }),
+];
 
 const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
   write: [action('client-wrote'), outcome('write-committed')],
@@ -36,12 +41,7 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
   'frozen leader': [action('user-frozen-leader'), kept],
   timeout: [action('servers-timed-out'), kept],
   handover: [opening('can-take-over'), kept],
-  'split vote': [
-    action('servers-timed-out', { nodes: 'S1 and S2' }),
-    ...failedRound,
-    ...failedRound,
-    kept,
-  ],
+  'split vote': [...failedRound, ...failedRound, kept],
   partition: [action('user-cut-off-leader'), kept],
   'write to the old leader': [action('is-stuck', { count: 1 })],
   healing: [factPattern('you-healed-network'), caughtUp],
@@ -111,7 +111,7 @@ describe('The headline of a playing run', () => {
       en,
     );
     raftarium.seekBy(300);
-    expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(outcome('still-leads'));
+    expect(currentHeadline(raftarium.store.getState(), en).title).toMatch(/^S3 leads term\s1\.$/);
   });
 
   it('stops asking who wins if votes never arrive in time', { tags: 'slow' }, () => {

@@ -71,6 +71,19 @@ describe('Space-time', () => {
     expect([300, 400].map(folding)).toEqual(about(300, 320));
   });
 
+  it('enlarges overlapping elections once, and not where they reach into a wait', () => {
+    const elections = [
+      [60, 80],
+      [70, 150],
+    ] as const;
+    const { folding } = foldSpaceTime(
+      { periods, folds: [], unfolded: [], elections },
+      CLOCK_AXIS,
+      500,
+    );
+    expect([60, 100, 150].map(folding)).toEqual(about(20, 120, 130));
+  });
+
   it('has bands only for past folds of at least 100 ms', () => {
     expect(foldAt(600, fold(200, 299), fold(400, 500), fold(800, 900), fold(1100)).bands).toEqual([
       [400, 500],

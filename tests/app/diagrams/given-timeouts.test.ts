@@ -1,5 +1,6 @@
 /* Elections that can be worked out on paper. Each message takes 10 ms, unless its link has another delay. */
 import { describe, expect, it } from 'vitest';
+import { describeOtherDecisions } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import {
   senderOfDroppableMessages,
@@ -55,7 +56,7 @@ describe.each([
     name: 'A split vote',
     moves: timers(160, 165, 168),
     outcome: { kind: 'split-election', at: 170 },
-    reason: phrase('timed-out-before', { first: 'S1', second: 'S3', gap: 8 }),
+    reason: phrase('timed-out-close', { first: 'S1', second: 'S3', gap: 8 }),
   },
   {
     // S1's requests arrive at 220 ms. S2's reaches S3 at 195 ms, and the vote is back at 205 ms.
@@ -86,7 +87,7 @@ describe.each([
 
   it('is explained by the step that decides it', () => {
     const page = pageAfter(moves);
-    while (page.playhead().time < outcome.at) page.stepOver(1);
+    for (let i = 0; i < 9 && !/ leads |^Split vote/.test(textOf(page)); i++) page.stepOver(1);
     expect(textOf(page)).toContain(sentence(reason));
   });
 
@@ -100,14 +101,16 @@ describe('A timer that is set under a working leader', () => {
   const values = { leader: 'S1', nodes: ['S2'], count: 1 };
 
   it('is said to be reset by the next heartbeat', () => {
-    const reset = sentence(phrase('reset-by-heartbeat', values));
+    const reset = sentence(phrase('reset-prevents-election', values));
     expect(textWhilePlaying([...moves, 79])).not.toContain(reset);
     expect(textWhilePlaying([...moves, 80])).toContain(reset);
   });
 
   it('is said to be reset by a message with an entry', () => {
-    expect(textWhilePlaying([...moves, write(1), 10])).toContain(
-      sentence(phrase('reset-by-message', values)),
+    const page = pageAfter([...moves, write(1)]);
+    page.stepOver(1);
+    expect([textOf(page), ...describeOtherDecisions(page.store.getState(), en)].join()).toContain(
+      sentence(phrase('message-resets-timer', { leader: 'S1', node: 'S2' })),
     );
   });
 });
@@ -134,7 +137,7 @@ describe('Timers that are set while heartbeats are in flight', () => {
   const elect = [timeOut('S1'), 22];
   const set = [setTimer('S2', 100), setTimer('S3', 105)];
   const values = { leader: 'S1', nodes: ['S2', 'S3'] };
-  const erased = sentence(phrase('heartbeat-came-first', { ...values, count: 2 }));
+  const erased = sentence(phrase('reset-came-first', { ...values, count: 2 }));
 
   it.each<[string, readonly Move[]]>([
     ['under a running leader', set],

@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
+import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
+import { formatFactTitle } from '../../../src/i18n/format-headlines.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { Run } from '../../../src/core/history/run.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
-import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import {
+  formatSubject,
+  headlineForMoment,
+} from '../../../src/app/diagrams/headline/headline-content.js';
 import { isSignificantEvent } from '../../../src/app/store/playback/step-events.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { applyUserCommand, firstLeaderMoment, playFor, playUntil } from '../../support/moments.js';
@@ -25,7 +30,7 @@ describe('The headline', () => {
     const run = new Run({ seed: 1, nodes: 3 });
     let moment = run.at(0, 0);
     for (let event = 0; event < 200; event++) {
-      expect(everyEventAt(moment)).not.toMatchObject({ why: '' });
+      expect(everyEventAt(moment).why).toBeTruthy();
       moment = run.next(0, moment);
     }
   });
@@ -38,21 +43,20 @@ describe('The headline', () => {
       moment = run.next(0, moment);
     expect(everyEventAt(moment)).toMatchObject({
       title: 'S3 commits entry 1.',
-      why: `After S1’s reply, S3 counts 2 of 3 servers that have entry 1. ${en.facts.texts['commit-rule']} S3 replies to the client with the value 1.`,
+      why: 'The entry is from S3’s own term, and 2 of 3 servers have confirmed it. S3 answers the client.',
     });
   });
 
   it.each([
-    ['pre-vote', 'pre-vote-started', 'timer-expired'],
-    ['no-op', 'became-leader', 'clause-appends-no-op'],
+    ['pre-vote', 'pre-vote-started', 'stays-in-term'],
+    ['no-op', 'became-leader', 'appends-no-op'],
   ] as const)('with %s, explains %s by mentioning %s', (capability, kind, other) => {
     const agenda = [{ at: 10, command: { do: 'time-out', node: 'S1' } as const }];
     const run = new Run({ seed: 1, nodes: 3, capabilities: [capability], agenda });
     let moment = run.at(0, 0);
     while (!moment.world.event.facts.some((item) => item.kind === kind))
       moment = run.next(0, moment);
-    const { title, why } = headlineForMoment(moment, en);
-    expect(`${title} ${why}`).toMatch(factPattern(other));
+    expect(headlineForMoment(moment, en).why).toMatch(factPattern(other));
   });
 
   it('stays on topic when it explains a delayed message or a refused request', () => {
@@ -79,7 +83,7 @@ describe('The headline', () => {
     expect(reply.feed.slice(reply.feed.length - 1).map(({ at }) => at)).toEqual([294, 318]);
   });
 
-  it('reports a split vote with the crash that decides it, if no reply is under way', () => {
+  it('of a playing run reports a split vote with the crash that decides it, if no reply is under way', () => {
     const moves = [
       timeOut('S1'),
       timeOut('S2'),
@@ -89,7 +93,10 @@ describe('The headline', () => {
       crash('S3'),
     ];
     const moment = stageRun(moves).branch(0).tip;
-    expect(headlineForMoment(moment, en).why).toMatch(outcomePattern('split-without', { term: 1 }));
+    const subject = choosePlayingSubject(reportEpisode(moment), false);
+    expect(formatSubject({ subject, moment }, en).title).toMatch(
+      outcomePattern('split-without', { term: 1 }),
+    );
   });
 
   it.each([
@@ -106,10 +113,7 @@ describe('The headline', () => {
     let { tip } = run.branch(0);
     for (const command of commands) ({ tip } = run.addAction(0, tip, { at: 10, command }));
     const fact = tip.world.event.facts.find(({ kind }) => kind === 'restarted') as Fact;
-    const { title } = formatFactHeadline(words.facts, fact);
-    const headline = headlineForMoment(tip, words);
-    expect(headline.title).toBe(
-      words.headline.several(title, words.facts.grammar.list(['S3', 'S4'])),
-    );
+    const title = formatFactTitle(words.facts, fact);
+    expect(headlineForMoment(tip, words).title).toMatch(new RegExp(`^${title}.*S3.*S4`));
   });
 });

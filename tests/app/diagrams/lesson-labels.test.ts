@@ -32,7 +32,7 @@ import { zh } from '../../../src/i18n/zh/words.js';
 import {
   CORE_LESSON_NAMES,
   type LessonName,
-} from '../../../src/teaching/scenarios/lesson-loaders.js';
+} from '../../../src/teaching/scenarios/lesson-names.js';
 import { placedLabelsOf } from '../../support/placed-labels.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { openReleasedLesson } from '../../support/released-lessons.js';

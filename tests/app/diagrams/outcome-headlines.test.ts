@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { lossReasonPhrases } from '../../../src/i18n/describe/election-outcomes.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { en } from '../../../src/i18n/en/words.js';
@@ -24,6 +25,7 @@ import {
   type Move,
 } from '../../support/short-runs.js';
 import {
+  actionPattern,
   openingPattern,
   outcomePattern,
   sideEffectPattern,
@@ -72,14 +74,13 @@ describe('The headline about a leader that can send but not receive', () => {
     ['a write', [write(1), 30]],
   ])('names the lost replies and the heartbeats when playing after %s', (_, moves) => {
     const { text } = playing([...cuts, ...moves]);
-    expect(text).toMatch(situationPattern('hears-too-few', { leader: 'S1' }));
+    expect(text).toMatch(actionPattern('gets-too-few-replies', { leader: 'S1' }));
     expect(text).toMatch(situationPattern('heartbeats-prevent-election'));
     expect(text).not.toMatch(WRONG_DIRECTION);
   });
 
-  it('names the lost replies and the heartbeats when stepping', () => {
-    const text = stepping([...cuts, write(1)], 2);
-    expect(text).toMatch(spanPattern('hears-minority', { node: 'S1', unheard: 'S2 and S3' }));
+  it('names the lost replies and the heartbeats in the step of a write', () => {
+    const { text } = headlineOf(pageAfter([...cuts, write(1)], 3));
     expect(text).toMatch(situationPattern('heartbeats-prevent-election'));
     expect(text).not.toMatch(WRONG_DIRECTION);
   });
@@ -87,16 +88,17 @@ describe('The headline about a leader that can send but not receive', () => {
 
 describe('The headline about a candidate that can send but not receive', () => {
   const moves = [cutOneWay('S1', 'S3'), cutOneWay('S2', 'S3'), timeOut('S3')];
+  const unheard = spanPattern('hears-minority', { node: 'S3', unheard: 'S1 and S2' });
 
   it.each([5, 50])('names the lost replies after playing for %i ms', (ms) => {
     const { text } = playing([...moves, ms]);
-    expect(text).toContain('too few replies get back');
+    expect(text).toMatch(unheard);
     expect(text).not.toMatch(WRONG_DIRECTION);
   });
 
   it('names the lost replies when stepping', () => {
-    const text = stepping(moves, 2);
-    expect(text).toMatch(spanPattern('hears-minority', { node: 'S3', unheard: 'S1 and S2' }));
+    const text = stepping(moves, 4);
+    expect(text).toMatch(unheard);
     expect(text).not.toMatch(WRONG_DIRECTION);
   });
 });
@@ -107,7 +109,7 @@ describe('The headline about a candidate that is cut off', () => {
 
   it('does not call its failure final', () => {
     const { text } = playing(moves);
-    expect(text).toMatch(sideEffectPattern('campaigns-in-vain', { node: 'S2' }));
+    expect(text).toMatch(spanPattern('in-minority', { node: 'S2' }));
     expect(text).not.toContain('fail');
   });
 
@@ -133,16 +135,16 @@ it('The headline about a split vote leaves its count to the picture', () => {
 });
 
 it('The headline keeps its question while the election deposes the leader', () => {
-  const { title, why } = playing([timeOut('S2'), 15]);
-  expect(title).toMatch(openingPattern('who-leads'));
-  expect(why).toMatch(sideEffectPattern('gave-way', { node: 'S1' }));
+  expect(playing([timeOut('S2'), 15]).title).toMatch(openingPattern('who-leads'));
 });
 
 describe('The headline about a leader that was replaced while cut off', () => {
   const moves = [isolate('S1'), timeOut('S2'), 50];
 
   it('says that there are two leaders', () => {
-    expect(playing(moves).text).toContain(en.headline.rivals('S2', 2));
+    expect(playing(moves).why).toMatch(
+      outcomePattern('only-one-commits', { deposed: 'S1', count: 1, leader: 'S2' }),
+    );
   });
 
   it('says in the title that it has stepped down', () => {
@@ -152,8 +154,8 @@ describe('The headline about a leader that was replaced while cut off', () => {
   });
 });
 
-it('The headline explains heartbeats after the first win', () => {
-  expect(playing([100], 5).why).toMatch(situationPattern('heartbeats'));
+it('The headline explains the first win', () => {
+  expect(playing([100], 5).why).toMatch(situationPattern('majority-voted'));
 });
 
 it.each<[string, Move[]]>([
@@ -172,15 +174,23 @@ async function slidesOf(...run: Parameters<typeof openMovesAsItem>): Promise<str
 
 describe('The headline about a new leader', () => {
   it.each([
-    [[6], 'x = 5 survived', 'x = 6 is not committed, and S2 does not have it'],
-    [[6, 7], 'x = 5 survived', 'S2 lacks x = 6 and x = 7,'],
-    [[6, 7, 8, 9], 'x = 5 survived', 'S2 lacks x = 6 and 3 other entries,'],
-    [[5, 6], 'x = 5 (entry 1) survived', 'S2 lacks x = 5 (entry 2) and x = 6,'],
-  ])('names the write that survived, and the missing writes %j', (values, survivor, missing) => {
-    const writes = [5, ...values].map((value) => write(value));
-    const { title, why } = playing([...writes, crash('S1'), 15, timeOut('S2'), 50]);
-    expect(title).toContain(survivor);
-    expect(why).toContain(missing);
+    [6, 'x = 5'],
+    [5, 'x = 5 (entry 1)'],
+  ])('names the write that survived, and says why, if x = %i did not', (value, survivor) => {
+    const { title, why } = playing([write(5), write(value), crash('S1'), 15, timeOut('S2'), 50]);
+    expect(title).toContain(`${survivor} survived`);
+    expect(why).toContain(`A majority had stored ${survivor},`);
+  });
+
+  it.each([
+    [[6], 'x = 6 is not committed, and S2 does not have it'],
+    [[6, 7], 'S2 lacks x = 6 and x = 7,'],
+    [[6, 7, 8, 9], 'S2 lacks x = 6 and 3 other entries,'],
+    [[6, 6], 'S2 lacks x = 6 (entry 1) and x = 6 (entry 2),'],
+  ])('names the missing writes %j', (values, missing) => {
+    const writes = values.map((value) => write(value));
+    const moves = [isolate('S1'), ...writes, crash('S1'), 15, timeOut('S2'), 50];
+    expect(playing(moves).why).toContain(missing);
   });
 
   it('names all the entries that wait for a commit', async () => {
@@ -191,7 +201,7 @@ describe('The headline about a new leader', () => {
 });
 
 describe('A split vote', () => {
-  const race = [crash('S1'), setTimer('S2', 20), setTimer('S3', 25)];
+  const race = [crash('S1'), timeOut('S2'), 5, timeOut('S3')];
   const ending = outcomePattern('timeouts-break-tie');
 
   it('says how it will end when playing, when stepping and on a slide', async () => {
@@ -207,17 +217,20 @@ describe('A split vote', () => {
   });
 });
 
-it('The headline blames a crashed server for a lost election only if it could have voted yes', () => {
-  const election = [restart('S3'), timeOut('S3'), 30];
-  const blame = outcomePattern('lost-without');
-  expect(playing([crash('S3'), crash('S2'), write(1), 30, ...election]).why).toMatch(blame);
-  expect(playing([crash('S3'), write(1), 30, crash('S2'), ...election]).why).not.toMatch(blame);
+const lossReasonsAfter = (...moves: Move[]): readonly string[] =>
+  [...pageAfter([...moves, restart('S3'), timeOut('S3'), 30], 3).playhead().moment.outcomes.list]
+    .flatMap((outcome) => (outcome.kind === 'lost-election' ? lossReasonPhrases(outcome) : []))
+    .map(({ text }) => text);
+
+it('Story blames a crashed server for a lost election only if it could have voted yes', () => {
+  expect(lossReasonsAfter(crash('S3'), crash('S2'), write(1), 30)).toContain('lost-without');
+  expect(lossReasonsAfter(crash('S3'), write(1), 30, crash('S2'))).toEqual(['lost-log-behind']);
 });
 
 it('The headline and Story say which of two equal commands is lost', () => {
   const moves = [isolate('S1'), write(2), timeOut('S2'), 50, write(2, 'S2'), 30];
   expect(playing(moves).why).toContain('x = 2 from term 1 is lost');
-  expect(playing([...moves, heal, 200]).text).toContain('S1 deleted x = 2 from term 1');
+  expect(playing([...moves, heal, 200]).text).toContain('S1 had to delete x = 2 from term 1');
   const rows = [...pageAfter(moves, 3).playhead().moment.outcomes.list].flatMap((outcome) =>
     outcome.kind === 'lost-write' ? formatStoryOutcome(outcome, enStory, en.facts).text : [],
   );

@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
+import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
+import { formatSubject } from '../../../src/app/diagrams/headline/headline-content.js';
 import {
   createFirstMoment,
   momentAfterCommand,
@@ -33,7 +34,9 @@ function transcript(origin: Origin, actions: string): string {
   let moment = createFirstMoment(origin);
   const texts: string[] = [];
   function read(beforeHighlight: World | null): void {
-    const { title, why = '' } = episodeHeadline(reportEpisode(moment, beforeHighlight), en, false);
+    const report = reportEpisode(moment, beforeHighlight);
+    const subject = choosePlayingSubject(report, false);
+    const { title, why = '' } = formatSubject({ subject, moment: report.moment }, en);
     texts.push(`${title} / ${why}`);
   }
   function playTo(time: number): void {
@@ -67,14 +70,14 @@ describe('When a user acts without waiting, the headline', () => {
       88106,
       'five servers',
       '1000 kill S2, 1275 request SET x = 2, 1403 partition S2',
-      /to take it\. \/ Split vote.*\nYou /,
+      /to take it\..*\nYou /,
     ],
     [
       'keeps the news of lost entries',
       88107,
       'three servers',
       '1000 partition S1, 1046 heal-all, 1139 request SET a = 3, 1139 request SET b = 3, 1139 request SET c = 3, 1157 time-out S1, 1177 time-out S3, 1219 request SET a = 6, 1219 request SET b = 6, 1219 request SET c = 6',
-      /^(?:(?!.*are lost).*\n)*.*are lost.*\nS3 has committed/,
+      /S3 has committed.* \/ 2 uncommitted entries are lost.*$/,
     ],
     [
       'answers the question about a no-op',
@@ -84,18 +87,18 @@ describe('When a user acts without waiting, the headline', () => {
       /S1 has committed its no-op/,
     ],
     [
-      'keeps the reason beside a catch-up',
+      'says beside a catch-up what is not committed yet',
       88110,
       'typed logs',
       '0 partition S3,S5, 167 kill S4, 235 time-out S3, 410 restart S4, 436 request SET x = 5, 492 time-out S2',
-      /caught up\. \/ .*older term/,
+      /caught up\. \/ S2 will mark entry 4 as committed if/,
     ],
     [
-      'keeps the reason beside a deletion',
+      'gives a deletion its own reason',
       88130,
       'typed logs',
       '0 request SET x = 1, 175 time-out S2, 199 request SET x = 3, 263 kill S2, 478 restart S2, 510 time-out S2',
-      /deleted.* \/ .*older term.*$/,
+      /deleted.* \/ They conflicted with the leader’s log\.$/,
     ],
     [
       'does not explain a crash with the win before it',
@@ -112,11 +115,11 @@ describe('When a user acts without waiting, the headline', () => {
       /S4 timed out before it heard from S1.*\n.*refused, because S4’s log/,
     ],
     [
-      'keeps a failed pre-vote after a commit',
+      'tells a failed pre-vote and then the commit',
       88129,
       'capabilities',
       '1000 time-out S5, 1054 partition S3,S4, 1214 heal-all, 1246 kill S2, 1500 request SET x = 5, 1544 time-out S3',
-      /committed its no-op\. \/ S3’s pre-vote failed/,
+      /S3’s pre-vote failed.*\nS5 has committed its no-op/,
     ],
   ] as const)('%s', (_, seed, setup, actions, pattern) => {
     expect(transcript({ seed, ...IMPROVISED_SETUPS[setup] }, actions)).toMatch(pattern);

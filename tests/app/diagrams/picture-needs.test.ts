@@ -14,7 +14,8 @@ import { DEFAULT_RUN_ORIGIN } from '../../../src/app/store/runs/default-run.js';
 import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import type { AppState } from '../../../src/app/store/state/app-state.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
-import { LESSON_LOADERS, LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-names.js';
 import {
   parseScenario,
   scenarioToJson,

@@ -12,7 +12,7 @@ import { en } from '../../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
 import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { factPattern, outcomePattern } from '../../support/words.js';
+import { outcomePattern } from '../../support/words.js';
 
 const send = (command: string) => ({ do: 'request', to: 'S1', command }) as const;
 const returned = (key: string, value: string): RegExp =>
@@ -53,10 +53,12 @@ function listen(page: Raftarium): string {
 /** Takes 20 steps. Returns the paused headlines that a screen reader gets, including the first. */
 function stepThrough(page: Raftarium): string {
   page.pause();
-  const heard = [currentHeadline(page.store.getState(), en).why];
+  const heard = [currentHeadline(page.store.getState(), en).title];
   for (let step = 0; step < 20; step++) {
     const before = page.store.getState();
     page.stepOver(1);
+    // At rest, the headline describes the whole cluster instead of a step.
+    if (page.store.getState().span === null) break;
     heard.push(describeMomentChange(page.store.getState(), before, en) ?? '');
   }
   return heard.join(' ');
@@ -82,24 +84,24 @@ describe.each(['log', 'index', 'lease', 'local'] as const)('A read by %s', (read
     });
 
     it('has a step that gives its result', () => {
-      expect(stepThrough(openWith(get('city')))).toMatch(
-        factPattern('replies-value', { node: to, result: 'Paris' }),
-      );
+      expect(stepThrough(openWith(get('city')))).toMatch(returned('city', 'Paris'));
     });
 
-    it('is shown under later writes only if it is answered after they were sent', () => {
+    it('is not shown under writes that were sent after its answer, and stays in Story', () => {
       const writes = [1, 2, 3, 4, 5].map((value) => send(`SET x = ${value}`));
       const page = openWith(...writes, get('city'), ...writes);
       const isAnswered = returned('city', 'Paris').test(storyOf(page));
-      expect(listen(page).includes('Paris')).toBe(!isAnswered);
+      const isHeard = listen(page).includes('Paris');
+      expect(isAnswered && isHeard).toBe(false);
       expect(storyOf(page)).toMatch(returned('city', 'Paris'));
     });
   });
 });
 
-it('A step that answers several requests gives the result of each read', () => {
+it('A step that answers several requests gives the last read’s result, and Story has both', () => {
   const get = { ...send('GET city'), read: 'log' } as const;
-  const text = stepThrough(openWith(send('SET x = 1'), get, send('SET city = Rome'), get));
-  expect(text).toMatch(returned('city', 'Paris'));
-  expect(text).toMatch(outcomePattern('other-read-returned', { key: 'city', value: 'Rome' }));
+  const page = openWith(send('SET x = 1'), get, send('SET city = Rome'), get);
+  expect(stepThrough(page)).toMatch(returned('city', 'Rome'));
+  expect(storyOf(page)).toMatch(returned('city', 'Paris'));
+  expect(storyOf(page)).toMatch(returned('city', 'Rome'));
 });

@@ -106,7 +106,7 @@ describe('The screen reader', () => {
       loadScenario('split-vote').run.origin,
       returningVisitorPreferences,
     );
-    const [split, start] = statesAround(raftarium, () => raftarium.seekBy(150));
+    const [split, start] = statesAround(raftarium, () => raftarium.seekBy(170));
     expect(describeMomentChange(split, start, en)).toMatch(outcomePattern('split'));
   });
 

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
-import { describeMomentChange } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
+import {
+  describeOtherDecisions,
+  describeMomentChange,
+} from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { deliverMessages } from '../../../src/app/features/controls/faults/deliver-messages.js';
 import { startManualMode } from '../../../src/app/features/controls/faults/fault-tools.js';
 import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
@@ -10,17 +13,13 @@ import { visibleClientRequests } from '../../../src/core/history/tracked-client-
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import {
-  actionPattern,
-  factPattern,
-  outcomePattern,
-  sideEffectPattern,
-  spanPattern,
-} from '../../support/words.js';
+import { actionPattern, factPattern, outcomePattern, spanPattern } from '../../support/words.js';
 import { choicesOf, playRandomMoves } from '../../truth/spans/random-moves.js';
 import { crash, restart } from '../../support/short-runs.js';
 
 const headlineOf = (page: Raftarium) => currentHeadline(page.store.getState(), en);
+const otherDecisionsOf = (page: Raftarium): string =>
+  describeOtherDecisions(page.store.getState(), en).join(' ');
 const deliverAll = (page: Raftarium) => deliverMessages(page, choicesOf(page).messages);
 
 function playingText(page: Raftarium): string {
@@ -94,7 +93,7 @@ describe('After Deliver all', () => {
     deliverAll(page);
     expect(headlineOf(page)).toMatchObject({
       title: 'S3, S4 and S5 reject S1’s message.',
-      why: 'S3, S4 and S5 are already in a later term.',
+      why: 'S3, S4 and S5 are already in term 2, so a request from term 1 is out of date.',
     });
     const before = page.store.getState();
     deliverAll(page);
@@ -106,14 +105,15 @@ describe('After Deliver all', () => {
     ]);
   });
 
-  it('the second line names the servers that did something less important', () => {
+  it('the announcement names the servers that did something less important', () => {
     const page = withOldLeader();
     page.dispatch(beat('S3'));
     deliverAll(page);
-    const { title, why } = headlineOf(page);
-    expect(title).toBe('S1 steps down, deletes its entry 1, and stores entry 1 from S3.');
-    expect(why).toMatch(/S2 sees term 2, deletes its entry 1/);
-    expect(why).toMatch(/S1 tells the client that its entry was overwritten/);
+    expect(headlineOf(page).title).toBe(
+      'S1 steps down and replaces owner = alice with owner = bob.',
+    );
+    expect(otherDecisionsOf(page)).toMatch(/S1 and S2 delete their entry 1/);
+    expect(otherDecisionsOf(page)).toMatch(/S1 tells the client that its entry was overwritten/);
   });
 
   it('entries from several messages are named as one range', () => {
@@ -195,15 +195,14 @@ describe.each<[string, SimulationCommand, string]>([
     'S2 is down, and S3 is cut off from it',
   ],
 ])('When %s ends the majority', (_, fault, causes) => {
-  it('the action says so, and so does the step in which the client gives up', () => {
+  it('the action says so, and so does the step of a later write', () => {
     const page = ledByS1();
     page.exit();
     page.dispatch({ do: 'kill', node: 'S2' });
-    expect(JSON.stringify(headlineOf(page))).not.toMatch(/majority/);
+    expect(headlineOf(page).why).toMatch(spanPattern('majority-remains'));
     page.dispatch(fault);
     expect(headlineOf(page).title).toMatch(spanPattern('majority-ends'));
     page.dispatch(send('SET y = 2'));
-    while (!factPattern('client-gives-up').test(headlineOf(page).title)) page.stepOver(1);
     expect(headlineOf(page).why).toMatch(spanPattern('in-minority', { node: 'S1', causes }));
   });
 });
@@ -230,16 +229,21 @@ describe('While the clock stands still', () => {
     expect(playingText(settle(page, beat('S1')))).not.toMatch(/40/);
   });
 
-  it('a result that arrives after a later write was sent is called earlier', () => {
+  it('a result that arrives after a later write was sent leaves the headline to that write', () => {
     const page = settle(ledByS1(), send('SET stock = 40'));
     page.dispatchAll([send('GET stock'), send('SET stock = 39')]);
     while (choicesOf(page).messages.length > 0) deliverAll(page);
-    expect(playingText(page)).toMatch(outcomePattern('earlier-read-returned', { value: '40' }));
+    expect(playingText(page)).toMatch(
+      outcomePattern('writes-committed', { command: 'stock = 39' }),
+    );
+    expect(playingText(page)).not.toMatch(/40/);
   });
 
   it('an election that is over is not reported under a later action', () => {
     const page = settle(ledByS1(), { do: 'kill', node: 'S3' });
-    expect(playingText(page)).not.toMatch(sideEffectPattern('has-won'));
+    expect(playingText(page)).toBe(
+      'You crashed S3. S1 still leads. S1 can still reach a majority: 2 of 3 servers, counting itself.',
+    );
   });
 
   it('a lost election is reported, although another server timed out in the same millisecond', () => {
@@ -261,7 +265,7 @@ describe('While the clock stands still', () => {
   });
 });
 
-it('After Deliver all, a leader’s step-down is the subject, and the other answers follow', () => {
+it('After Deliver all, a leader’s step-down is the subject, and the other answers are announced', () => {
   const page = createRaftarium({ seed: 1, nodes: 5 }, returningVisitorPreferences);
   startManualMode(page);
   settle(
@@ -275,7 +279,8 @@ it('After Deliver all, a leader’s step-down is the subject, and the other answ
   );
   page.dispatch(timeOut('S2'));
   deliverAll(page);
-  const { title, why } = headlineOf(page);
-  expect(title).toBe('S1 sees term 2, steps down, and refuses to vote for S2.');
-  expect(why).toMatch(/S3 votes for S2 in term 2\. S4 and S5 refuse to vote for S2 in term 2\./);
+  expect(headlineOf(page).title).toBe('S1 steps down and refuses to vote for S2 in term 2.');
+  expect(otherDecisionsOf(page)).toMatch(
+    /S4 and S5 refuse to vote for S2 in term 2\. S3 votes for S2 in term 2\./,
+  );
 });

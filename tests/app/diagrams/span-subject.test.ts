@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { spanHeadline } from '../../../src/app/diagrams/headline/span-headline.js';
+import { chooseStepSubject } from '../../../src/teaching/headline/step-subject.js';
+import { formatSubject } from '../../../src/app/diagrams/headline/headline-content.js';
 import { findRoundMessages } from '../../../src/app/diagrams/subject/round-messages.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
@@ -18,7 +19,7 @@ function spanOf(moves: StagedMove[], delivered: string[], origin: Partial<Origin
 }
 
 const headlineOf = (...span: Parameters<typeof spanOf>) =>
-  spanHeadline(spanOf(...span), en, { showsCommands: true });
+  formatSubject(chooseStepSubject(spanOf(...span)), en);
 
 const RIVALS = [timeOut('S1'), timeOut('S2')];
 
@@ -31,55 +32,20 @@ describe('Votes for several candidates', () => {
 
   it('do not share it if they are in different terms', () => {
     const moves = [isolate('S2'), timeOut('S2'), 30, heal, ...RIVALS];
-    const { title, why } = headlineOf(moves, ['S1 → S3', 'S2 → S4']);
-    expect(title).toBe('S4 sees term 2 and votes for S2.');
-    expect(why).toContain('S3 votes for S1 in term 1.');
+    expect(headlineOf(moves, ['S1 → S3', 'S2 → S4']).title).toBe('S4 votes for S2 in term 2.');
   });
 
-  it('move into the text if there are three candidates', () => {
+  it('are not listed if there are three candidates', () => {
     const moves = [...RIVALS, timeOut('S3')];
-    const { title, why } = headlineOf(moves, ['S1 → S4', 'S2 → S5', 'S3 → S6'], { nodes: 7 });
+    const { title } = headlineOf(moves, ['S1 → S4', 'S2 → S5', 'S3 → S6'], { nodes: 7 });
     expect(title).toBe('S4, S5 and S6 vote for different candidates in term 1.');
-    expect(why).toMatch(/^S4 votes for S1.* S5 votes for S2.* S6 votes for S3/);
   });
 });
 
-describe('A server that refuses a vote', () => {
-  const origin = originOfLogs('1/1,1/1,1/1,1/1,1');
-
-  it('keeps its timer running', () => {
-    expect(headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S5'], origin).why).toContain(
-      'The election timers of S3 and S4 keep running.',
-    );
-  });
-
-  it('is not said to keep its timer if it is a candidate, or if a rule is edited', () => {
-    const messages = ['S1 → S2', 'S1 → S3', 'S1 → S4'];
-    const headlines = [
-      headlineOf(RIVALS, messages, origin),
-      headlineOf(RIVALS, messages, { ...origin, edits: { commit: 'false' } }),
-    ];
-    expect(headlines.map(({ why }) => why?.match(/The election timers[^.]*\./)?.[0])).toEqual([
-      'The election timers of S3 and S4 keep running.',
-      undefined,
-    ]);
-  });
-
-  it('has a new timer if it votes for another candidate in the same span', () => {
-    const { why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S3'], origin);
-    expect(why).toContain('S4’s election timer keeps running.');
-    expect(why).not.toMatch(/S3’s election timer|timers of/);
-  });
-});
-
-const whyOf = (delivered: string[]) =>
-  spanHeadline(spanOf(RIVALS, delivered), en, { showsCommands: true }).why;
-
-it('The rule behind a title comes before other news, which would otherwise seem to be the reason', () => {
-  expect(whyOf(['S1 → S3', 'S1 → S4'])).toMatch(/^A server votes once/);
-  expect(whyOf(['S1 → S3', 'S1 → S4', 'S2 → S3'])).toMatch(
-    /^A server votes once.* S3 refuses to vote for S2/,
-  );
+it('The reason is about the title, and not about other news of the span', () => {
+  const { title, why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S3']);
+  expect(title).toBe('S3 and S4 vote for S1 in term 1.');
+  expect(why).toBe(en.facts.texts['voters-rule']);
 });
 
 const subjectOf = (...delivered: string[]) =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { describeOtherDecisions } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
@@ -27,6 +28,7 @@ function shownOn(page: Raftarium) {
   return {
     title,
     why,
+    others: describeOtherDecisions(state, en).join(' '),
     marked: state.highlight?.highlightedServers.toSorted(),
     notes: visibleVerdicts(state)
       .map(({ node, tone }) => `${node} ${tone}`)
@@ -53,14 +55,15 @@ const RIVALS: readonly Move[] = [
 ];
 
 describe('The subject of a round', () => {
-  it('is the votes, and refusals to vote twice follow without a mark', () => {
+  it('is the votes, and refusals to vote twice are only announced', () => {
     const [votes] = steps(pageAfter(RIVALS), 1);
     expect(votes).toMatchObject({
       title: 'In term 2, S4 votes for S2, while S5 votes for S3.',
       marked: ['S4', 'S5'],
       notes: ['S4 plain', 'S5 plain'],
     });
-    expect(votes?.why).toMatch(/^A server votes once.* S2, S3, S4 and S5 refuse to vote twice/);
+    expect(votes?.why).toMatch(/^A server votes once/);
+    expect(votes?.others).toMatch(/S2, S3, S4 and S5 refuse to vote twice/);
   });
 
   it('is a split only once, when the tallies are final, and marks its candidates', () => {
@@ -88,8 +91,8 @@ describe('The subject of a round', () => {
       marked: ['S3'],
       notes: ['S3 plain'],
     });
-    expect(win?.why).toMatch(/^S2’s vote completes a majority\..* S2 refuses to vote for S1/);
-    expect(win?.why).toMatch(/S2’s election timer keeps running\.$/);
+    expect(win?.why).toMatch(/^That is a majority/);
+    expect(win?.others).toMatch(/S2 refuses to vote for S1/);
   });
 
   it('is a refusal because of a log, even if more servers vote', () => {
@@ -104,8 +107,8 @@ describe('The subject of a round', () => {
     ]);
     const [refusal] = steps(page, 1);
     expect(refusal).toMatchObject({ marked: ['S2'], notes: ['S2 refusal'] });
-    expect(refusal?.title).toBe('S2 sees term 2 and refuses to vote for S3.');
-    expect(refusal?.why).toMatch(/S4 and S5 vote for S3 in term 2\.$/);
+    expect(refusal?.title).toBe('S2 refuses to vote for S3 in term 2.');
+    expect(refusal?.others).toMatch(/S4 and S5 vote for S3 in term 2\.$/);
   });
 
   it('is a leader’s decision not to commit an entry from an older term', () => {
@@ -115,7 +118,7 @@ describe('The subject of a round', () => {
 });
 
 describe('The text of a round', () => {
-  it('says that the timers of several voters keep running', () => {
+  it('names every voter that refuses for the same reason', () => {
     const page = pageAfter([
       ...ELECTION,
       isolate('S5'),
@@ -126,11 +129,11 @@ describe('The text of a round', () => {
       timeOut('S5'),
     ]);
     expect(steps(page, 1)[0]?.why).toBe(
-      'S2, S3 and S4 have more up-to-date logs than S5. The election timers of S2, S3 and S4 keep running.',
+      'S5’s log is empty, but S2, S3 and S4 have entries. A server refuses a candidate whose log is behind its own.',
     );
   });
 
-  it('tells a log that is too short from a log with another term', () => {
+  it('does not call a log with another term too short', () => {
     const page = pageAfter([
       ...ELECTION,
       isolate('S1', 'S2'),
@@ -148,7 +151,7 @@ describe('The text of a round', () => {
       timeOut('S4'),
     ]);
     expect(stepWith(page, /^S2 and S5 reject/)?.why).toMatch(
-      /^S2 had an entry 1 from term 1, but S4’s is from term 2\. S5 had no entry 1, because its log was too short\./,
+      /S5 already had entry 1, but it was missing\./,
     );
   });
 
@@ -165,16 +168,15 @@ describe('The text of a round', () => {
       heal,
     ]);
     page.dispatch({ do: 'beat', node: 'S2' });
-    const repair = stepWith(page, /deletes/);
-    expect(repair?.title).toBe('S1 steps down and deletes its entry 1.');
-    expect(repair?.why).toMatch(/S1 also sees term 2, stores entries 1 to 2 from S2, and learns/);
+    const repair = stepWith(page, /^S1 steps down/);
+    expect(repair?.title).toBe('S1 steps down and replaces x = 1 with x = 2.');
+    expect(repair?.why).toMatch(/^x = 1 was never committed/);
   });
 
   it('counts the servers if their names would make the title too long', () => {
     const page = pageAfter([timeOut('S1')], { nodes: 9 });
     const [votes] = steps(page, 1);
     expect(votes?.title).toBe('8 servers vote for S1 in term 1.');
-    expect(votes?.why).toMatch(/^They are S2, S3, S4, S5, S6, S7, S8 and S9\. /);
     expect(currentHeadline(page.store.getState(), zh).title).toBe('8 台服务器在任期 1 投票给 S1');
   });
 

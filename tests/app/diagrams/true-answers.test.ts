@@ -1,5 +1,6 @@
 import { scaleLinear } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { describeOtherDecisions } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { placeClientIntervals } from '../../../src/app/diagrams/space-time/client-interval-placement.js';
 import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
@@ -52,15 +53,11 @@ const ELECT = [timeOut('S1'), 50];
 const CRASHES = ['S2', 'S4', 'S5'].map(crash);
 
 describe('The headline', () => {
-  it.each([[[timeOut('S1')]], [[...ELECT, write(1)]]])(
-    'names no obstacle if a crashed server has already replied (%#)',
-    (start) => {
-      expect(textOf(play([...start, ...CRASHES, 'S3'], { nodes: 5 }))).toMatch(OBSTACLE);
-      expect(textOf(play([...start, 'S2', 'S2', ...CRASHES, 'S3'], { nodes: 5 }))).not.toMatch(
-        OBSTACLE,
-      );
-    },
-  );
+  it('does not repeat an obstacle under the titles that follow', () => {
+    const moves = [...ELECT, ...CRASHES, write(1)];
+    expect(textOf(play(moves, { nodes: 5 }))).toMatch(OBSTACLE);
+    expect(textOf(play([...moves, 'S3'], { nodes: 5 }))).not.toMatch(OBSTACLE);
+  });
 
   it('names no obstacle for a follower that can forward a write', () => {
     const cuts = ['S3', 'S4', 'S5'].map((to) => ({ do: 'cut', from: 'S2', to }) as const);
@@ -68,16 +65,18 @@ describe('The headline', () => {
   });
 
   it('tells the votes of two terms apart', () => {
-    expect(textOf(play([...['S1', 'S2', 'S2'].map(timeOut), 'all']))).toMatch(
-      /vote for S2 in term 2\..* refuse to vote for S2 in term 1\./,
+    const page = play([...['S1', 'S2', 'S2'].map(timeOut), 'all']);
+    expect(textOf(page)).toMatch(/vote for S2 in term 2\./);
+    expect(describeOtherDecisions(page.store.getState(), en).join()).toMatch(
+      /refuse to vote for S2 in term 1\./,
     );
   });
 
-  it('gives a voter’s own reason before the obstacle', () => {
+  it('gives a voter’s own reason instead of the obstacle', () => {
     const text = textOf(
       play([isolate('S1', 'S2'), timeOut('S1'), timeOut('S2'), 'S1'], { nodes: 4 }),
     );
-    expect(text.split(factPattern('own-vote-taken')).slice(1).at(-1)).toMatch(OBSTACLE);
+    expect(text).toMatch(factPattern('one-vote', { node: 'S1', whom: 'itself' }));
   });
 
   it('says when a server last heard from the leader that it protects', () => {
@@ -89,8 +88,11 @@ describe('The headline', () => {
 
   it.each([true, false])('says which of two leaders can commit, if playing is %s', (playing) => {
     const moves = [...ELECT, isolate('S1'), timeOut('S2'), 200];
-    expect(textOf(play(moves), playing)).toContain(en.headline.rivals('S2', 2));
-    expect(textOf(play([...moves, crash('S3')]), playing)).toContain(en.headline.rivals(null, 2));
+    const rival = { deposed: 'S1', count: 1 };
+    expect(textOf(play(moves), playing)).toMatch(
+      factPattern('only-one-commits', { ...rival, leader: 'S2' }),
+    );
+    expect(textOf(play([...moves, crash('S3')]), playing)).not.toMatch(/can commit/);
   });
 });
 
@@ -103,7 +105,7 @@ const repair = (...rounds: string[]) =>
 describe('While a leader repairs two logs by hand,', () => {
   it('a rejection is the subject, although another server accepts', () => {
     const page = repair('all', 'all', 'all');
-    expect(textOf(page)).toMatch(/^S3 rejects .* entry 4 is from term 1, .* S2 stores entry 5/);
+    expect(textOf(page)).toMatch(/^S3 rejects .* S3 had an entry 4 from term 1, /);
     expect(verdictsOf(page).toSorted()).toEqual(['S3 entry-differs']);
   });
 

@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { chooseStepSubject } from '../../../src/teaching/headline/step-subject.js';
+import {
+  formatSubject,
+  headlineForMoment,
+} from '../../../src/app/diagrams/headline/headline-content.js';
 import { explainUnwonTerm } from '../../../src/app/diagrams/log/vote-outcomes.js';
 import { findTermVotes } from '../../../src/core/history/vote-history.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
-import { spanHeadline } from '../../../src/app/diagrams/headline/span-headline.js';
 import { replaySpan } from '../../../src/teaching/spans/span-events.js';
 import { summarizeSpan } from '../../../src/teaching/spans/summarize-span.js';
 import { en } from '../../../src/i18n/en/words.js';
@@ -38,20 +41,20 @@ describe('A restart', () => {
       'S2',
       vote,
       {},
-      'It returns as a follower, and reads term 1 and its vote for S1 from its disk.',
+      'S2 reads term 1, its vote for S1 and its log from its disk, and starts as a follower.',
     ],
     [
       'S1',
       vote,
       {},
-      'It returns as a follower, and reads term 1 and its vote for itself from its disk.',
+      'S1 reads term 1, its vote for itself and its log from its disk, and starts as a follower.',
     ],
-    ['S3', vote, {}, 'It returns as a follower in term 0.'],
+    ['S3', vote, {}, 'S3 starts as a follower in term 0.'],
     [
       'S2',
       vote,
       { preset: 'memory-only' },
-      'It returns as a follower in term 0. Its term and vote did not survive the crash.',
+      'S2’s term and vote did not survive the crash. It starts as a follower.',
     ],
   ])('of %s says what it has kept or lost (%#)', (node, moves, origin, expected) => {
     expect(textAfter([...moves, crash(node), restart(node)], origin)).toBe(
@@ -62,34 +65,20 @@ describe('A restart', () => {
   it('says that a bug has lost the vote', () => {
     const moves = [timeOut('S1'), 10, crash('S2'), restart('S2')];
     expect(textAt(playMoves(moves, { edits: { 'disk-vote': 'null' } }))).toContain(
-      'It returns as a follower in term 1. Its vote did not survive the crash.',
+      'S2’s vote did not survive the crash.',
     );
   });
 
   it('says that a wiped disk is empty', () => {
     expect(textAfter([...vote, { do: 'wipe', node: 'S2' }, restart('S2')])).toContain(
-      'in term 0. S2’s term, vote and log are gone.',
+      'S2’s disk was wiped, so it starts as a follower without its term, vote or log.',
     );
   });
 
-  it('gives the log after the term', () => {
+  it('names no vote if the disk has none', () => {
     expect(textAfter([crash('S2'), restart('S2')], originOfLogs('1/1,1/1'))).toContain(
-      'reads term 1 from its disk. It has no vote on record for that term. It still has 2 entries',
+      'S2 reads term 1 and its log from its disk',
     );
-  });
-});
-
-describe('A refused vote', () => {
-  const sentence = 'S2’s election timer keeps running.';
-
-  it('leaves a follower’s timer running', () => {
-    expect(
-      textAfter([timeOut('S1'), byHand('S1 → S2')], originOfLogs('1,1/1,1,1/1,1,1')),
-    ).toContain(sentence);
-  });
-
-  it('says nothing about a candidate’s timer', () => {
-    expect(textAfter([timeOut('S1'), timeOut('S2'), byHand('S1 → S2')])).not.toContain(sentence);
   });
 });
 
@@ -118,7 +107,7 @@ it('explains a split vote once, and without counts', () => {
   const run = stageRun([...moves, byHand('S4 → S5'), byHand('S5 → S4'), 60], { nodes: 5 });
   const past = { at: (events: number) => run.at(0, events), peek: run.peek.bind(run, 0) };
   const texts = replaySpan(past, 0, run.branch(0).tip).map((event) => {
-    const { title, why } = spanHeadline(summarizeSpan([event]), en, { showsCommands: true });
+    const { title, why } = formatSubject(chooseStepSubject(summarizeSpan([event])), en);
     return `${title} ${why}`;
   });
   expect(texts.filter((text) => text.includes('Split vote'))).toHaveLength(1);
@@ -136,8 +125,6 @@ describe('By hand', () => {
   });
 
   it('a candidate has a timer for repeating requests', () => {
-    expect(textAfter([timeOut('S1'), beat('S1')])).toContain(
-      'You forced S1’s timer for repeating requests to expire.',
-    );
+    expect(textAfter([timeOut('S1'), beat('S1')])).toContain('S1 asks S2 and S3 again for a vote.');
   });
 });

@@ -6,7 +6,7 @@ import { FirstLessonOffer } from '../../../src/app/shell/headline/newcomer-greet
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { loadLanguage } from '../../../src/i18n/languages.js';
-import { INTRODUCTION_NAME } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../../src/teaching/scenarios/lesson-names.js';
 import { MemoryStorage } from '../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { renderInPage } from '../../support/render-in-page.js';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { formatFactTitle } from '../../../src/i18n/format-headlines.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
-import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { actionPattern, factPattern, words } from '../../support/words.js';
 
@@ -31,7 +31,7 @@ it('explains why a request times out when a majority is down', { tags: 'slow' },
   const story = raftarium.store
     .getState()
     .moment.feed.slice(0)
-    .map(({ fact }) => formatFactHeadline(words.page.facts, fact).title);
+    .map(({ fact }) => formatFactTitle(words.page.facts, fact));
   expect(story).toContainEqual(expect.stringMatching(factPattern('cannot-be-delivered')));
 });
 

@@ -93,14 +93,14 @@ describe('The store', () => {
     const raftarium = createStore();
     stepUntil(raftarium, () => findLeader(worldOf(raftarium)) !== null);
     for (const [command, reply] of [
-      ['set x=5', 'the value 5'],
-      ['GET x', 'the value 5'],
-      ['DEL x', 'the value 5'],
-      ['GET x', 'no value'],
+      ['set x=5', 'commits entry 1'],
+      ['GET x', 'GET x returned 5'],
+      ['DEL x', 'commits entry 3'],
+      ['GET x', 'GET x found no value'],
     ] as const) {
       raftarium.sendClientRequest(command);
       stepUntil(raftarium, () => raftarium.store.getState().clientRequest?.answer !== null);
-      expect(headlineForMoment(raftarium.store.getState().moment, en).why).toContain(reply);
+      expect(headlineForMoment(raftarium.store.getState().moment, en).title).toContain(reply);
     }
     const leader = findLeader(worldOf(raftarium));
     expect(leader?.node.log.length).toBe(4);

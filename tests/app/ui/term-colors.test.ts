@@ -66,6 +66,10 @@ describe.each([
     },
   );
 
+  it.each(TERMS)('a highlight stands out around a stored entry of term %i', (term) => {
+    expect(contrast('spot-line', `t${term}-mid`)).toBeGreaterThan(MIN_CONTRAST.line);
+  });
+
   it.each([0, ...TERMS])('entries of term %i are readable in every state', (term) => {
     expect(contrast(`t${term}`, `t${term}-on`)).toBeGreaterThan(MIN_CONTRAST.text);
     expect(contrast(`t${term}-mid`, 'ink')).toBeGreaterThan(MIN_CONTRAST.text);

@@ -15,9 +15,8 @@ export const logCellName = (
   state: keyof typeof log.states,
 ): string => log.cell(index, command, term, log.states[state]);
 
-/** The headline's words for the reply to a client. */
-export const clientReplyText = (result: string): string =>
-  `replies to the client with the value ${result}`;
+/** The stage's words for a client that has got the reply to its write. */
+export const clientReplyText = (value: string): string => `SET x = ${value}: ${words.clients.done}`;
 
 /** A range of one entry in captions. */
 export const singleIndexPhrase = (last: number) => phrase('one-index', { last });

@@ -10,8 +10,11 @@ import {
 import { animationTimeScaleAt, gapSpeedFor } from '../../../src/app/store/state/playback-speeds.js';
 import { formatMs, nodeAriaLabel } from '../../../src/app/ui/formatting.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
-import { episodeHeadline } from '../../../src/app/diagrams/headline/episode-headline.js';
-import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
+import {
+  formatSubject,
+  headlineForMoment,
+} from '../../../src/app/diagrams/headline/headline-content.js';
 import {
   remainingTimerMs,
   displayedTimerOf,
@@ -126,10 +129,14 @@ function mismatchesAt(
   const newestLine = moment.feed.last();
   check('newest event', frame.newest, [newestLine === undefined ? '' : formatMs(newestLine.at)]);
   // The first frames can still be paused.
-  const titles = around.flatMap((one) => [
-    episodeHeadline(reportEpisode(one), en, animationTimeScaleAt(speed) === 0).title,
-    headlineForMoment(one, en).title,
-  ]);
+  const titles = around.flatMap((one) => {
+    const report = reportEpisode(one);
+    const subject = choosePlayingSubject(report, animationTimeScaleAt(speed) === 0);
+    return [
+      formatSubject({ subject, moment: report.moment }, en).title,
+      headlineForMoment(one, en).title,
+    ];
+  });
   check('headline', frame.headline, titles);
   return mismatches;
 }

@@ -46,7 +46,7 @@ export const GUIDE_STEPS: readonly GuideStep[] = [
   { act: (app) => app.sendCommand('SET z = 3'), headline: 'S2 stores z = 3 at index 3' },
   { act: stepUntil, headline: 'S2 commits entry 3', picture: 'crash.png' },
   { act: (app) => app.action('restart').click(), headline: 'You restarted S3' },
-  { act: stepUntil, headline: 'stores entry 3 from S2' },
+  { act: stepUntil, headline: 'S3 stores entry 3' },
   {
     act: (app) => app.showView('replication'),
     headline: 'stores entry 3',

@@ -1,10 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { enClientStatus } from '../../../src/i18n/en/client-status.js';
 import { enFaultControls } from '../../../src/i18n/en/fault-controls.js';
-import { enVotesAndLogAnnotations } from '../../../src/i18n/en/votes-and-log-annotations.js';
 import { enShare } from '../../../src/i18n/en/share.js';
 import { ANY_VALUE, textPattern } from '../../support/text-pattern.js';
 import { factPattern, words } from '../../support/words.js';
+import { enVotes } from '../../../src/i18n/en/votes.js';
 
 /** An address that keeps the run paused at its start. */
 const PAUSED_AT_START = '/?play=no';
@@ -15,7 +15,6 @@ const MAX_STEPS = 400;
 /** Regions whose text a test can wait for. Only the first match is read. */
 const TEXT_SELECTORS = {
   headline: 'h1',
-  sentence: '.headline-bar',
   clients: '.stage .in-words',
   cluster: '.stage',
 } as const;
@@ -78,7 +77,7 @@ export class RaftariumPage {
     this.cluster = page.getByRole('region', { name: stage.label });
     this.panel = page.getByRole('tabpanel');
     this.log = page.getByRole('region', { name: log.title });
-    this.votes = page.getByRole('region', { name: enVotesAndLogAnnotations.votes.title });
+    this.votes = page.getByRole('region', { name: enVotes.title });
     this.feed = page.getByRole('log', { name: words.feed.title });
     this.actions = page.getByRole('region', { name: actions.title });
     this.commandField = this.actions.getByRole('textbox', { name: client.command });

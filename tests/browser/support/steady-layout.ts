@@ -11,7 +11,8 @@ export function waitForSteadyLayout(page: Pick<Page, 'evaluate'>): Promise<void>
     observer.observe(document.body, { subtree: true, childList: true, attributes: true });
     do {
       await new Promise(requestAnimationFrame);
-      await new Promise((done) => requestIdleCallback(done));
+      // Chromium may not start another idle period in a page that draws no more frames.
+      await new Promise((done) => requestIdleCallback(done, { timeout: 1000 }));
     } while (changes.splice(0).length > 0);
     observer.disconnect();
   });

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
-import {
-  commandsToRestoreTimers,
-  withGeneratedMark,
-} from '../../../src/core/history/script-timing.js';
+import { commandsToRestoreTimers } from '../../../src/core/history/script-timing.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import { withGeneratedMark } from '../../../src/core/history/generated-mark.js';
 
 /** The settings with which released generators suppressed elections. */
 const SUPPRESSED = {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
+import { formatFactHeadline } from '../../../src/app/ui/fact-headline.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import { zh } from '../../../src/i18n/zh/words.js';
 import { classifySituation } from '../../../src/teaching/explain/situations/classify-cluster-situation.js';
 import { tallyPendingEntry } from '../../../src/teaching/explain/voter-tallies.js';
@@ -59,7 +59,7 @@ describe('A healthy cluster with servers that only the page cannot reach', () =>
 });
 
 /** Replaces the successful reply to the client. */
-function replyFact(status: number, error: string) {
+function replyHeadline(status: number, error: string, { facts } = en) {
   const arrivals = simulateWrite().arrivals.map((arrival): EventArrival => {
     if (arrival.heard.kind !== 'step') return arrival;
     const { step } = arrival.heard;
@@ -68,20 +68,21 @@ function replyFact(status: number, error: string) {
     );
     return { ...arrival, heard: { kind: 'step', step: { ...step, answers } } };
   });
-  return liveFactsOfKind(playLiveRun(arrivals), 'client-answered')[0]!;
+  const run = playLiveRun(arrivals);
+  return formatFactHeadline(facts, liveFactsOfKind(run, 'client-answered')[0]!, run.tip);
 }
 
 describe('The headline for an error from a real server', () => {
   it.each([400, 409])('says only that the command was rejected after a %i', (status) => {
-    const fact = replyFact(status, 'etcdserver: user name is empty');
-    expect(formatFactHeadline(en.facts, fact)).toEqual({
+    const error = 'etcdserver: user name is empty';
+    expect(replyHeadline(status, error)).toEqual({
       title: expect.stringMatching(factPattern('answers-rejected')) as string,
     });
-    expect(formatFactHeadline(zh.facts, fact).title).toContain('命令被拒绝');
+    expect(replyHeadline(status, error, zh).title).toContain('命令被拒绝');
   });
 
   it('says that the command may still happen after a 503 for an unknown reason', () => {
-    const { why } = formatFactHeadline(en.facts, replyFact(503, 'busy'));
+    const { why } = replyHeadline(503, 'busy');
     expect(why).toMatch(factPattern('client-cannot-know'));
   });
 });

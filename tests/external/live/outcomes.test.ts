@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { electionCauseClaims } from '../../truth/election-causes.js';
+import { reasonPhrase } from '../../../src/i18n/describe/reasons.js';
+import { subjectTitle } from '../../../src/i18n/describe/subject-titles.js';
+import { chooseReason } from '../../../src/teaching/headline/choose-reason.js';
+import type { Moment } from '../../../src/core/history/moment.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
-import { outcomeHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
 import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
 import { findRequestResult } from '../../../src/teaching/episodes/request-result.js';
 import { arrivalsWhenAttachedLate } from '../../support/late-attach.js';
@@ -29,6 +33,8 @@ function simulateCrash(): SimulatedProcesses {
   return processes;
 }
 
+const outcomeAt = (moment: Moment) => findRequestResult(moment) ?? findClusterResult(moment);
+
 describe('The outcome headlines of a live cluster', () => {
   const { arrivals } = simulateCrash();
 
@@ -37,25 +43,27 @@ describe('The outcome headlines of a live cluster', () => {
     { tags: 'slow' },
     (since) => {
       const moments = liveMoments(playLiveRun(arrivalsWhenAttachedLate(arrivals, since)));
-      const outcomes = new Map(
-        moments.map((moment) => [
-          moment.world,
-          findRequestResult(moment) ?? findClusterResult(moment),
-        ]),
-      );
-      const checker = new ClaimChecker([...outcomeClaims, ...requestOutcomeClaims], enHeadlines);
-      for (const scene of scenesOf(outcomes.keys(), { isObserved: true })) {
-        const outcome = outcomes.get(scene.after);
-        if (outcome) checker.check(outcomeHeadlinePhrases(outcome), scene, 'live');
+      const momentOf = new Map(moments.map((moment) => [moment.world, moment]));
+      const claims = [...outcomeClaims, ...requestOutcomeClaims, ...electionCauseClaims];
+      const checker = new ClaimChecker(claims, enHeadlines);
+      for (const scene of scenesOf(momentOf.keys(), { isObserved: true })) {
+        const moment = momentOf.get(scene.after)!;
+        const outcome = outcomeAt(moment);
+        if (outcome === null) continue;
+        const subject = { kind: 'conclusion', episode: { phase: 'decided', outcome } } as const;
+        const reason = chooseReason(subject, moment);
+        checker.check(subjectTitle(subject), scene, 'live');
+        if (reason !== null) checker.check([reasonPhrase(reason)], scene, 'live');
       }
       expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
-      expect([...outcomes.values()].at(-1)).toMatchObject({ kind: 'committed' });
+      expect(checker.unmatched).toEqual([]);
+      expect(outcomeAt(moments.at(-1)!)).toMatchObject({ kind: 'committed' });
     },
   );
 
   it('say that the write survived the leader’s crash', () => {
     expect(liveMoments(playLiveRun(arrivals)).map(findClusterResult)).toContainEqual(
-      expect.objectContaining({ kind: 'took-over', count: 1, dropped: null }),
+      expect.objectContaining({ kind: 'took-over', count: 1, dropped: [] }),
     );
   });
 

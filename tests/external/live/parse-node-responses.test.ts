@@ -1,7 +1,7 @@
 import { array, assert, constantFrom, jsonValue, nat, oneof, property, tuple } from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { formatFactTitle } from '../../../src/i18n/format-headlines.js';
 import { factPriority } from '../../../src/core/history/fact-priority.js';
-import { formatFactHeadline } from '../../../src/i18n/format-headlines.js';
 import {
   parseClientReplyBody,
   parseLiveNodeInfo,
@@ -182,9 +182,7 @@ describe('A reported fact', () => {
         for (const fact of parseStepEvent(JSON.stringify(line))?.facts ?? []) {
           expect(factPriority(fact)).toBeGreaterThanOrEqual(0);
           for (const { facts: sentences } of Object.values(languages)) {
-            expect(formatFactHeadline(sentences, fact).title).not.toMatch(
-              /undefined|object Object/,
-            );
+            expect(formatFactTitle(sentences, fact)).not.toMatch(/undefined|object Object/);
           }
           factCount++;
         }

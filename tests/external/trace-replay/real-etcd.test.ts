@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
+import { factTitle } from '../../../src/i18n/describe/fact-titles.js';
+import { listFactReasons } from '../../../src/teaching/headline/reasons/fact-reasons.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { RecordedRun } from '../../../src/external/trace-replay/recorded-run.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { BUILT_IN_TRACE_LOADERS } from '../../../src/teaching/scenarios/built-in-trace-loaders.js';
 import { findLeader, type World } from '../../../src/core/simulation/world.js';
-import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
 import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
 import { claimHolds } from '../../../src/teaching/scenarios/claim.js';
 import { expectationDeadline } from '../../../src/teaching/scenarios/expectation.js';
@@ -37,7 +37,7 @@ it('The caption for a recorded etcd heartbeat does not claim that logs were comp
   const beats = (await recordedWorlds())
     .flatMap(({ event }) => event.facts)
     .flatMap((fact) => (fact.kind === 'append-accepted' && fact.entries === 0 ? fact : []));
-  expect(replicationPhrases['append-accepted'](beats.at(-1)!)).toHaveLength(1);
+  expect(listFactReasons(beats.at(-1)!).filter(Boolean)).toEqual([]);
 });
 
 /**
@@ -58,8 +58,11 @@ it('The headlines of a recorded crash and restart claim only what the recording 
   const keys = (await recordedWorlds())
     .flatMap(({ event }) => event.facts)
     .filter(({ kind }) => kind === 'killed' || kind === 'restarted')
-    .map((fact) => factHeadlinePhrases(fact).map(({ text }) => text));
-  expect(keys).toEqual([['crashes'], ['is-restarted', 'starts-with', 'saves-commit-index']]);
+    .map((fact) => [
+      factTitle(fact).text,
+      ...listFactReasons(fact).flatMap((one) => (one ? one.kind : [])),
+    ]);
+  expect(keys).toEqual([['crashes'], ['is-restarted', 'saves-commit-index']]);
 });
 
 it('The simulation elects a new leader when the user crashes the recorded one', async () => {

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { listFactReasons } from '../../../src/teaching/headline/reasons/fact-reasons.js';
 import { EtcdMemberTracker } from '../../../src/node/etcd/member-tracker.js';
 import { EtcdMemberDiskReader } from '../../../src/node/etcd/member-disk-reader.js';
 import type { EtcdMessage } from '../../../src/node/etcd/decode-messages.js';
 import { EtcdRoster } from '../../../src/node/etcd/roster.js';
 import { EtcdClusterObserver } from '../../../src/node/etcd/cluster-observer.js';
-import { replicationPhrases } from '../../../src/i18n/describe/replication.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { judgeTexts } from '../../support/traces.js';
 import {
@@ -190,8 +190,8 @@ describe('The observer of an etcd cluster', () => {
       deliver({ type: `${type}Resp`, from: 'S2', to: 'S1' });
     }
     const reasons = factsAfter(100).flatMap((fact) =>
-      fact.kind === 'append-accepted' ? replicationPhrases[fact.kind](fact)[1]?.text : [],
+      fact.kind === 'append-accepted' ? [listFactReasons(fact).filter(Boolean)] : [],
     );
-    expect(reasons).toEqual([undefined, 'entry-before-matches']);
+    expect(reasons).toMatchObject([[], [{ kind: 'logs-agree' }]]);
   });
 });

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { binarySearch } from '../../../src/core/util/binary-search.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import { linkName, findServer, type World } from '../../../src/core/simulation/world.js';
-import type { ActionPhrase, SituationPhrase } from '../../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
 import { endedCalls } from '../../truth/client-calls.js';
 import { claimSentence as line, type Claim } from '../../truth/claims.js';
 import { timerRan } from '../../truth/events/elections.js';
@@ -11,8 +11,8 @@ import { configurationIn, isLogBehind, isQuorum, termIn } from '../../truth/pape
 import { claim, createPhraseClaimer } from '../../truth/phrase-claims.js';
 import type { Scene } from '../../truth/scene.js';
 
-const actionClaim = createPhraseClaimer<ActionPhrase>();
-const situationClaim = createPhraseClaimer<SituationPhrase>();
+const actionClaim = createPhraseClaimer<HeadlinePhrase>();
+const situationClaim = createPhraseClaimer<HeadlinePhrase>();
 
 const unreachableIn = ({ servers }: World) =>
   servers.filter(({ status }) => status === 'unreachable').map(({ id }) => id);
@@ -158,7 +158,7 @@ export function realClusterClaims(
       'starts-election',
       (scene, { node, term }) => startsElection(scene) && scene.is(node).currentTerm === term,
     ),
-    claim('new-term', startsElection),
+    claim('candidate-rule', startsElection),
     line('election: send RequestVote to all other servers', startsElection),
     claim(
       'asks-first',
@@ -181,7 +181,6 @@ export function realClusterClaims(
       'waits-for-all',
       (scene) => laggingFollowers(scene).length === scene.others(scene.actor).length,
     ),
-    claim('gets-from', (scene, { follower, nextIndex }) => isSentEntry(scene, follower, nextIndex)),
     line('append-reply: send AppendEntries again', (scene) =>
       sends(scene, scene.input?.to ?? '', ({ sentAt }) => sentAt >= scene.now),
     ),
@@ -190,6 +189,7 @@ export function realClusterClaims(
       return log.at(index).command === '' && termIn(log, index - 1) !== currentTerm;
     }),
     claim('steps-down-alone', hasLostQuorum),
+    claim('contact-confirmed', hasLostQuorum),
     line(
       'check-quorum: if no majority replied within an election timeout: convert to follower [{counts}]',
       hasLostQuorum,
@@ -206,7 +206,6 @@ export function realClusterClaims(
         silence > electionTimeout[0] - heartbeatInterval - 1
       );
     }),
-    claim('compacts-alone', ({ input }) => input === null),
 
     claim(
       'timer-ran-out',
@@ -234,7 +233,7 @@ export function realClusterClaims(
         .sentBy('client', '/request')
         .some(({ to, request }) => to === node && request.command === command),
     ),
-    claim('no-answer-in-time', (scene) =>
+    claim('client-cannot-know', (scene) =>
       endedCalls(scene).some(({ sentAt }) => scene.now - sentAt >= SEND_WINDOW_MS),
     ),
 
@@ -246,7 +245,6 @@ export function realClusterClaims(
     situationClaim('state-unknown', ({ after }, { unseen }) =>
       isDeepStrictEqual(unreachableIn(after), unseen),
     ),
-    situationClaim('progress-needs-majority', ({ after }) => unreachableIn(after).length > 0),
     claim('seen', ({ is }, { node, term }) => is(node).currentTerm === term),
     claim(
       'starts-with',
@@ -271,7 +269,7 @@ export function realClusterClaims(
   ];
 }
 
-const COMPARISONS = new Set(['entry-before-matches', 'nothing-to-compare', 'snapshot-matches']);
+const COMPARISONS = new Set(['logs-agree', 'first-entry-rule', 'snapshot-matches']);
 
 /** The run shows a heartbeat as an empty AppendEntries, so only the real message tells if the logs were compared. */
 export function withHeartbeatCheck(

@@ -35,8 +35,11 @@ export function findUntrueSentencesIn(
 ): SentenceReport {
   const others = realClusterClaims(worlds, stalls);
   const judges = TEXT_SOURCES.map(
-    ({ claims, texts }) =>
-      new ClaimChecker(withHeartbeatCheck(mergeClaims(claims, others), heartbeats), texts),
+    ({ claims, sharedClaims = [], texts }) =>
+      new ClaimChecker(
+        withHeartbeatCheck(mergeClaims(claims, sharedClaims, others), heartbeats),
+        texts,
+      ),
   );
   const errors = new Map<string, number>();
   for (const scene of scenesOf(worlds, { isObserved: true })) {

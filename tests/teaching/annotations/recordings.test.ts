@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { range } from 'd3';
 import { expect, it } from 'vitest';
+import { formatFactHeadline } from '../../../src/app/ui/fact-headline.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { prepareTraceReplay } from '../../../src/external/trace-replay/moment-builder.js';
 import { verdictsOf } from '../../../src/i18n/describe/verdicts.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
 import { enVerdicts } from '../../../src/i18n/en/verdicts.js';
-import { factHeadlinePhrases } from '../../../src/i18n/format-headlines.js';
-import { formatPhrase, formatPhrases } from '../../../src/i18n/phrases.js';
+import { formatPhrases } from '../../../src/i18n/phrases.js';
 import { highlightOf } from '../../../src/teaching/annotations/highlight.js';
 import { annotateEvent } from '../../../src/teaching/annotations/annotate-event.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
@@ -69,8 +69,10 @@ it.each([
   const lateStarts = range(1, lines.length - 10, 3).map((start) => lines.slice(start).join('\n'));
   const headlines = [withoutLogs(whole), ...lateStarts]
     .flatMap(momentsOfRecording)
-    .flatMap(({ world }) => world.event.facts.flatMap(factHeadlinePhrases))
-    .map((phrase) => formatPhrase(enHeadlines, phrase));
+    .flatMap((moment) =>
+      moment.world.event.facts.map((fact) => formatFactHeadline(enHeadlines, fact, moment)),
+    )
+    .map(({ title, why = '' }) => `${title} ${why}`);
   expect(headlines.some((headline) => / stores /.test(headline))).toBe(true);
   // An unknown entry has term -1 and no command. Neither run has a real no-op.
   expect([...new Set(headlines)].filter((headline) => /term -1|no-op/.test(headline))).toEqual([]);

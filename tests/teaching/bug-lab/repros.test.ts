@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
 import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { commandToAddCapabilities } from '../../../src/teaching/bug-lab/add-required-capabilities.js';
@@ -14,6 +13,7 @@ import { BEGINNER_BUG_NAMES, BUG_EDITS, type BugName } from '../../../src/core/e
 import { CAPABILITY_NAMES } from '../../../src/core/raft/capabilities.js';
 import { checkedProperties } from '../../../src/core/safety/safety-state.js';
 import { createWorld, nextEventAt } from '../../../src/core/simulation/world.js';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/edit-requirements.js';
 
 /** Time in ms for every run to show its bug. */
 const DURATION_MS = 1500;

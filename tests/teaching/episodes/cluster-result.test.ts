@@ -49,12 +49,12 @@ describe('A new leader', () => {
   });
 
   it.each([
-    ['knows of a commit that a heartbeat has announced', 150, false],
-    ['is unaware of a commit that only the old leader saw', 25, true],
-  ])('%s', (_, ms, isUnaware) => {
+    ['knows of a commit that a heartbeat has announced', 150, null],
+    ['is unaware of a commit that only the old leader saw', 25, { index: 1, isForgotten: false }],
+  ])('%s', (_, ms, unknownCommit) => {
     expect(outcomeOf(write(1), ms, crash('S1'), timeOut('S2'), 50)).toMatchObject({
       count: 1,
-      isUnaware,
+      unknownCommit,
       pending: null,
     });
   });
@@ -67,11 +67,10 @@ describe('A new leader', () => {
     });
   });
 
-  it('lacks a write that only the old leader has, which could still win', () => {
-    expect(outcomeOf(isolate('S1'), write(1), 20, timeOut('S2'), 50)?.dropped).toMatchObject({
-      writes: [{ index: 1, command: 'SET x = 1' }],
-      contender: 'S1',
-    });
+  it('lacks a write that only the old leader has', () => {
+    expect(outcomeOf(isolate('S1'), write(1), 20, timeOut('S2'), 50)?.dropped).toEqual([
+      { index: 1, term: 1, command: 'SET x = 1' },
+    ]);
   });
 
   it.each<[string, Move[], object | null]>([
@@ -102,9 +101,6 @@ describe('A leader that survives an action', () => {
       present: ['S1', 'S2'],
       absent: ['S3'],
       behind: [],
-      longer: [],
-      ahead: [],
-      hasNonMembers: false,
       unmarked: null,
     });
   });

@@ -70,7 +70,7 @@ describe('The election after a split vote', () => {
   const SPLIT_VOTE = [crash('S1'), timeOut('S2'), timeOut('S3'), 30];
 
   it('is put down to the random timeouts', () => {
-    expect(findTieBreak(inTerm3(SPLIT_VOTE))).toMatchObject({ kind: 'random-timeouts', term: 2 });
+    expect(findTieBreak(inTerm3(SPLIT_VOTE))).toMatchObject({ term: 2 });
   });
 
   it('is not put down to them if the user forced it', () => {

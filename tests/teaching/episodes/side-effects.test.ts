@@ -35,7 +35,7 @@ describe('The side effects of an action', () => {
     expect(summaryOf(timeOut('S2'), 10, crash('S2'), crash('S3'))).toEqual([]);
   });
 
-  it('include a commit whose leader has crashed, but not such a leader’s win', () => {
+  it('include a commit whose leader has crashed', () => {
     const moment = playWithLeader([write(1), 20, crash('S1')]);
     expect([...findSideEffects(moment, null)]).toMatchObject([{ kind: 'committed' }]);
   });
@@ -49,16 +49,10 @@ describe('The side effects of an action', () => {
     });
   });
 
-  it('of a timeout are a win and a leader that steps down', () => {
+  it('of a timeout include a leader that steps down', () => {
     expect(effectsOf(timeOut('S2'), 25)).toEqual([
-      { kind: 'won', node: 'S2', term: 2, hasLaterTerm: false },
       { kind: 'stepped-down', node: 'S1', cause: 'higher-term' },
     ]);
-  });
-
-  it('say that a server has a later term than the winner', () => {
-    const effects = effectsOf(isolate('S3'), timeOut('S3'), timeOut('S3'), 30, timeOut('S2'), 25);
-    expect(effects[0]).toMatchObject({ kind: 'won', hasLaterTerm: true });
   });
 
   it('include the uncommitted entries that the old leader deletes, but not that it caught up', () => {
@@ -116,10 +110,5 @@ describe('The side effects of an action', () => {
     const behind = [crash('S3'), write(1), write(2), 100, restart('S3'), timeOut('S2')];
     expect(summaryOf(...behind, 45)).toContain('S2 searching');
     expect(summaryOf(...behind, 100)).not.toContain('S2 searching');
-  });
-
-  it('include a client that gives up after a second', () => {
-    expect(summaryOf(isolate('S1'), write(1), 999)).toEqual([]);
-    expect(summaryOf(isolate('S1'), write(1), 1000)).toEqual(['S1 client-gave-up']);
   });
 });

@@ -1,8 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  capabilitiesNeededByEdits,
-  type LineEdits,
-} from '../../../src/core/edits/editable-lines.js';
+import { type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import {
   CAPABILITY_NAMES,
@@ -19,6 +16,7 @@ import {
   toCounterexample,
 } from '../../../src/teaching/model-check/search-simulation.js';
 import { createOracleJudge, playOracleRun, type OracleFinding } from './oracle-runs.js';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/edit-requirements.js';
 
 const clusterFor = (edits: LineEdits, nodes = 3, more: readonly CapabilityName[] = []) => ({
   edits,

@@ -4,7 +4,6 @@
  * For edits of capabilities, the oracle also has its own moves.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { capabilitiesNeededByEdits } from '../../../src/core/edits/editable-lines.js';
 import { withRequiredCapabilities } from '../../../src/core/raft/capabilities.js';
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
 import { createWorld } from '../../../src/core/simulation/world.js';
@@ -21,6 +20,7 @@ import {
 } from '../../../src/teaching/model-check/find-counterexample.js';
 import { mechanicalEdits, type MechanicalEdit } from './mechanical-edits.js';
 import { createOracleJudge, playOracleRun, type OracleFinding } from './oracle-runs.js';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/edit-requirements.js';
 
 /** How many edits of Figure 2 may be used to improve the search. The others only measure it. */
 const TUNING_EDITS = 300;

@@ -1,10 +1,7 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { canReuseSearchFor } from '../../../src/app/features/explore/break-it/counterexample-controller.js';
-import {
-  capabilitiesNeededByEdits,
-  type LineEdits,
-} from '../../../src/core/edits/editable-lines.js';
+import { type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { createFirstMoment, nextMoment } from '../../../src/core/history/moment.js';
 import {
   ETCD_CAPABILITIES,
@@ -29,6 +26,7 @@ import { listMeasuredRuns } from '../../../src/teaching/model-check/measure-edit
 import { createModelCluster } from '../../../src/teaching/model-check/model-cluster.js';
 import { answerOf, EXAM_EDITS } from './exam-edits.js';
 import { REPORTED_EDITS } from './mechanical-edits.js';
+import { capabilitiesNeededByEdits } from '../../../src/core/edits/edit-requirements.js';
 
 /** Searches until the answer comes up, or to a depth. soak.ts runs the whole searches. */
 function search(

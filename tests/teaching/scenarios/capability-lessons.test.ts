@@ -4,7 +4,8 @@ import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.j
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import type { Fact } from '../../../src/core/simulation/facts.js';
 import { leaderQuorumContact } from '../../../src/teaching/explain/members/leader-quorum-contact.js';
-import { LESSON_LOADERS, type LessonName } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { type LessonName } from '../../../src/teaching/scenarios/lesson-names.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
 

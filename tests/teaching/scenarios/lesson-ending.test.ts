@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatClassFile, parseClassFile } from '../../../src/formats/class-file.js';
 import { runItemOf } from '../../../src/formats/class-document.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
-import { lessonNumberOf } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { lessonNumberOf } from '../../../src/teaching/scenarios/lesson-names.js';
 import {
   parseScenario,
   scenarioToJson,

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
-  CORE_LESSON_NAMES,
   COURSE_EXAM_LOADERS,
   LESSON_LOADERS,
+} from '../../../src/teaching/scenarios/lesson-loaders.js';
+import {
+  CORE_LESSON_NAMES,
   LESSON_NAMES,
   lessonNumberOf,
-} from '../../../src/teaching/scenarios/lesson-loaders.js';
+} from '../../../src/teaching/scenarios/lesson-names.js';
 import {
   listLessonQuestions,
   type MultipleChoiceQuestion,

@@ -16,7 +16,7 @@ import {
   validateLessonStep,
   type LessonProblemKind,
 } from '../../../src/teaching/scenarios/validate-lesson.js';
-import { CORE_LESSON_NAMES, LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-loaders.js';
+import { CORE_LESSON_NAMES, LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 import type { LessonAnswer, LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';

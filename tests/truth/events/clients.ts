@@ -66,20 +66,18 @@ export const clientClaims: readonly Claim[] = [
   ),
   claim('answers-no-value', (scene, { node, index }) => hasResult(scene, node, index, null)),
   claim('client-gives-up', (scene, values) => findEndedCall(scene, values) !== undefined),
-  claim('no-answer-in-time', (scene, values) => {
-    const call = findEndedCall(scene, values);
-    return call !== undefined && scene.now - call.sentAt === 1000;
-  }),
   claim('client-connection-broke', (scene, { node }) => wasReceived(scene, node)),
   claim('client-cannot-know', (scene, { command }) =>
-    endedCalls(scene).some((call) => call.command === command),
+    endedCalls(scene).some((call) => isShortFormOf(call.command, command)),
   ),
   claim(
     'client-finds-nothing',
     (scene, { node }) => isAnswered(scene, node) && scene.processIs(node).status === 'down',
   ),
   claim('nobody-took', (scene, { command }) =>
-    endedCalls(scene).some((call) => call.node === scene.titleNode && call.command === command),
+    endedCalls(scene).some(
+      (call) => call.node === scene.titleNode && isShortFormOf(call.command, command),
+    ),
   ),
   claim('answers-no-leader', (scene, { node }) => isAnswered(scene, node)),
   claim(

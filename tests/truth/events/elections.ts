@@ -1,5 +1,3 @@
-import { enFactHeadlines } from '../../../src/i18n/en/headlines/facts.js';
-import { zhFactHeadlines } from '../../../src/i18n/zh/headlines/facts.js';
 import type { Claim } from '../claims.js';
 import {
   configurationIn,
@@ -89,10 +87,6 @@ const isShortOfVotes = ({ titleNode, was }: Scene) =>
   was(titleNode).candidacy !== null &&
   !isQuorum(configurationIn(was(titleNode)), was(titleNode).candidacy?.granted ?? []);
 
-/** True if a text names its node in every language, so it makes no statement about the whole cluster. */
-const namesNode = (key: keyof typeof enFactHeadlines) =>
-  [enFactHeadlines, zhFactHeadlines].every((texts) => texts[key].includes('{node}'));
-
 /** Claims about elections, votes and terms (§5.1, §5.2, §5.4.1). */
 export const electionClaims: readonly Claim[] = [
   claim(
@@ -107,24 +101,12 @@ export const electionClaims: readonly Claim[] = [
     (scene, { ms }) =>
       isShortOfVotes(scene) && Math.abs(timerRan(scene, scene.titleNode) - ms) <= 0.5,
   ),
-  claim(
-    'no-majority-so-far',
-    (scene) => isShortOfVotes(scene) && timerRan(scene, scene.titleNode) <= 0.5,
-  ),
   claim('timer-ran-out', (scene, { ms }) => Math.abs(timerRan(scene, scene.titleNode) - ms) <= 0.5),
-  claim('timer-ran-out-at-once', (scene) => timerRan(scene, scene.titleNode) <= 0.5),
   claim(
     'new-term-alone',
     ({ titleNode, was, is }) =>
       is(titleNode).currentTerm > was(titleNode).currentTerm &&
       is(titleNode).votedFor === titleNode,
-  ),
-  claim(
-    'new-term',
-    (scene) =>
-      scene.is(scene.titleNode).currentTerm > scene.was(scene.titleNode).currentTerm &&
-      scene.is(scene.titleNode).votedFor === scene.titleNode &&
-      scene.hasAskedAll(scene.titleNode, '/request_vote'),
   ),
   claim(
     'same-term',
@@ -138,18 +120,18 @@ export const electionClaims: readonly Claim[] = [
       received.every(({ request }) => request.term === term)
     );
   }),
-  claim(
-    'no-answer-yet',
-    ({ history, is }, { node: candidate, from, term }) =>
-      is(candidate).candidacy?.term === term &&
-      // Another node may have won long ago. Then only a sentence about the candidate is true.
-      (history.leadersOf(term).length === 0 || namesNode('no-answer-yet')) &&
+  claim('no-answer-yet', ({ history, is, after }, { node, from, term, ms }) => {
+    const { candidacy, currentTerm } = is(node);
+    const path = term > currentTerm ? '/pre_vote' : '/request_vote';
+    const replied = term > currentTerm ? (candidacy?.granted ?? []) : history.repliedTo(node, term);
+    return (
+      candidacy?.term === term &&
       from.every(
         (voter) =>
-          history.timesAsked(candidate, voter, term) > 0 &&
-          !history.repliedTo(candidate, term).includes(voter),
-      ),
-  ),
+          history.hasSentAt(node, voter, path, term, after.time - ms) && !replied.includes(voter),
+      )
+    );
+  }),
 
   claim(
     'votes-for',
@@ -184,15 +166,6 @@ export const electionClaims: readonly Claim[] = [
     const timer = is(titleNode).electionTimer;
     return timer !== null && timer.deadline - timer.duration === now;
   }),
-  claim('timer-keeps-running', ({ titleNode, was, is }) => {
-    const [before, after] = [was(titleNode), is(titleNode)];
-    const isFollower = (before.leadership ?? before.candidacy) === null;
-    return (
-      isFollower &&
-      after.electionTimer !== null &&
-      after.electionTimer.deadline === before.electionTimer?.deadline
-    );
-  }),
   claim('timer-reset-wrong', ({ titleNode, is, now, input }) => {
     const timer = is(titleNode).electionTimer;
     const refused = input?.leg === 'request' && input.path !== '/request';
@@ -201,6 +174,7 @@ export const electionClaims: readonly Claim[] = [
   claim(
     'voted-already-wrong',
     (scene, { votedFor: other }) =>
+      other !== null &&
       other !== voteRequest(scene).candidateId &&
       scene.history.votesOf(scene.titleNode, scene.is(scene.titleNode).currentTerm).includes(other),
   ),
@@ -218,7 +192,6 @@ export const electionClaims: readonly Claim[] = [
       voteRequest(scene).term === term &&
       scene.was(voter).currentTerm > term,
   ),
-  claim('is-in-term', ({ was }, { node, currentTerm: term }) => was(node).currentTerm === term),
   claim(
     'voted-for-another',
     (scene, { node: voter, candidate, votedFor: other, term }) =>
@@ -260,13 +233,6 @@ export const electionClaims: readonly Claim[] = [
       matchesLogEnds(scene, values) &&
       !isLogBehind(voteRequest(scene), scene.is(values.node).log) &&
       !votedForAnother(scene, values.node, values.candidate, voteRequest(scene).term),
-  ),
-  claim('later-log', (scene) => voteRequest(scene).lastLogTerm < lastTermOfTitleNode(scene)),
-  claim(
-    'longer-log',
-    (scene) =>
-      voteRequest(scene).lastLogTerm === lastTermOfTitleNode(scene) &&
-      voteRequest(scene).lastLogIndex < scene.is(scene.titleNode).log.length,
   ),
 
   claim('counts-vote', (scene, { node: candidate, voter, votes, needed }) => {
@@ -366,7 +332,6 @@ export const electionClaims: readonly Claim[] = [
       was(node).candidacy !== null &&
       is(node).candidacy === null,
   ),
-  claim('was-in-term', ({ titleNode, was }, { from: term }) => was(titleNode).currentTerm === term),
   claim(
     'higher-term-wins',
     ({ titleNode, was, is }) =>
@@ -413,6 +378,26 @@ export const electionClaims: readonly Claim[] = [
       scene.was(node).candidacy?.term !== scene.was(node).currentTerm,
   ),
   claim('late-vote', ({ isUnchanged, input }) => isUnchanged() && input?.leg === 'reply'),
+  claim(
+    'is-in-term',
+    ({ was }, { node, currentTerm, term }) =>
+      was(node).currentTerm === currentTerm && term < currentTerm,
+  ),
+  claim(
+    'later-log',
+    (scene, { lastLogTerm, ownLastLogTerm }) =>
+      voteRequest(scene).lastLogTerm === lastLogTerm &&
+      lastTermOfTitleNode(scene) === ownLastLogTerm &&
+      lastLogTerm < ownLastLogTerm,
+  ),
+  claim(
+    'longer-log',
+    (scene, { lastLogIndex, ownLastLogIndex }) =>
+      voteRequest(scene).lastLogTerm === lastTermOfTitleNode(scene) &&
+      voteRequest(scene).lastLogIndex === lastLogIndex &&
+      scene.is(scene.titleNode).log.length === ownLastLogIndex &&
+      lastLogIndex < ownLastLogIndex,
+  ),
 ];
 
 function lastTermOfTitleNode({ is, titleNode }: Scene): number {

@@ -138,7 +138,6 @@ export const leadershipClaims: readonly Claim[] = [
     );
   }),
   claim('would-vote-wrong', (scene) => hasRecentLeader(scene, scene.titleNode)),
-  claim('is-no-vote', (scene) => keepsTerm(scene, scene.titleNode)),
   claim(
     'would-not-vote-term',
     (scene, { node, candidate, term, currentTerm }) =>
@@ -192,24 +191,13 @@ export const leadershipClaims: readonly Claim[] = [
   claim('ignores-as-leader', (scene, { node }) => scene.was(node).leadership !== null),
   claim('ignores-for-leader', (scene, { node, heard }) => hasHeard(scene, node, heard)),
   claim(
-    'cannot-depose',
-    (scene) => hasRecentLeader(scene, scene.titleNode) && keepsTerm(scene, scene.titleNode),
-  ),
-  claim(
     'adopts-term-wrong',
     (scene, { node, term }) => !keepsTerm(scene, node) && scene.is(node).currentTerm === term,
   ),
   claim('steps-down-alone', stepsDownWithContacts),
-  claim(
-    'counts-itself',
-    (scene, { node }) =>
-      serversInContact(scene, node, scene.now).includes(node) &&
-      configurationIn(scene.was(node)).voters.flat().includes(node),
-  ),
   claim('may-have-happened', (scene, { command }) =>
-    endedCalls(scene).some((call) => call.command === command),
+    endedCalls(scene).some((call) => isShortFormOf(call.command, command)),
   ),
-  claim('could-not-commit', (scene) => scene.is(scene.titleNode).leadership === null),
   claim('answers-unknown', (scene, { node }) =>
     endedCalls(scene).some((call) => call.node === node),
   ),
@@ -222,15 +210,10 @@ export const leadershipClaims: readonly Claim[] = [
       scene.was(node).leadership !== null && scene.command('transfer')?.to === to,
   ),
   claim('hands-over', ({ is }, { node, to }) => is(node).leadership?.beyond?.transfer?.to === to),
-  claim('successor-is-ready', ({ was }, { node, to }) => {
-    const { log, leadership: led } = was(node);
-    return led?.matchIndex[to] === log.length;
-  }),
   claim('successor-lacks', ({ was }, { node, to, missing }) => {
     const { log, leadership: led } = was(node);
     return log.length - (led?.matchIndex[to] ?? 0) === missing && missing > 0;
   }),
-  claim('takes-no-commands', ({ is }, { node }) => is(node).leadership !== null),
   claim('tells-to-start', (scene, { node, to }) =>
     scene.sentBy(node, '/timeout_now').some((sent) => sent.to === to),
   ),
@@ -303,16 +286,11 @@ export const leadershipClaims: readonly Claim[] = [
     ({ was }, { node }) => was(node).leadership?.beyond?.hasYielded === true,
   ),
   claim('no-lease-expired', (scene, { node }) => isBuggy(scene) || !hasLease(scene, node)),
-  claim('confirms-first', ({ was }, { node }) => was(node).leadership !== null),
   claim(
     'cannot-read-yet',
     (scene, { node, command }) =>
       scene.was(node).leadership !== null && isReadAt(scene, node, command),
   ),
-  claim('knows-no-commit', ({ titleNode, was }) => {
-    const { log, commitIndex, currentTerm } = was(titleNode);
-    return termIn(log, commitIndex) !== currentTerm;
-  }),
   claim(
     'can-read',
     (scene, { node, command, share }) =>
@@ -320,9 +298,6 @@ export const leadershipClaims: readonly Claim[] = [
       readConfirmers(scene, node).some((ids) =>
         matchesVoterCount(scene, share, configurationIn(scene.is(node)), ids),
       ),
-  ),
-  claim('nothing-newer', (scene, { node }) =>
-    readConfirmers(scene, node).some((ids) => isQuorum(configurationIn(scene.is(node)), ids)),
   ),
   claim(
     'read-too-few-wrong',
@@ -346,7 +321,5 @@ export const leadershipClaims: readonly Claim[] = [
       left >= 0 &&
       (isBuggy(scene) || left < electionTimeoutRange(scene, node)[0]),
   ),
-  claim('nobody-else-until-then', (scene, { node }) => hasLease(scene, node)),
   claim('reads-locally', (scene, { node, command }) => isReadAt(scene, node, command)),
-  claim('may-be-stale', (scene) => scene.sentBy(scene.titleNode, '/append_entries').length === 0),
 ];

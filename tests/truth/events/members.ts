@@ -120,14 +120,6 @@ export const membershipClaims: readonly Claim[] = [
       scene.is(node).commitIndex < index &&
       matchesVoterCount(scene, share, configurationIn(scene.was(node)), scene.holders(node, index)),
   ),
-  claim('both-majorities', (scene, values) =>
-    scene
-      .configurations(values.node)
-      .some(
-        (configuration) =>
-          configuration.voters.length === 2 && isQuorum(configuration, supporters(scene, values)),
-      ),
-  ),
   claim('one-majority-wrong', (scene, values) =>
     scene
       .configurations(values.node)
@@ -198,11 +190,6 @@ export const membershipClaims: readonly Claim[] = [
     'steps-down-removed',
     ({ is }, { node }) =>
       is(node).leadership === null && !configurationIn(is(node)).voters.flat().includes(node),
-  ),
-  claim('led-until-committed', ({ is }, { node }) =>
-    is(node)
-      .log.slice(is(node).commitIndex + 1)
-      .every(({ configuration }) => configuration === undefined),
   ),
   claim(
     'refuses-change',

@@ -23,13 +23,6 @@ const unedited = ({ before, after, history }: Scene) =>
 const survivesUnedited = (scene: Scene) =>
   unedited(scene).processIs(scene.titleNode).status === 'up';
 
-/** True if the event does not end in the same error once these lines are replaced. */
-function isCuredBy(scene: Scene, edits: Scene['before']['edits']): boolean {
-  const { before, after, titleNode } = scene;
-  const { servers } = replayEvent({ ...before, edits: { ...before.edits, ...edits } }, after);
-  return servers.find(({ id }) => id === titleNode)?.panic !== errorOf(scene);
-}
-
 /** Claims about a server that an edited rule crashes. */
 export const panicClaims: readonly Claim[] = [
   claim(
@@ -68,40 +61,29 @@ export const panicClaims: readonly Claim[] = [
   ),
 
   claim(
-    'was-checking-request',
-    (scene, { leader, prevLogIndex }) =>
-      scene.input?.from === leader &&
-      requestOf(scene)?.prevLogIndex === prevLogIndex &&
-      isCuredBy(scene, { 'log-matches': 'false' }),
-  ),
-  claim('was-finding-conflicts', (scene) => isCuredBy(scene, { conflict: 'false' })),
-  claim('was-committing', (scene) => isCuredBy(scene, { commit: 'false' })),
-  claim(
-    'was-applying',
-    (scene, { index, commitIndex }) =>
-      nodeOf(scene).lastApplied < index &&
-      index <= commitIndex &&
-      isCuredBy(scene, { commit: 'false', 'follower-commit': 'commitIndex' }),
-  ),
-  claim(
-    'was-sending',
-    (scene, { follower, nextIndex, index }) =>
-      nodeOf(scene).leadership?.nextIndex[follower] === nextIndex &&
-      index === nextIndex - 1 &&
-      !isCuredBy(scene, { commit: 'false' }),
-  ),
-
-  claim(
     'raft-checks-length',
-    (scene) => requestOf(scene)!.prevLogIndex > nodeOf(scene).log.length && survivesUnedited(scene),
+    (scene, { prevLogIndex }) =>
+      requestOf(scene)!.prevLogIndex === prevLogIndex &&
+      prevLogIndex > nodeOf(scene).log.length &&
+      survivesUnedited(scene),
   ),
-  claim('raft-checks-previous', survivesUnedited),
-  claim('raft-compares-shared', survivesUnedited),
+  claim(
+    'raft-checks-previous',
+    (scene, { prevLogIndex }) =>
+      requestOf(scene)!.prevLogIndex === prevLogIndex && survivesUnedited(scene),
+  ),
+  claim(
+    'raft-compares-shared',
+    (scene) => requestOf(scene) !== undefined && survivesUnedited(scene),
+  ),
   claim('raft-skips-no-op', survivesUnedited),
-  claim('raft-bounds-commit', (scene) => {
+  claim('raft-bounds-commit', (scene, values) => {
     const { commitIndex, log } = unedited(scene).is(scene.titleNode);
     // An earlier faulty step can have left commitIndex too high already.
-    return commitIndex <= Math.max(log.length, nodeOf(scene).commitIndex);
+    return (
+      values.index <= values.commitIndex &&
+      commitIndex <= Math.max(log.length, nodeOf(scene).commitIndex)
+    );
   }),
   claim('raft-commits-own', (scene) => {
     const { leadership, log } = nodeOf(scene);
@@ -110,8 +92,11 @@ export const panicClaims: readonly Claim[] = [
       Object.values(leadership!.matchIndex).some((match) => match > log.length)
     );
   }),
-  claim('raft-bounds-next', (scene) => {
+  claim('raft-bounds-next', (scene, { nextIndex }) => {
     const { leadership, log } = nodeOf(scene);
-    return Object.values(leadership!.nextIndex).some((next) => next > log.length + 1);
+    return (
+      nextIndex > log.length + 1 &&
+      Object.values(leadership!.nextIndex).some((next) => next > log.length + 1)
+    );
   }),
 ];

@@ -57,7 +57,6 @@ export const processClaims: readonly Claim[] = [
       processWas(node).status !== 'down' && processIs(node).status === 'down',
   ),
   claim('is-silent', ({ titleNode, processIs }) => processIs(titleNode).status === 'down'),
-  claim('keeps-entries', ({ titleNode, is }, { entries }) => is(titleNode).log.length === entries),
   claim('is-lost', (scene, { loses }) => hasLost(scene, scene.titleNode, loses)),
   ...claimsByUserOrNot(
     'you-restarted',
@@ -69,14 +68,7 @@ export const processClaims: readonly Claim[] = [
   claim(
     'returns-with-vote',
     (scene, { node, term, votedFor }) =>
-      returnsAsFollower(scene, node, term) &&
-      scene.was(node).votedFor === votedFor &&
-      votedFor !== node,
-  ),
-  claim(
-    'returns-with-own-vote',
-    (scene, { node, term }) =>
-      returnsAsFollower(scene, node, term) && scene.was(node).votedFor === node,
+      returnsAsFollower(scene, node, term) && scene.was(node).votedFor === votedFor,
   ),
   claim(
     'returns-without-vote',
@@ -93,17 +85,10 @@ export const processClaims: readonly Claim[] = [
     };
     return loses.every((part) => typeof part === 'object' || isMissing[part]);
   }),
-  claim('log-is-empty', ({ titleNode, is }) => is(titleNode).log.length === 0),
   claim(
     'finds-entries',
     ({ titleNode, is }, { entries }) =>
       is(titleNode).log.length === entries && is(titleNode).commitIndex === 0,
-  ),
-  claim(
-    'rebuilds-values',
-    ({ titleNode, is, processIs }) =>
-      is(titleNode).lastApplied === 0 &&
-      ['x', 'y', 'n'].every((key) => processIs(titleNode).machine.get(key) == null),
   ),
   ...claimsByUserOrNot(
     'you-wiped',
@@ -114,8 +99,6 @@ export const processClaims: readonly Claim[] = [
     const { currentTerm, votedFor, log } = is(titleNode);
     return currentTerm === 0 && votedFor === null && log.length === 0;
   }),
-  // A general statement about Raft.
-  claim('not-survived', (scene) => scene.command('wipe') !== null),
   ...claimsByUserOrNot(
     'you-froze',
     'is-frozen',

@@ -11,6 +11,7 @@ import {
 } from '../paper-rules.js';
 import { claim } from '../phrase-claims.js';
 import type { Scene } from '../scene.js';
+import { commitsOwnEntry } from './commits.js';
 
 /** True if this is the short form of a command in a sentence. */
 export const isShortFormOf = (command: string, short: string) =>
@@ -149,15 +150,6 @@ export const replicationClaims: readonly Claim[] = [
       requestOf(scene).term === term &&
       scene.was(node).currentTerm > term,
   ),
-  claim('says-its-term', (scene, { node, currentTerm: term }) => {
-    const received = scene.received('/append_entries', 'request');
-    const exchange = scene.after.exchanges.find(({ id }) => id === received?.id);
-    return (
-      scene.is(node).currentTerm === term &&
-      (received?.abandoned === true ||
-        (exchange?.path === '/append_entries' && exchange.reply?.body?.term === term))
-    );
-  }),
   claim(
     'no-entry-there',
     (scene, { node, prevLogIndex: index }) =>
@@ -165,18 +157,7 @@ export const replicationClaims: readonly Claim[] = [
       requestOf(scene).prevLogIndex === index &&
       entryIn(scene.is(node).log, index) === undefined,
   ),
-  claim(
-    'last-index-so-earlier',
-    (scene, { lastLogIndex: last, leader }) =>
-      scene.is(scene.titleNode).log.length === last && last > 0 && hasToBeginEarlier(scene, leader),
-  ),
-  claim(
-    'log-empty-so-earlier',
-    (scene, { leader }) =>
-      scene.is(scene.titleNode).log.length === 0 && hasToBeginEarlier(scene, leader),
-  ),
-  claim('so-earlier', (scene, { leader }) => hasToBeginEarlier(scene, leader)),
-  claim('tells-conflict', (scene, { leader, ownTerm, conflictIndex: first }) => {
+  claim('tells-conflict', (scene, { leader, ownTerm, conflictIndex: first = NaN }) => {
     const { log } = scene.is(scene.titleNode);
     const { prevLogIndex: last } = requestOf(scene);
     const terms = Array.from({ length: last - first + 1 }, (_, i) => termIn(log, first + i));
@@ -210,11 +191,6 @@ export const replicationClaims: readonly Claim[] = [
       leadersTerm(scene, index) === its &&
       own !== its,
   ),
-  claim('leader-log-wins', (scene, { from }) => {
-    const { prevLogIndex, entries } = requestOf(scene);
-    const { log } = scene.is(scene.titleNode);
-    return logsAgree(log, leadersLog(scene), from, prevLogIndex + entries.length);
-  }),
   claim('no-conflict-wrong', (scene) => conflictIn(scene) === null),
   claim('tail-kept-wrong', (scene, { from: first, to: last }) => {
     const conflict = conflictIn(scene);
@@ -224,14 +200,6 @@ export const replicationClaims: readonly Claim[] = [
     'accepts-heartbeat',
     (scene, { node, leader }) =>
       hasReplied(scene, node, leader, true) && requestOf(scene).entries.length === 0,
-  ),
-  claim('nothing-to-compare', (scene) => requestOf(scene).prevLogIndex === 0),
-  claim(
-    'entry-before-matches',
-    (scene, { prevLogIndex: index }) =>
-      requestOf(scene).prevLogIndex === index &&
-      index > 0 &&
-      termIn(scene.was(scene.titleNode).log, index) === leadersTerm(scene, index),
   ),
   claim(
     'no-match-wrong',
@@ -311,7 +279,6 @@ export const replicationClaims: readonly Claim[] = [
       scene.others(scene.titleNode).length > 0 &&
       sentNewest(scene, scene.titleNode).length === scene.others(scene.titleNode).length,
   ),
-  claim('appends', (scene) => scene.is(scene.titleNode).leadership !== null),
   claim(
     'waits-for-all',
     (scene) => deferredFollowers(scene)?.length === scene.others(scene.titleNode).length,
@@ -330,11 +297,6 @@ export const replicationClaims: readonly Claim[] = [
       scene.was(node).leadership?.matchIndex[follower] === matchIndex &&
       scene.matchOf(node, follower) === matchIndex,
   ),
-  claim('match-is-set', (scene, { matchIndex }) => {
-    const { prevLogIndex = Infinity, entries = [] } =
-      scene.received('/append_entries', 'reply')?.request ?? {};
-    return prevLogIndex + entries.length <= matchIndex;
-  }),
   claim(
     'match-grows',
     ({ was, matchOf }, { node, follower, matchIndex: index }) =>
@@ -362,12 +324,6 @@ export const replicationClaims: readonly Claim[] = [
     (scene, { node, command, copies, clusterSize: size }) =>
       size === scene.after.servers.length && withheldBy(scene, node, command, copies).length > 0,
   ),
-  claim('from-earlier-term', (scene, { term, node: leader, currentTerm: its, command, copies }) => {
-    const isOfTerm = withheldBy(scene, leader, command, copies).some(
-      (entry) => entry.term === term,
-    );
-    return isOfTerm && scene.is(leader).currentTerm === its && term < its;
-  }),
   claim(
     'next-index-lowered',
     ({ was, is }, { node, follower, before: from, nextIndex: to }) =>
@@ -375,19 +331,6 @@ export const replicationClaims: readonly Claim[] = [
       is(node).leadership?.nextIndex[follower] === to &&
       to < from,
   ),
-  claim('refused-from', (scene, { follower, before: index }) => {
-    const response = scene.received('/append_entries', 'reply');
-    return (
-      response?.to === follower &&
-      !response.reply.success &&
-      response.request.prevLogIndex === index - 1
-    );
-  }),
-  claim('gets-from', (scene, { nextIndex: index, node: leader, follower }) => {
-    return scene
-      .sentBy(leader, '/append_entries')
-      .some(({ to, request }) => to === follower && request.prevLogIndex === index - 1);
-  }),
 
   // Commitment
   claim(
@@ -410,20 +353,6 @@ export const replicationClaims: readonly Claim[] = [
       countKnownCopies(scene, node, index) === copies &&
       scene.after.servers.length === size,
   ),
-  claim(
-    'majority-of-own-term',
-    (scene, { node, to }) =>
-      termIn(scene.is(node).log, to) === scene.is(node).currentTerm &&
-      hasQuorumPerConfiguration(scene, to).includes(true),
-  ),
-  claim('applied', ({ titleNode, is }) => is(titleNode).lastApplied === is(titleNode).commitIndex),
-  claim(
-    'commits-earlier',
-    ({ hasCommitted }, { node, to, count, range: { values } }) =>
-      hasCommitted(node, values.first - 1, to) &&
-      values.last === to - 1 &&
-      count === to - values.first,
-  ),
   claim('earlier-term-wrong', ({ titleNode, is }) => {
     const term = termIn(is(titleNode).log, is(titleNode).commitIndex);
     return term !== null && term < is(titleNode).currentTerm;
@@ -437,16 +366,6 @@ export const replicationClaims: readonly Claim[] = [
     'committed-already',
     (scene, { node, index, term }) =>
       scene.isCommitted(index, term) && scene.is(node).commitIndex < index,
-  ),
-  claim(
-    'leader-commit',
-    (scene, { leaderCommit: index }) => requestOf(scene).leaderCommit === index,
-  ),
-  claim(
-    'applies-up-to',
-    (scene, { to: index }) =>
-      scene.was(scene.titleNode).lastApplied < index &&
-      scene.is(scene.titleNode).lastApplied === index,
   ),
   claim('commits-beyond-wrong', (scene, { leaderCommit: commitIndex, vouched }) => {
     const { leaderCommit, prevLogIndex, entries } = requestOf(scene);
@@ -472,5 +391,11 @@ export const replicationClaims: readonly Claim[] = [
   claim(
     'does-not-lead',
     ({ is }, { node, leader }) => is(node).leadership === null && is(node).leaderId === leader,
+  ),
+  claim('majority-of-own-term', commitsOwnEntry),
+  claim(
+    'commits-earlier',
+    (scene, values) =>
+      commitsOwnEntry(scene, values) && scene.was(values.node).commitIndex < values.to - 1,
   ),
 ];

@@ -25,17 +25,6 @@ function commitsOnly(
 export const restraintClaims: readonly Claim[] = [
   claim('proves-match-up-to', commitsOnly),
   claim('proves-no-match', (scene, values) => commitsOnly(scene, { ...values, end: 0 })),
-  claim(
-    'later-entries-unproven',
-    (scene, { node }) => scene.is(node).log.length > endOf(requestOf(scene)),
-  ),
-  claim(
-    'applies-only-up-to',
-    (scene, { node, to }) =>
-      to === endOf(requestOf(scene)) &&
-      to < requestOf(scene).leaderCommit &&
-      scene.is(node).lastApplied === to,
-  ),
   claim('keeps-later-entries', (scene, { node, range: { values } }) => {
     const [{ prevLogIndex, entries }, { log }] = [requestOf(scene), scene.was(node)];
     return (

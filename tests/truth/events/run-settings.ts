@@ -53,7 +53,6 @@ export const runSettingClaims: readonly Claim[] = [
   claim('new-nodes', ({ after }) =>
     after.servers.every(({ node }) => node.currentTerm === 0 && node.log.length === 0),
   ),
-  claim('old-cluster-stays', ({ before }) => before.events >= 0),
   ...claimsByUserOrNot(
     'you-set',
     'is-set',

@@ -44,16 +44,6 @@ export const snapshotClaims: readonly Claim[] = [
     ({ was, is }, { node, range: { values } }) =>
       values.first === was(node).log.start + 1 && values.last === is(node).log.start,
   ),
-  claim(
-    'snapshot-holds',
-    ({ was, is }, values) =>
-      is(values.node).log.start === values.lastIncludedIndex &&
-      termIn(was(values.node).log, values.lastIncludedIndex) === values.lastIncludedTerm,
-  ),
-  claim(
-    'compacts-alone',
-    ({ before, after, input }) => input === null && before.nextExchangeId === after.nextExchangeId,
-  ),
   claim('sends-snapshot', (scene, values) =>
     scene
       .sentBy(values.node, '/install_snapshot')
@@ -93,12 +83,6 @@ export const snapshotClaims: readonly Claim[] = [
     (scene, values) =>
       isOffered(scene, values) &&
       scene.is(values.node).log.snapshot === scene.was(values.node).log.snapshot,
-  ),
-  claim(
-    'snapshot-is-old',
-    ({ was }, values) =>
-      was(values.node).commitIndex === values.commitIndex &&
-      values.lastIncludedIndex <= values.commitIndex,
   ),
   claim(
     'snapshot-new-wrong',
@@ -162,14 +146,10 @@ export const snapshotClaims: readonly Claim[] = [
       was(values.node).log.start === values.snapshot && values.prevLogIndex < values.snapshot,
   ),
   claim(
-    'keeps-snapshot',
-    (scene, values) =>
-      scene.is(values.node).log.start === values.snapshot && entryCount(scene) === values.entries,
-  ),
-  claim(
     'finds-snapshot',
     (scene, values) =>
-      scene.is(values.node).commitIndex === values.snapshot && entryCount(scene) === values.entries,
+      scene.is(values.node).commitIndex === values.snapshot &&
+      scene.is(values.node).log.start === values.snapshot,
   ),
 
   claim('sends-numbered', (scene, values) => {
@@ -198,6 +178,7 @@ export const snapshotClaims: readonly Claim[] = [
     'executed-before',
     (scene, values) =>
       isNumbered(scene, values) &&
+      values.first !== null &&
       values.first !== values.index &&
       (values.first <= scene.is(values.node).log.start ||
         isNumbered(scene, { ...values, index: values.first })),

@@ -2,14 +2,12 @@ import type { Claim } from '../claims.js';
 import {
   configurationIn,
   entryIn,
-  isQuorum,
   isSameEntry,
   logsAgree,
   majorityOf,
   termIn,
 } from '../paper-rules.js';
 import { claim } from '../phrase-claims.js';
-import { matchesVoterCount } from '../quorum-counts.js';
 import type { Scene } from '../scene.js';
 
 type Range = { readonly values: { readonly first: number; readonly last: number } };
@@ -37,9 +35,6 @@ const commits = ({ was, is }: Scene, { node, range }: { node: string; range: Ran
 
 const appends = ({ was, is }: Scene, { node, index }: { node: string; index: number }) =>
   was(node).log.length < index && index <= is(node).log.length;
-
-const actsOnTimer = (scene: Scene, { node, at }: { node: string; at: number }) =>
-  scene.now === at && scene.actor === node && scene.input === null;
 
 function countsCopy(
   scene: Scene,
@@ -159,19 +154,6 @@ export const wholeEventClaims: readonly Claim[] = [
     ({ was, is }, { node, from }) =>
       was(node).currentTerm === from && is(node).currentTerm > from && is(node).leadership === null,
   ),
-  claim('deciding-vote', ({ was, countedVoters, input }, { node, voter }) => {
-    const configuration = configurationIn(was(node));
-    const voters = [...new Set(countedVoters(node))];
-    return (
-      input?.to === voter &&
-      isQuorum(configuration, voters) &&
-      !isQuorum(
-        configuration,
-        voters.filter((id) => id !== voter),
-      )
-    );
-  }),
-  claim('announces-itself', (scene, { node }) => scene.hasAskedAll(node, '/append_entries')),
   claim(
     'knows-leader-now',
     ({ was, is }, { node, leader, term }) =>
@@ -179,8 +161,6 @@ export const wholeEventClaims: readonly Claim[] = [
       (was(node).leaderId !== leader || was(node).currentTerm !== term),
   ),
 
-  claim('heartbeat-due', actsOnTimer),
-  claim('retry-due', actsOnTimer),
   claim(
     'clock-skips',
     (scene, { node }) =>
@@ -237,13 +217,5 @@ export const wholeEventClaims: readonly Claim[] = [
   claim(
     'copy-after-commit',
     ({ was }, { node, matchIndex }) => matchIndex <= was(node).commitIndex,
-  ),
-  claim(
-    'deciding-copy',
-    (scene, { node, follower, share, to }) =>
-      scene.input?.to === follower &&
-      scene
-        .configurations(node)
-        .some((voters) => matchesVoterCount(scene, share, voters, scene.holders(node, to))),
   ),
 ];

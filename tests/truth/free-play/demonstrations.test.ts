@@ -1,20 +1,23 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { headlineKindOf } from '../../../src/app/diagrams/headline/headline-source.js';
+import { shownHeadlineOf } from '../../../src/app/features/course/scenarios/shown-headline.js';
+import { searchControllerFor } from '../../../src/app/features/explore/break-it/counterexample-controller.js';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
+import { searchForCounterexample } from '../../../src/teaching/model-check/find-counterexample.js';
 import { openBugRepro } from '../../../src/app/features/panels/violations/open-bug-repro.js';
 import { openRerunWithoutBug } from '../../../src/app/features/panels/violations/rerun-without-bug.js';
-import {
-  violationNoticeOf,
-  withBugName,
-} from '../../../src/app/features/panels/violations/violation-notice.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { findAllLeaders, type World } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { findHeadlineFaults } from './headline-faults.js';
 import { watch } from './watch.js';
+
+/** The real ms that a demonstration may play before each of its pauses. */
+const MAX_MS_TO_WRONG_STEP = 16_000;
+const MAX_MS_TO_HARM = 20_000;
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -98,17 +101,20 @@ const HARM_CHECKS: Readonly<Record<string, HarmCheck>> = {
 
 async function expectEndingOf(bug: BugName): Promise<void> {
   const page = openDemonstration(bug);
-  page.tick(1, 0);
-  const run = watch(page, [], { watchedMs: 180_000 });
+  const first = watch(page, []);
+  const atFirstPause = page.store.getState();
+  // Nothing has gone wrong before the first pause, whose text tells what correct Raft would do.
+  const before = page.run().at(page.branch().id, atFirstPause.moment.world.events - 1);
+  expect(before.deviations.lines).toEqual([]);
+  expect(shownHeadlineOf(atFirstPause, en).why).toMatch(/correct Raft|In Raft/);
+  if (headlineKindOf(atFirstPause) === 'stop') page.advanceToNextStop();
+  const second = watch(page, [], { startMs: first.playedMs });
+  expect(first.playedMs).toBeLessThanOrEqual(MAX_MS_TO_WRONG_STEP);
+  expect(second.playedMs).toBeLessThanOrEqual(MAX_MS_TO_HARM);
+  expect(Math.max(first.standstillMs, second.standstillMs)).toBeLessThanOrEqual(3000);
   const state = page.store.getState();
-  const [violation] = state.moment.safety.violations;
   const { title, why = '' } = currentHeadline(state, en);
-  const text = violation
-    ? violationNoticeOf(state, violation, en).text
-    : withBugName(why, state, en);
-  expect([run.hasPaused, headlineKindOf(state)]).toEqual([true, 'broken']);
-  expect(text).toContain(en.bugNames[bug]);
-  expect(findHeadlineFaults(run).filter((fault) => !fault.startsWith('false'))).toEqual([]);
+  expect([second.hasPaused, headlineKindOf(state)]).toEqual([true, 'broken']);
 
   const faulty = worldsOf(page);
   await openRerunWithoutBug(page, state.moment, 'correct');
@@ -120,7 +126,7 @@ async function expectEndingOf(bug: BugName): Promise<void> {
   expect(check?.(values, faulty, worldsOf(page)) ?? true, `${title} ${why}`).toBe(true);
 }
 
-describe('A bug’s demonstration pauses at the harm, names the bug, and runs again without it', () => {
+describe('A bug’s demonstration soon pauses at the first wrong step and at the harm, and runs again without it', () => {
   it('for a leader that ignores the term in replies', async () => {
     expect.hasAssertions();
     await expectEndingOf('reply-term-ignored');
@@ -136,3 +142,44 @@ it('A demonstration has no ending once the user has changed its run', () => {
   page.play();
   expect(watch(page, []).hasPaused).toBe(false);
 });
+
+it('A demonstration’s stops are not saved', () => {
+  expect(toRunDocument(openDemonstration('vote-forgotten')).runDescription).toBeUndefined();
+});
+
+it('A program plays a demonstration past its first wrong step', () => {
+  const page = openDemonstration('vote-forgotten');
+  page.forPrograms.play();
+  watch(page, []);
+  expect(headlineKindOf(page.store.getState())).toBe('broken');
+});
+
+it.each([
+  ['breaks safety', '⌊n / 2⌋', 'broken'],
+  ['stalls the cluster', 'n', 'stop'],
+])(
+  'An edit that %s pauses at its first wrong step and at the harm',
+  { tags: 'slow' },
+  (_, majority, kind) => {
+    const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+    const question = { edits: { majority }, capabilities: [], nodes: [3] };
+    const search = searchControllerFor(page);
+    for (const result of searchForCounterexample(question)) {
+      search.store.setState({ ...result, question, costs: null, state: 'done' });
+      if ((result.broken ?? result.stall) !== null) break;
+    }
+    search.openCounterexample();
+    const [wrongStep, harm] = [0, 100_000].map((startMs) => {
+      page.play();
+      const { hasPaused, playedMs, standstillMs } = watch(page, [], { startMs });
+      expect([hasPaused, playedMs <= MAX_MS_TO_HARM, standstillMs <= 3000]).toEqual([
+        true,
+        true,
+        true,
+      ]);
+      return page.store.getState();
+    });
+    expect(shownHeadlineOf(wrongStep!, en).why).toContain('With the original rules');
+    expect([headlineKindOf(harm!), harm!.lastStop?.place]).toEqual([kind, 'end']);
+  },
+);

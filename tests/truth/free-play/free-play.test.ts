@@ -32,11 +32,10 @@ describe('After one of the leader’s links is cut, the headline', () => {
     expect([...new Set(run.headlines.map(({ title }) => title))]).toEqual([
       'You cut the link S3 ↔ S1. Who will lead?',
       'S1 took over. No committed entry was lost.',
+      'S3 timed out. Who will lead?',
       'S1 and S3 keep deposing each other.',
     ]);
-    expect(checkedKeysIn(run)).toEqual(
-      expect.arrayContaining(['after-silence', 'each-is-cut-off']),
-    );
+    expect(checkedKeysIn(run)).toEqual(expect.arrayContaining(['who-leads', 'each-is-cut-off']));
     expect(findHeadlineFaults(run)).toEqual([]);
   });
 
@@ -79,8 +78,8 @@ it('names a server that keeps disturbing the others, although it hears nobody', 
   const page = settledPage(THREE);
   const deaf = commands(...['S2', 'S3'].map((from) => ({ do: 'cut', from, to: 'S1' }) as const));
   expect(watch(page, [deaf]).headlines.at(-1)).toMatchObject({
-    title: 'You cut 2 links. S1 keeps starting elections that nobody wins.',
-    why: 'S1 cannot win while too few replies get back to it.',
+    title: 'S1 keeps starting elections, but hears too few replies.',
+    why: 'Each vote for S1 resets the voter’s timer, so S2 and S3 have not started an election.',
   });
   expect(offeredCureOf(page.store.getState())).toBe('pre-vote');
 });
@@ -131,7 +130,7 @@ describe('The headline of a playing run is true, readable and new', { tags: 'slo
     },
   );
 
-  it('in runs that together have every forecast and cause', { timeout: 0 }, () => {
+  it('in runs that together have every question and cycle', { timeout: 0 }, () => {
     const runs = [
       ...[
         'crash or restart the leader',
@@ -160,6 +159,14 @@ describe('The headline of a playing run is true, readable and new', { tags: 'slo
       commands(cut('S2', 'S3'), clock('S1', 0.25), clock('S3', 0.25)),
       commands({ do: 'configure', settings: { heartbeatInterval: 250 } }),
       commands({ do: 'configure', settings: { loss: 0.3 } }),
+      commands(cut('S1', 'S3'), {
+        do: 'link',
+        from: 'S3',
+        to: 'S1',
+        latency: [450, 450],
+        loss: null,
+      }),
+      commands({ do: 'edit', edits: { 'append-resets-timer': 'false' } }),
     ].map((action) => watch(settledPage(THREE), [action]));
     const handover = commands({ do: 'transfer', to: 'S1' });
     runs.push(watch(settledPage({ ...THREE, capabilities: ['transfer'] }), [handover]));

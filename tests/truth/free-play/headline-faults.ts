@@ -1,6 +1,6 @@
 /* Judges the headlines of a watched run. It reads only their text and the servers' states. */
 import type { NodeId } from '../../../src/core/raft/node.js';
-import { findServer, type World } from '../../../src/core/simulation/world.js';
+import { findServer, type World, findLeader } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
 import { splitSentences } from '../claims.js';
@@ -46,6 +46,11 @@ class Surroundings {
     );
   }
 
+  sinceAction(kind: ServerChange['kind']): readonly ServerChange[] {
+    const start = this.#run.actionStarts[this.#shown.action - 1] ?? 0;
+    return this.earlier(kind).filter(({ after }) => after.events > start);
+  }
+
   later(kind: ServerChange['kind']): readonly ServerChange[] {
     const end = this.#run.actionStarts[this.#shown.action] ?? Infinity;
     return this.#run.changes.filter(
@@ -54,24 +59,11 @@ class Surroundings {
     );
   }
 
-  /** The timeouts of a server since the election of the leader that has just been replaced. */
-  timeoutsUnder(leader: NodeId | undefined, node: NodeId): readonly ServerChange[] {
-    const win = this.earlier('wins').at(-2);
-    return this.earlier('times out').filter(
-      ({ id, after }) =>
-        win?.id === (leader ?? win?.id) &&
-        id === node &&
-        after.events > (win?.after.events ?? Infinity),
-    );
-  }
-
-  /** The worlds just before the timeouts, from this moment on, in which a server's rival leads. */
-  comingTimeoutsUnder(leader: NodeId, node: NodeId): readonly World[] {
-    const wins = [...this.earlier('wins'), ...this.later('wins')];
-    return [...this.earlier('times out').slice(-1), ...this.later('times out')]
-      .filter(({ id }) => id === node)
-      .map(({ before }) => before)
-      .filter(({ events }) => wins.findLast(({ after }) => after.events <= events)?.id === leader);
+  /** The worlds just before the timeouts so far in which a server's rival led. */
+  timeoutsUnder(leader: NodeId, node: NodeId): readonly World[] {
+    return this.earlier('times out')
+      .filter(({ id, before }) => id === node && findLeader(before)?.id === leader)
+      .map(({ before }) => before);
   }
 }
 
@@ -85,18 +77,10 @@ const linkOf = ({ oddities, settings }: World, from: NodeId, to: NodeId) => ({
 
 type Check = (around: Surroundings, values: Values) => boolean;
 
-/** With random faults, the next fault is as unforeseeable as the user's next action. */
-const keepsLeader: Check = (around) => around.hasRandomFaults || around.later('wins').length === 0;
-
 const leadsToElection: Check = (around) =>
   around.isInterrupted ||
   [...around.later('wins'), ...around.later('times out')].length > 0 ||
   around.earlier('wins').at(-1)?.after.events === around.world.events;
-
-const followsTimeout =
-  (holds: (timeout: ServerChange, leader: NodeId) => boolean): Check =>
-  (around, { leader, node = '' }) =>
-    around.timeoutsUnder(leader, node).some((timeout) => holds(timeout, leader ?? ''));
 
 const recurs =
   (holds: (world: World, leader: NodeId, node: NodeId, values: Values) => boolean): Check =>
@@ -107,55 +91,35 @@ const recurs =
       .flatMap((a) => ids.map((b) => [a, b] as const))
       .filter(([a, b]) => a !== b && a === (leader ?? a) && b === (node ?? b))
       .filter(([a, b]) => holds(around.world, a, b, values));
-    return pairs.some(
-      ([a, b]) => around.isInterrupted || around.comingTimeoutsUnder(a, b).length > 0,
-    );
+    return pairs.some(([a, b]) => around.timeoutsUnder(a, b).length > 0);
   };
 
+/** Two leaders have been replaced since the user's last action, and each server in the title has timed out since. */
 const isCycle: Check = (around, { nodes = '' }) =>
-  around.isInterrupted ||
-  (around.later('wins').length >= 2 &&
-    namesIn(nodes).every((id) =>
-      around.earlier('times out').some((timeout) => timeout.id === id),
-    ) &&
-    namesIn(nodes).every((id) =>
-      [...around.earlier('times out').slice(-1), ...around.later('times out')].some(
-        (timeout) => timeout.id === id,
-      ),
-    ));
+  around.sinceAction('wins').length >= 2 &&
+  namesIn(nodes).every((id) =>
+    around.sinceAction('times out').some((timeout) => timeout.id === id),
+  );
 
-const takes = (world: World, from: NodeId, to: NodeId, ms = '') =>
-  String(linkOf(world, from, to).latency[1]) === ms;
+const takes = (world: World, from: NodeId, to: NodeId, ms = '') => {
+  const [min, max] = linkOf(world, from, to).latency;
+  return min <= Number(ms) && Number(ms) <= max;
+};
 
-/** The forecasts and causes. */
+/** The questions and cycles. `truth.test.ts` checks the causes of single elections. */
 const CHECKS = {
-  'still-leads': keepsLeader,
-  'majority-remains': keepsLeader,
-  'heartbeats-suffice': (around) => around.later('times out').length === 0,
-  'heartbeats-prevent-election': keepsLeader,
   'who-leads': leadsToElection,
   'who-takes-over': leadsToElection,
   'keeps-campaigning': (around, { node }) =>
     around.isInterrupted ||
     around.hasRandomFaults ||
     around.later('times out').some(({ id }) => id === node),
-
-  'after-handover': followsTimeout(({ after }) => after.event.kind === 'message'),
-  'after-forced-timeout': (around, { node = '' }) =>
-    around
-      .earlier('times out')
-      .some(({ id, after }) => id === node && after.event.kind === 'command'),
-  'after-silence': followsTimeout(
-    ({ id, before }, leader) =>
-      findServer(before, leader)?.status !== 'up' || isCut(before, leader, id),
-  ),
-  'after-fast-clock': followsTimeout(({ id, before }) => clockOf(before, id) > 1),
-  'after-slow-clock': followsTimeout(({ before }, leader) => clockOf(before, leader) < 1),
-  'after-late-heartbeat': followsTimeout(({ after }) => after.event.kind !== 'command'),
-
   'depose-each-other': isCycle,
   'keeps-forcing-elections': isCycle,
   'followers-force-elections': isCycle,
+  'again-by-rare-heartbeats': recurs(
+    ({ settings }, _, __, { ms }) => String(settings.heartbeatInterval) === ms,
+  ),
   'each-is-cut-off': recurs((world, a, b) => isCut(world, a, b) && isCut(world, b, a)),
   'each-hears-late': recurs(
     (world, a, b, { ms }) => takes(world, a, b, ms) && takes(world, b, a, ms),
@@ -163,8 +127,10 @@ const CHECKS = {
   'again-by-cut-link': recurs(isCut),
   'again-by-fast-clock': recurs((world, _, node) => clockOf(world, node) > 1),
   'again-by-slow-clock': recurs((world, leader) => clockOf(world, leader) < 1),
-  'again-by-lost-messages': recurs((world, leader, node) => linkOf(world, leader, node).loss > 0),
-  'again-by-slow-messages': recurs((world, leader, node, { ms }) => takes(world, leader, node, ms)),
+  'again-by-lost-heartbeat': recurs((world, leader, node) => linkOf(world, leader, node).loss > 0),
+  'again-by-slow-heartbeat': recurs((world, leader, node, { ms }) =>
+    takes(world, leader, node, ms),
+  ),
   'elections-raise-term': (around) =>
     around
       .later('stops leading')
@@ -217,13 +183,22 @@ function* unreadableTitles(run: WatchedRun): Generator<string> {
   }
 }
 
+/** One win among repeated timeouts does not show a cycle yet, whether of leaders or of failed elections. */
+const winsSince = ({ changes }: WatchedRun, { first }: ShownHeadline, now: World): number =>
+  changes.filter(
+    ({ kind, after }) =>
+      kind === 'wins' && first.events < after.events && after.events <= now.events,
+  ).length;
+
 /** A title may come back only with a command, a change of one of its servers, or another such message. */
 function* returningTitles(run: WatchedRun): Generator<string> {
   const titles = titlesOf(run);
   for (const [i, { title, from, first, action }] of titles.entries()) {
     const same = titles.slice(0, i).filter((one) => one.title === title && one.action === action);
     if (same.length === 0) continue;
-    const since = titles[i - 1]!.first.events;
+    const previous = titles[i - 1]!;
+    // A cycle is named instead of a win, which is told once its leader stays.
+    const since = previous.first.events - Number(/ keeps? /.test(previous.title));
     const isNew = ({ events }: World) => since < events && events <= first.events;
     const [subject] = namesIn(title);
     const hasHappenedAgain =
@@ -231,7 +206,7 @@ function* returningTitles(run: WatchedRun): Generator<string> {
       run.commands.some(isNew) ||
       run.changes.some(({ id, after }) => id === (subject ?? id) && isNew(after));
     if (!hasHappenedAgain) yield `came back at ${from} ms: ${title}`;
-    else if (same.length > 1 && first.weather === null)
+    else if (same.length > 1 && first.weather === null && winsSince(run, same.at(-2)!, first) !== 1)
       yield `repeats as a cycle at ${from} ms: ${title}`;
   }
 }
@@ -248,8 +223,11 @@ function* repeatedNews({ headlines, commands }: WatchedRun): Generator<string> {
   }
 }
 
-/** Describes every headline that is false, too brief or repetitive. */
+const longStandstill = ({ standstillMs }: WatchedRun): readonly string[] =>
+  standstillMs > 3000 ? [`the clock stood still for ${standstillMs} ms`] : [];
+
+/** Describes every headline that is false, too brief or repetitive, or that holds the clock for too long. */
 export const findHeadlineFaults = (run: WatchedRun): readonly string[] =>
-  [falseSentences, unreadableTitles, returningTitles, repeatedNews].flatMap((find) => [
-    ...find(run),
-  ]);
+  [falseSentences, unreadableTitles, longStandstill, returningTitles, repeatedNews].flatMap(
+    (find) => [...find(run)],
+  );

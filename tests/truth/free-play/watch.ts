@@ -1,5 +1,6 @@
 /* Plays a run on the store's clock, and records its headlines beside what its servers did. */
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { headlineInPageLanguage } from '../../../src/app/diagrams/headline/page-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { NodeId } from '../../../src/core/raft/node.js';
 import { findServer, type Origin, type World } from '../../../src/core/simulation/world.js';
@@ -39,6 +40,9 @@ export interface WatchedRun {
   readonly actionStarts: readonly number[];
   /** True if the page paused by itself. */
   readonly hasPaused: boolean;
+  /** The real ms for which the page played, and the longest part of them in which its clock did not move. */
+  readonly playedMs: number;
+  readonly standstillMs: number;
 }
 
 /** Opens a playing cluster that has a leader and one committed entry. */
@@ -51,16 +55,21 @@ export function settledPage(origin: Origin): Raftarium {
   return page;
 }
 
-/** Performs actions `gapMs` apart, and watches the last one for `watchedMs`, or until the page pauses. */
+/**
+ * Performs actions `gapMs` apart, and watches the last one for `watchedMs`, or until the page pauses. A page that was
+ * watched before needs a `startMs` after its last frame.
+ */
 export function watch(
   page: Raftarium,
   actions: readonly MenuAction[],
-  { gapMs = 0, watchedMs = 90_000 } = {},
+  { gapMs = 0, watchedMs = 90_000, startMs = 0 } = {},
 ): WatchedRun {
+  page.waitForHeadlines(headlineInPageLanguage);
   const headlines: ShownHeadline[] = [];
   const actionStarts: number[] = [];
   const end = Math.max(0, actions.length - 1) * gapMs + watchedMs;
-  for (let now = 0; now < end && page.store.getState().playing; now += FRAME_MS) {
+  let [now, movedAt, standstillMs] = [0, 0, 0];
+  for (; now < end && page.store.getState().playing; now += FRAME_MS) {
     const action = now === actionStarts.length * gapMs ? actions[actionStarts.length] : undefined;
     if (action !== undefined) actionStarts.push(page.playhead().moment.world.events);
     action?.perform(page);
@@ -79,10 +88,13 @@ export function watch(
         first: world,
         last: world,
       });
-    page.tick(FRAME_MS, now + FRAME_MS);
+    const { time } = page.visiblePlayhead();
+    page.tick(FRAME_MS, startMs + now + FRAME_MS);
+    if (page.visiblePlayhead().time !== time) movedAt = now + FRAME_MS;
+    standstillMs = Math.max(standstillMs, now + FRAME_MS - movedAt);
   }
   const hasPaused = !page.store.getState().playing;
-  return { headlines, actionStarts, hasPaused, ...historyOf(page) };
+  return { headlines, actionStarts, hasPaused, playedMs: now, standstillMs, ...historyOf(page) };
 }
 
 function historyOf(page: Raftarium): Pick<WatchedRun, 'changes' | 'commands'> {

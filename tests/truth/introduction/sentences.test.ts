@@ -50,8 +50,7 @@ it('Each sentence of the summary states a rule', () => {
   const { points, note } = played.lesson.ending!;
   expect(sentencesIn([...points, note]).filter((one) => !isCovered(one))).toEqual([
     // The story leaves this case out. The lesson on Figure 8 has a run for it.
-    expect.stringMatching(/^For an entry that an earlier leader left/),
-    'The next half hour shows why.',
+    'The next half hour lets you bet on it.',
   ]);
 });
 

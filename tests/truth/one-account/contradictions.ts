@@ -19,7 +19,7 @@ const REQUESTS_LOST =
 const REPLIES_LOST = /too few replies|(?:cannot|could not) hear from a majority/i;
 const FINAL =
   /election fails|cannot win|no candidate can|has a split vote|too few votes|^no winner/i;
-const PROVISIONAL = /for now|while|without S\d/i;
+const PROVISIONAL = /for now|while|(?:without|no reply from) S\d/i;
 const FAILURES = [SPLIT, REQUESTS_LOST, REPLIES_LOST, FINAL, /has not won|lacks votes/];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five'];
 
@@ -35,7 +35,7 @@ function subjectsOf({ sentence, earlier }: Sentence): readonly string[] {
   const loser = /(S\d) (?:has not won|cannot win term)/.exec(earlier)?.[1];
   if (loser !== undefined && sentence.includes('too few votes were left')) return [loser];
   if (/^(?:for now, )?its? |too few votes were left/i.test(sentence)) return serversIn(earlier);
-  return serversIn(sentence.replace(/without S.*/i, '')).slice(0, 1);
+  return serversIn(sentence.replace(/(?:without|no reply from) S.*/i, '')).slice(0, 1);
 }
 
 /** Lists the elections that a sentence is about. Unless it has a term, that is the latest one of its subject. */
@@ -172,7 +172,7 @@ const isFinal: Check = (one, account) => {
     : null;
 };
 
-/** A view that has reported a failure must explain the win, unless the next action leaves it no time. */
+/** A view that has reported a failure must explain the win, unless the next action leaves it no time, or two leaders or an inherited write need the headline's one reason. */
 const explainsWin: Check = (one, account, all) => {
   const win =
     (isHeadline(one) || one.view === 'Story') && isFailure(one) && laterWinOf(one, account);
@@ -185,9 +185,16 @@ const explainsWin: Check = (one, account, all) => {
   // An action in the same millisecond replaces a playing headline before it has told the win.
   const isInterrupted =
     one.view === 'playing' && nextAction?.time === account.worlds[win.end]?.time;
-  return later.length === 0 || isInterrupted
+  // Playback does not tell a win while a later election is under way.
+  const isUntold =
+    one.view === 'playing' && !later.some(({ text }) => text.startsWith(win.candidate));
+  return later.length === 0 || isInterrupted || isUntold
     ? null
-    : later.some(({ text }) => text.includes(`${win.candidate} regained contact`));
+    : later.some(
+        ({ text }) =>
+          text.includes(`${win.candidate} regained contact`) ||
+          /acts? as (a leader|leaders)|from an earlier term|every possible winner/.test(text),
+      );
 };
 
 /** A late refusal may add a server to a reason, which does not make it another reason. */

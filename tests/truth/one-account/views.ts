@@ -8,7 +8,6 @@ import { outcomesOfTerm } from '../../../src/core/history/outcomes/term-outcomes
 import { axisOf } from '../../../src/core/history/run-axis.js';
 import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
 import { enStory } from '../../../src/i18n/en/story.js';
-import { enVotesAndLogAnnotations } from '../../../src/i18n/en/votes-and-log-annotations.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
 import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
@@ -18,6 +17,7 @@ import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
 import { STORY_LIMITS } from '../../../src/teaching/story/merge-events.js';
 import { withOutcomeRows } from '../../../src/teaching/story/outcome-rows.js';
 import { FRAME_MS } from '../../support/improvisations.js';
+import { enVotes } from '../../../src/i18n/en/votes.js';
 
 export interface Statement {
   readonly view: 'playing' | 'stepping' | 'Story' | 'Votes' | 'Space-time';
@@ -40,6 +40,7 @@ export function readHeadlines(
   end: number,
 ): readonly Statement[] {
   const statements: Statement[] = [];
+  page.waitForHeadlines((state) => currentHeadline(state, en));
   page.seekEvent(0);
   if (view === 'playing') page.play();
   for (let frame = 1; frame < MAX_FRAMES; frame++) {
@@ -75,7 +76,7 @@ function readVotes({ votes, outcomes, world }: Moment): readonly Statement[] {
     .filter(({ leader }) => leader === null)
     .map((one) => {
       const unwon = explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world);
-      const text = `${enVotesAndLogAnnotations.votes[unwon.label]}. ${formatPhrases(en.facts, unwonTermPhrases(unwon))}`;
+      const text = `${enVotes[unwon.label]}. ${formatPhrases(en.facts, unwonTermPhrases(unwon))}`;
       return { view: 'Votes', text, since: 0, event: world.events, term: one.term };
     });
 }

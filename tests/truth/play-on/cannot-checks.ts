@@ -72,13 +72,13 @@ export const CANNOT_CHECKS = {
   'campaigns-in-vain': getsNoMajority,
   'campaigns-unanswered': getsNoMajority,
   'hears-too-few': (sentence: Sentence) => !commitsNewWrite(sentence.world, subjectOf(sentence)),
-  'too-few-reached': getsNoMajority,
   unheard: getsNoMajority,
   'write-blocked': leavesLastRequestOpen,
   'read-blocked': leavesLastRequestOpen,
   'stored-without-majority': leavesLastRequestOpen,
   'up-and-needed': commitsNoNewWrite,
   'waits-for-links': commitsNoNewWrite,
-  'no-rival-commits': commitsNoNewWrite,
-  'one-rival-commits': onlyOneCommits,
+  'only-one-commits': onlyOneCommits,
+  'old-leader-has-write': (sentence: Sentence) =>
+    !commitsNewWrite(sentence.world, sentence.values['node']!),
 };

@@ -65,7 +65,7 @@ export const write = (world: World, to: NodeId): World =>
   settle(act(world, { do: 'request', to, command: 'SET next = 1' }));
 
 /** Returns the world after all servers have restarted, and one has won and taken a write; null if it cannot win. */
-export function takeOver(world: World, node: NodeId): World | null {
+function takeOver(world: World, node: NodeId): World | null {
   const ids = idsIn(world);
   let now = settle(
     connect(act(world, ...ids.map((id) => ({ do: 'kill', node: id }) as const)), ids),

@@ -4,18 +4,15 @@ import { en } from '../../../src/i18n/en/words.js';
 import { SEED } from '../../support/seed.js';
 import { NON_PROMISES } from './non-promises.js';
 import { PROMISE_CHECKS } from './promise-checks.js';
-import { shownHeadlines } from './shown-headlines.js';
+import { scriptedHeadlines, shownHeadlines } from './shown-headlines.js';
 import { CANNOT_CHECKS } from './cannot-checks.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 70);
 
 const PROMISING_WORD = /(?<!\{)\b(?:cannot|safe|committed|lost|needs|will)\b/i;
 
-const templates: Readonly<Record<string, string>> = {
-  ...en.facts.texts,
-  'one-rival-commits': en.headline.rivals('{leader}', 2).replace('two', '{count}'),
-  'no-rival-commits': en.headline.rivals(null, 2).replace('two', '{count}'),
-};
+const templates: Readonly<Record<string, string>> = en.facts.texts;
+
 const CHECKS = { ...PROMISE_CHECKS, ...CANNOT_CHECKS };
 
 /** Matches a template's sentence or last clause, with a named group for each placeholder. */
@@ -30,7 +27,7 @@ function patternOf(template: string): RegExp {
         return text.indexOf(whole) < at ? value : `(?<${name}>${value})`;
       },
     );
-  return new RegExp(`(?<=^|[.?] | and )${source}`);
+  return new RegExp(`(?<=^|[.?] | and |S\\d (?=learn))${source}`);
 }
 
 const promises = Object.entries(CHECKS).map(([key, check]) => ({
@@ -43,8 +40,9 @@ const promises = Object.entries(CHECKS).map(([key, check]) => ({
 
 // Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (let seed = SEED * 10_000; seed < SEED * 10_000 + RUNS; seed++)
-    for (const shown of shownHeadlines(seed))
+  const runs = Array.from({ length: RUNS }, (_, i) => shownHeadlines(SEED * 10_000 + i));
+  for (const run of [...runs, scriptedHeadlines()])
+    for (const shown of run)
       for (const promise of promises) {
         const match = promise.pattern.exec(shown.text);
         if (match === null) continue;

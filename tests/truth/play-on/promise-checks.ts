@@ -1,15 +1,7 @@
 import type { NodeId, RaftNode } from '../../../src/core/raft/node.js';
 import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
 import { configurationIn, entryIn, isQuorum, isSameEntry, termIn } from '../paper-rules.js';
-import {
-  afterDeliveries,
-  carryOn,
-  idsIn,
-  nodeIn,
-  possibleWinners,
-  takeOver,
-  write,
-} from './futures.js';
+import { afterDeliveries, carryOn, idsIn, nodeIn, possibleWinners, write } from './futures.js';
 import type { IndexedEntry, ShownHeadline } from './shown-headlines.js';
 
 export interface Sentence extends ShownHeadline {
@@ -36,7 +28,7 @@ const ofEntry =
   (check: EntryCheck): Check =>
   (sentence) => {
     // A deleted no-op is named neither by a write nor by its index.
-    if (/ deleted no-op[^.?]*\.$/.test(sentence.context)) {
+    if (/ deleted no-op[^.?]*\.$| no-op was never committed/.test(sentence.context)) {
       const gone = sentence.entries.filter(
         (entry) => entry.command === '' && !has(sentence, actorOf(sentence), entry),
       );
@@ -112,12 +104,6 @@ const ofListed =
       passing.length >= named.length + Number(/(\d+) other/.exec(list)?.[1] ?? 0)
     );
   };
-
-const contenderCommits: EntryCheck = (sentence, entry) =>
-  canBeLost(sentence, entry) === true &&
-  possibleWinners(sentence.world).some(
-    (winner) => winner.id === sentence.values['contender'] && hasApplied(sentence, winner, entry),
-  );
 
 const winnersHaveCommitted: Check = (sentence) =>
   possibleWinners(sentence.world).every((winner) =>
@@ -243,7 +229,11 @@ const inEveryOrder =
     );
 
 export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
-  'write-is-safe': ofEntry(inEveryOrder(cannotBeLost)),
+  'write-is-safe': ofEntry(
+    (sentence, entry) =>
+      entry.term === conclusionOf(sentence).currentTerm &&
+      inEveryOrder(cannotBeLost)(sentence, entry),
+  ),
   'write-committed': isCommitted,
   'writes-committed': isCommitted,
   'has-committed': isCommitted,
@@ -262,7 +252,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'heartbeats-with-commit': isCommitted,
   'learns-commit': isCommitted,
   'clause-learns-commit': isCommitted,
-  'earlier-entries-rule': withIntactDisks(winnersHaveCommitted),
+  'commits-earlier': withIntactDisks(winnersHaveCommitted),
   'change-committed': withIntactDisks((sentence) => {
     const entry = sentence.entries.findLast(
       ({ configuration, ...rest }) =>
@@ -273,7 +263,13 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
     );
     return entry !== undefined && cannotBeLost(sentence, entry);
   }),
-  'winner-has-committed': winnersHaveCommitted,
+  'was-on-majority': ofEntry(inEveryOrder(cannotBeLost)),
+  'no-op-settles': withIntactDisks(winnersHaveCommitted),
+  'overwrites-uncommitted': ofEntry(canBeLost),
+  'deleted-to-catch-up': ofEntry(canBeLost),
+  'deleted-several-to-catch-up': (sentence) =>
+    sentence.entries.some((entry) => canBeLost(sentence, entry)),
+  'commit-forgotten': keepsCommitted,
   'committed-kept': keepsCommitted,
   'commit-unknown': keepsCommitted,
 
@@ -286,14 +282,11 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
     sentence.entries.filter((entry) => canBeLost(sentence, entry)).length >= 2,
   'entry-left-behind': ofEntry(canBeLost),
   'entries-left-behind': ofListed(canBeLost),
-  'can-still-commit': (sentence) =>
-    (sentence.context.includes('They can') ? ofListed : ofEntry)(contenderCommits)(sentence),
   'leftovers-stay': (sentence) =>
     staysUntilWrite(sentence, sentence.values['holders']!.match(/S\d/g)!),
   'write-removes-surplus': (sentence) =>
     staysUntilWrite(sentence, [/S\d/.exec(sentence.context)![0]]),
-  'next-marks-this': ofEntry(nextWriteApplies),
-  'next-commits-it': ofEntry(nextWriteApplies),
+  'waits-for-new-write': ofEntry(nextWriteApplies),
   'next-marks-it': ofEntry(nextWriteApplies),
   'write-pending': staysUnmarked,
   'writes-unsure': staysUnmarked,
@@ -301,15 +294,6 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   withheld: staysUnmarked,
   'not-committed-yet': staysUnmarked,
   'does-not-commit': staysUnmarked,
-  'rebuilds-values': withIntactDisks((sentence) => {
-    const [winner] = possibleWinners(sentence.world);
-    const { id } = actorOf(sentence);
-    if (winner?.leadership == null || !configurationIn(winner).voters.flat().includes(id))
-      return null;
-    const later = nodeIn(takeOver(sentence.world, winner.id)!, id);
-    return sentence.marked.every((entry) => hasApplied(sentence, later, entry));
-  }),
-
   replicating: needsCopies,
   'counts-copy': needsCopies,
   needs: (sentence) =>

@@ -1,3 +1,5 @@
+import { originOfLogs } from '../../support/staged-run.js';
+import { cutOneWay, timeOut, write } from '../../support/short-runs.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
@@ -69,11 +71,15 @@ function nextCommandByHand(
     : { do: 'time-out', node };
 }
 
+/** Commands, each with the time from which it is due. A run with a script has no random commands. */
+type Script = readonly (readonly [number, SimulationCommand])[];
+
 function* play(
   origin: Origin,
   canWipe: boolean,
   isByHand = false,
   cutsOneWay = false,
+  script: Script | null = null,
 ): Generator<ShownHeadline, World> {
   const random = createRandom(origin.seed);
   const page = createRaftarium(origin, returningVisitorPreferences, {
@@ -84,6 +90,7 @@ function* play(
   const commandRate = random.pick([0.06, 0.15]);
   let shown = new Set<string>();
   let wasWiped = false;
+  let done = 0;
   for (let event = 0; event < EVENTS; event++) {
     const state = page.store.getState();
     const { world, safety } = state.moment;
@@ -119,7 +126,14 @@ function* play(
     shown = texts;
     // A wipe does most harm while the server's confirmation is on its way.
     const accepted = world.event.facts.find((fact) => fact.kind === 'append-accepted');
-    if (canWipe && accepted !== undefined && random.chance(accepted.stored > 0 ? 0.3 : 0.03)) {
+    if (script !== null) {
+      if (world.time >= (script[done]?.[0] ?? Infinity)) page.dispatch(script[done++]![1]);
+      else page.stepEvent();
+    } else if (
+      canWipe &&
+      accepted !== undefined &&
+      random.chance(accepted.stored > 0 ? 0.3 : 0.03)
+    ) {
       wasWiped = true;
       page.dispatchAll([
         { do: 'wipe', node: accepted.node },
@@ -150,4 +164,19 @@ export function* shownHeadlines(seed: number): Generator<ShownHeadline> {
   yield* play({ seed, nodes, disks, capabilities }, seed % 4 === 0);
   if (seed % 4 === 1) yield* play({ seed, nodes }, false, true);
   if (seed % 10 === 2) yield* play({ seed, nodes }, false, true, true);
+}
+
+/** The headlines of runs with what random runs rarely show. */
+export function* scriptedHeadlines(): Generator<ShownHeadline> {
+  const start = [0, timeOut('S1')] as const;
+  const runs: readonly (readonly [Partial<Origin>, Script])[] = [
+    [
+      { capabilities: ['pre-vote'] },
+      [start, [100, cutOneWay('S1', 'S2')], [100, cutOneWay('S3', 'S2')]],
+    ],
+    [{}, [start, [100, { do: 'stream', to: 'leader', every: 100 }], [150, write(77)]]],
+    [originOfLogs('1,4/1,4/1,4/1,2/1,3,3'), [start]],
+  ];
+  for (const [origin, script] of runs)
+    yield* play({ seed: 1, ...origin }, false, false, false, script);
 }

@@ -1,12 +1,12 @@
 import { en } from '../../../src/i18n/en/words.js';
-import type { FactPhrase } from '../../../src/i18n/format-headlines.js';
+import type { HeadlinePhrase } from '../../../src/i18n/format-headlines.js';
 import { formatPhrases, phrase } from '../../../src/i18n/phrases.js';
 import { textPattern } from '../../support/text-pattern.js';
 
 type KeyAfterPrefix<Key> = Key extends `logged-${infer Rest}` ? Rest : never;
 
 /** The key of a sentence about a server's log file, without its prefix `logged-`. */
-type LoggedKey = KeyAfterPrefix<FactPhrase['text']>;
+type LoggedKey = KeyAfterPrefix<HeadlinePhrase['text']>;
 
 /** Returns the English headline that consists of these sentences. Without `term`, it names no term. */
 export function loggedText(

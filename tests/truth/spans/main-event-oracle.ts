@@ -1,9 +1,10 @@
+import { type AppState } from '../../../src/app/store/state/app-state.js';
+import { announcedText } from './announced-text.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
 import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
-import type { Headline } from '../../../src/i18n/phrases.js';
 import { splitSentences } from '../claims.js';
 import type { Move } from './random-moves.js';
 import {
@@ -19,7 +20,7 @@ import {
 /** A change in playback must still be named if the run is paused this soon after it, in simulated ms. */
 const RECENT_MS = 10;
 
-/** True if a sentence names the server before the words for its change. A fault's sentence names it last. */
+/** True if a sentence names the server before the words for its change. A fault's sentence names it last, and more than five servers are only counted. */
 export const names = (text: string, { name, server }: StateChange): boolean =>
   splitSentences(text)
     .flatMap((sentence) => sentence.split(', while '))
@@ -27,25 +28,23 @@ export const names = (text: string, { name, server }: StateChange): boolean =>
       const at = sentence.search(CHANGES[name].words);
       return (
         at >= 0 &&
-        (name === 'changes its status' ? sentence : sentence.slice(0, at)).includes(server)
+        // The servers that are counted do not include the one that they answer.
+        ((/^\d+ servers/.test(sentence) && !sentence.slice(at).includes(` for ${server}`)) ||
+          (name === 'changes its status' ? sentence : sentence.slice(0, at)).includes(server))
       );
     });
 
-export const FAILED_ELECTION = /^Split vote|cannot win term/;
-
-/** Puts the names back into a title that only counts its servers. The count must be right. */
-export function withNames({ title, why = '' }: Headline): Headline {
-  const [sentence, servers = ''] = /^They are ([^.]*)\. ?/.exec(why) ?? [];
-  if (sentence === undefined) return { title, why };
-  const count = servers.match(/S\d/g)!.length;
-  return { title: title.replace(`${count} servers`, servers), why: why.slice(sentence.length) };
-}
-
-/** A title that leaves out who voted for whom is completed by the sentences after it. */
-export const subjectTextOf = ({ title, why = '' }: Headline): string =>
-  /different candidates/.test(title)
-    ? /^([^.]*(?<!to )votes? for S\d in term \d+\. ?)*/.exec(why)![0]
+/** A title that leaves out who voted for whom is completed by the announcement. */
+export const subjectTextOf = (state: AppState): string => {
+  const { title } = currentHeadline(state, en);
+  return /different candidates/.test(title)
+    ? splitSentences(announcedText(state))
+        .filter((one) => /(?<!to )votes? for S\d in term/.test(one))
+        .join(' ')
     : title;
+};
+
+export const FAILED_ELECTION = /^Split vote|cannot win term/;
 
 const timersAside = ({ servers }: World): string =>
   JSON.stringify(
@@ -92,9 +91,15 @@ function latestChanges(
 /** Lists the ways in which the page fails to explain a move. A true sentence about something unimportant is a failure. */
 export function findFailures({ kind, page, worlds }: Move): readonly string[] {
   const state = page.store.getState();
-  const { title, why = '' } = withNames(currentHeadline(state, en));
-  const text = `${title} ${why}`;
-  const subjectText = subjectTextOf({ title, why });
+  const { title, why = '' } = currentHeadline(state, en);
+  // A read's result says that its leader has committed it.
+  const reader =
+    /^GET .* through the log.* (S\d) (?:replies to|tells) (?:the client|\d waiting)/.exec(
+      announcedText(state),
+    )?.[1];
+  const read = reader === undefined ? '' : ` ${reader} commits it.`;
+  const text = announcedText(state) + read;
+  const subjectText = subjectTextOf(state) + read;
   const [first, last] = [worlds[0]!, worlds.at(-1)!];
   const highlighted = visibleHighlight(state)?.latest;
   const shown = highlighted === undefined ? [] : changesIn([highlighted.before, highlighted.after]);
@@ -169,7 +174,10 @@ export function findFailures({ kind, page, worlds }: Move): readonly string[] {
     expect(/no news/.test(title), 'The batch brought no news, but the title does not say so');
   if (kind === 'action' && hasMajority(first) && !hasMajority(last))
     expect(/majority/.test(title), 'The title does not say that the majority has ended');
-  if (kind !== 'playback' && !hasMajority(last) && /gives up on|starts? an election/.test(title))
-    expect(/majority, (because|but)/.test(why), 'The missing majority is not given as the reason');
+  if (kind !== 'playback' && !hasMajority(last) && /cannot win term/.test(title))
+    expect(
+      /majority, (because|but)|refused|had already voted/.test(why),
+      'Neither the missing majority nor a refusal is given as the reason',
+    );
   return failures;
 }

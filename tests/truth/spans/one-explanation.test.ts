@@ -25,6 +25,24 @@ import { runCount } from '../../support/sample-size.js';
 import { SEED } from '../../support/seed.js';
 import { createRandom, randomCapabilities } from '../runs.js';
 import { playRandomMoves } from './random-moves.js';
+import {
+  writeOf,
+  repairAll,
+  isolateFollower,
+  cutLeaderLink,
+  crashLeader,
+  replayLecture,
+  giveLecture,
+  type Demonstration,
+  type LiveLecture,
+} from '../../support/live-lecture.js';
+import { listSummaryRows } from '../../../src/app/features/panels/story/summary-rows.js';
+import { historyOfBranch } from '../../../src/app/store/state/playhead.js';
+import { formatSubject } from '../../../src/app/diagrams/headline/headline-content.js';
+import { goToRow } from '../../../src/app/features/panels/story/row-items.js';
+import { crash, write } from '../../support/short-runs.js';
+import { applyUserCommand } from '../../../src/core/simulation/apply-command.js';
+import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 
 beforeAll(() => loadLanguage('en'));
 
@@ -58,12 +76,14 @@ function randomPage(seed: number, moves: number): Raftarium {
   return page;
 }
 
-/** Steps from the start to an event. Returns the state at each step that has a subject. */
+/** Steps from the start to an event. Returns the state at each step, except where it only rests once more. */
 function stepThrough(page: Raftarium, last: number): readonly AppState[] {
   const states: AppState[] = [];
   for (page.seekStart(); page.playhead().moment.world.events < last;) {
     page.stepOver(1);
-    if (page.store.getState().span?.subject) states.push(page.store.getState());
+    const state = page.store.getState();
+    const isAgain = states.length > 0 && titleOf(state) === titleOf(states.at(-1)!);
+    if (state.span?.subject || (state.span === null && !isAgain)) states.push(state);
   }
   return states;
 }
@@ -75,13 +95,13 @@ async function openLinkTo(page: Raftarium): Promise<AppState> {
   return reader.store.getState();
 }
 
-/** Compares the routes to each step of a random run. Returns the number of steps. */
-async function compareRoutes(seed: number, moves: number): Promise<number> {
-  const page = randomPage(seed, moves);
+/** Compares the routes to each step of a run. Returns the number of steps. */
+async function compareRoutes(page: Raftarium): Promise<number> {
   const printed = createScratchPage(page);
   await currentRunPart('Run').open(printed);
   const pages = statesAtStops(printed);
-  const states = stepThrough(page, pages.at(-1)!.moment.world.events);
+  const last = Math.max(page.branch().tip.world.events, pages.at(-1)!.moment.world.events);
+  const states = stepThrough(page, last);
   const steps = new Map(states.map((state) => [state.moment.world.events, shownIn(state)]));
 
   for (const state of pages) {
@@ -102,12 +122,81 @@ async function compareRoutes(seed: number, moves: number): Promise<number> {
   }
   // Only some steps are printed by default, but a teacher can give a page to any of them.
   const some = states.slice(0, 90);
-  const stops = some.map(({ moment: { world } }) =>
-    newStopAt(page, { at: world.time, events: world.events }),
-  );
+  const stops = some.map(({ moment: { world } }) => {
+    page.seekStep(world.events);
+    return newStopAt(page, { at: world.time, events: world.events });
+  });
   const item = await openAsItem(documentWithStops(page, 'Mine', stops));
   expect(statesAtStops(item).map(shownIn)).toEqual(some.map(shownIn));
   return steps.size;
+}
+
+const DEMONSTRATIONS: readonly Demonstration[] = [
+  crashLeader,
+  cutLeaderLink,
+  isolateFollower,
+  repairAll,
+  repairAll,
+  writeOf('SET x = 1'),
+  ({ others }) => crash(others[0]!),
+  ({ leader }) => [{ do: 'isolate', node: leader }, write(9, leader)],
+];
+
+const isPossible = (world: World, command: SimulationCommand): boolean =>
+  applyUserCommand(world, { at: world.time, command }).event.facts[0]?.kind !== 'command-refused';
+
+function randomLecture(seed: number): LiveLecture {
+  const { pick } = createRandom(seed);
+  const demonstrate: Demonstration = (roles) =>
+    pick(
+      DEMONSTRATIONS.map((one) => [one(roles)].flat()).filter(
+        (commands) => commands.length > 0 && commands.every((one) => isPossible(roles.world, one)),
+      ),
+    );
+  const demonstrations = Array.from({ length: 5 }, () => demonstrate);
+  const capabilities = seed % 3 === 0 ? (['pre-vote'] as const) : [];
+  return giveLecture({ seed, nodes: seed % 2 === 0 ? 3 : 5, capabilities }, ...demonstrations);
+}
+
+/** These rests say what a step just before them has said. */
+const REPETITIONS = /has committed|^S\d leads term \d+\.$|still leads|^Too few|^No .*majority/;
+const CYCLES = /deposing|keeps? starting|cannot win while|pre-vote has no/;
+
+const withoutRepeatedRests = (states: readonly AppState[]): readonly AppState[] =>
+  states.filter((one, i) => !(one.isAtRest && titleOf(one) === titleOf(states[i - 1]!)));
+
+/**
+ * Checks that a replay takes the presses of the live lecture, in both directions, and that Story and the pages have its
+ * conclusions and cycles. Returns their titles.
+ */
+async function compareWithLiveRun({ page, states }: LiveLecture): Promise<readonly string[]> {
+  const isStep = (state: AppState): boolean =>
+    !((state.span === null || state.namesCycle) && REPETITIONS.test(titleOf(state)));
+  const live = withoutRepeatedRests(states).filter(isStep);
+  const last = page.branch().tip.world.events;
+  expect(withoutRepeatedRests(replayLecture(page)).filter(isStep).map(shownIn)).toEqual(
+    live.map(shownIn),
+  );
+  const backwards: AppState[] = [];
+  for (page.seekStep(last); page.playhead().moment.world.events > 0; page.stepOver(-1))
+    backwards.unshift(page.store.getState());
+  expect(withoutRepeatedRests(backwards).filter(isStep).map(shownIn)).toEqual(live.map(shownIn));
+
+  const summaries = live.filter(({ span, namesCycle }) => span === null || namesCycle);
+  const rows = listSummaryRows(page.branch(), historyOfBranch(page.run(), page.branch().id));
+  for (const summary of summaries) {
+    const row = rows.find(({ event }) => event === summary.moment.world.events)!;
+    expect(row && formatSubject(row, en).title).toBe(currentHeadline(summary, en).title);
+    goToRow(page, row);
+    expect(shownIn(page.store.getState())).toEqual(shownIn(summary));
+  }
+  const printed = createScratchPage(page);
+  await currentRunPart('Run').open(printed);
+  const pages = statesAtStops(printed).map((state) => textAtStop(state).title);
+  // Pages name a cycle once, whereas stepping names it again after each request.
+  expect(pages).toEqual(expect.arrayContaining(summaries.map(titleOf)));
+  await compareRoutes(page);
+  return summaries.map(titleOf);
 }
 
 const namesIn = (text: string): readonly string[] => text.match(/S\d/g) ?? [];
@@ -157,21 +246,56 @@ const SEEDS = Array.from({ length: runCount(8, 80) }, (_, i) => SEED * 10_000 + 
 
 describe('A step', () => {
   it('has one subject by stepping, by Story, by a link and in print', async () => {
-    expect(await compareRoutes(5, 10)).toBeGreaterThan(5);
+    expect(await compareRoutes(randomPage(5, 10))).toBeGreaterThan(5);
   });
+
+  it(
+    'keeps its subject if a page shows the real votes inside its round of pre-votes',
+    { tags: 'slow' },
+    async () => {
+      expect(await compareRoutes(randomPage(10_018, 60))).toBeGreaterThan(20);
+    },
+  );
 
   it.each(SEEDS)(
     'has one subject by every route in random run %i',
     { tags: 'slow' },
     async (seed) => {
-      expect(await compareRoutes(seed, 60)).toBeGreaterThan(20);
+      expect(await compareRoutes(randomPage(seed, 60))).toBeGreaterThan(20);
+    },
+  );
+
+  it(
+    'is reached by every route if it is a conclusion or a cycle, and an action follows',
+    { tags: 'slow' },
+    async () => {
+      const lecture = giveLecture(
+        { seed: 1, nodes: 3 },
+        crashLeader,
+        repairAll,
+        cutLeaderLink,
+        repairAll,
+      );
+      expect((await compareWithLiveRun(lecture)).join('\n')).toMatch(
+        /took over.*\n.*keep deposing/,
+      );
+    },
+  );
+
+  it(
+    'is the same in the replay of random lectures as it was live',
+    { tags: 'slow', timeout: 0 },
+    async () => {
+      const titles: string[] = [];
+      for (const seed of SEEDS) titles.push(...(await compareWithLiveRun(randomLecture(seed))));
+      for (const summary of [/took over/, CYCLES]) expect(titles.join()).toMatch(summary);
     },
   );
 
   it('has notes and tallies that agree with its headline', { tags: 'slow' }, () => {
     const runs = Array.from({ length: runCount(30, 200) }, (_, i) => {
       const page = randomPage(SEED * 10_000 + i, 60);
-      return stepThrough(page, page.playhead().moment.world.events);
+      return stepThrough(page, page.playhead().moment.world.events).filter(({ span }) => span);
     });
     const faults = runs.flatMap((states) => {
       const titles = states.map(titleOf);

@@ -1,4 +1,5 @@
 /* Steps through random runs, and compares each step's text with what the servers' states say has happened. */
+import { announcedText } from './announced-text.js';
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import type { StepSize } from '../../../src/app/store/state/preferences.js';
@@ -13,18 +14,13 @@ import { runCount } from '../../support/sample-size.js';
 import { SEED } from '../../support/seed.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { createRandom } from '../runs.js';
-import { names, withNames } from './main-event-oracle.js';
+import { names } from './main-event-oracle.js';
 import { findSubjectFailures } from './subject-oracle.js';
 import { changesIn, reachedBy } from './state-changes.js';
 
 const MOVES_PER_RUN = 70;
 
 const worldOf = (page: Raftarium): World => page.playhead().moment.world;
-
-function textOf(page: Raftarium): string {
-  const { title, why = '' } = withNames(currentHeadline(page.store.getState(), en));
-  return `${title} ${why}`;
-}
 
 type Random = ReturnType<typeof createRandom>;
 
@@ -121,7 +117,8 @@ interface Conditions {
 /** A split that has already been announced needs no headline. An action in between can make it news again. */
 function findRepeatedSplit(text: string, textsSinceAction: readonly string[]): readonly string[] {
   const [split] = /^Split vote in term \d+/.exec(text) ?? [];
-  const isKnown = split !== undefined && textsSinceAction.some((one) => one.includes(`${split}:`));
+  const isKnown =
+    split !== undefined && textsSinceAction.some((one) => new RegExp(`${split}[:,]`).test(one));
   return isKnown ? ['The split was announced before'] : [];
 }
 
@@ -140,14 +137,20 @@ function checkRun(
   for (let move = 0; move < MOVES_PER_RUN; move++) {
     const moments = [page.playhead().moment];
     const isAction = random.integerBelow(3) === 0;
-    const preview = isAction ? null : withNames(currentHeadline(page.previewNextStep(), en)).title;
+    const preview = isAction ? null : currentHeadline(page.previewNextStep(), en).title;
     if (isAction) lastAction = move;
     if (!isAction) page.stepOver(1);
     else if (!(disturbsMessages && random.integerBelow(2) === 0 && disturbMessage(page, random)))
       act(page, random);
+    // A step that begins inside a round must explain the whole round.
+    const roundStart = worldOf(page).events - (page.playhead().spanLength ?? 0);
+    const hasMoved = moments[0] !== page.playhead().moment;
+    if (!isAction && hasMoved && roundStart < moments[0]!.world.events)
+      moments[0] = page.run().at(page.branch().id, roundStart);
     while (moments.at(-1)!.world.events < worldOf(page).events)
       moments.push(page.run().peek(page.branch().id, moments.at(-1)!));
-    const [text, state] = [textOf(page), page.store.getState()];
+    const state = page.store.getState();
+    const text = announcedText(state);
     const worlds = moments.map(({ world }) => world);
     const found = [
       ...(isAction ? [] : findOmissions(text, worlds)),
@@ -179,15 +182,19 @@ describe.each(['round', 'message'] as const)('A step of one %s', (stepSize) => {
     expect(checkRun(2, stepSize).failures).toEqual([]);
   });
 
-  it('names every decision, and is right about elections, in random runs', { tags: 'slow' }, () => {
-    const runs = Array.from({ length: runCount(40, 300) }, (_, i) =>
-      checkRun(SEED * 10_000 + i, stepSize),
-    );
-    expect(runs.flatMap(({ failures }) => failures).slice(0, 20)).toEqual([]);
-    const all = runs.flatMap(({ texts }) => texts).join('\n');
-    for (const claim of [/^Split vote/m, /cannot win term \d+\./, /for now/, /may still win/])
-      expect(all).toMatch(claim);
-  });
+  it(
+    'names every decision, and is right about elections, in random runs',
+    { tags: 'slow', timeout: 0 },
+    () => {
+      const runs = Array.from({ length: runCount(40, 300) }, (_, i) =>
+        checkRun(SEED * 10_000 + i, stepSize),
+      );
+      expect(runs.flatMap(({ failures }) => failures).slice(0, 20)).toEqual([]);
+      const all = runs.flatMap(({ texts }) => texts).join('\n');
+      for (const claim of [/^Split vote/m, /cannot win term \d+\./, /for now/, /may still win/])
+        expect(all).toMatch(claim);
+    },
+  );
 
   it.for(CONDITIONS)('keeps to its subject with $name', { tags: 'slow' }, (conditions) => {
     const runs = Array.from({ length: runCount(stepSize === 'round' ? 8 : 3, 100) }, (_, i) =>

@@ -1,22 +1,27 @@
 // @module-tag slow
+import { originOfLogs } from '../../support/staged-run.js';
 import { beforeAll, expect, it } from 'vitest';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import type { RaftNode } from '../../../src/core/raft/node.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
-import type { World } from '../../../src/core/simulation/world.js';
-import { endedMajorityPhrases, obstaclePhrases } from '../../../src/i18n/describe/obstacles.js';
-import {
-  changeClausePhrases,
-  changeRulePhrases,
-  noNewsPhrases,
-  rejectionPhrases,
-  rivalVotePhrases,
-} from '../../../src/i18n/describe/spans.js';
-import { enSpanHeadlines } from '../../../src/i18n/en/headlines/spans.js';
+import { type Origin, type World } from '../../../src/core/simulation/world.js';
+import { reasonPhrase } from '../../../src/i18n/describe/reasons.js';
+import { clausesOf } from '../../../src/i18n/describe/spans.js';
+import { subjectTitle } from '../../../src/i18n/describe/subject-titles.js';
 import type { Phrase } from '../../../src/i18n/phrases.js';
+import { chooseReason } from '../../../src/teaching/headline/choose-reason.js';
+import { chooseStepSubject } from '../../../src/teaching/headline/step-subject.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
-import { cutOneWay, timeOut, write } from '../../support/short-runs.js';
+import {
+  slowLink,
+  type Move,
+  cutOneWay,
+  heal,
+  isolate,
+  timeOut,
+  write,
+} from '../../support/short-runs.js';
 import { isLogBehind, termIn } from '../paper-rules.js';
 import { playRandomMoves } from './random-moves.js';
 import { changesIn, hasMajority, reachesMajority, type ChangeName } from './state-changes.js';
@@ -32,7 +37,12 @@ type Numbers = Record<
   | 'count'
   | 'prevLogIndex'
   | 'prevLogTerm'
-  | 'ownTerm',
+  | 'ownTerm'
+  | 'currentTerm'
+  | 'lastLogTerm'
+  | 'lastLogIndex'
+  | 'ownLastLogTerm'
+  | 'ownLastLogIndex',
   number
 >;
 type Values = Names &
@@ -173,10 +183,11 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
     server
       .states()
       .some(({ leaderId, currentTerm }) => leaderId === leader && currentTerm === term),
-  'clause-counts-votes'(server, { repliers, votes, needed }) {
+  'clause-counts-votes'(server, { repliers, count, votes, needed }) {
     const { granted, refused } = server.states().at(-1)!.candidacy!;
     return (
       repliers.every((id) => [...granted, ...refused].includes(id)) &&
+      count === repliers.length &&
       granted.length === votes &&
       needed === (server.last.servers.length + 1) / 2
     );
@@ -200,10 +211,15 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
       nodes.map((id) => server.states(id).findLast((node) => node.currentTerm === term)?.votedFor),
     ).size > 1,
 
-  'all-in-later-term': (server) =>
+  'is-in-term': (server, { currentTerm }) =>
     server.answered(
-      ({ path, request }, _, was) =>
-        'term' in request && request.term - Number(path === '/pre_vote') < was.currentTerm,
+      ({ request }, _, was) =>
+        'term' in request && request.term < was.currentTerm && was.currentTerm === currentTerm,
+    ),
+  'pre-vote-term-rule': (server, { currentTerm }) =>
+    server.answered(
+      ({ request }, _, was) =>
+        'term' in request && request.term <= was.currentTerm && was.currentTerm === currentTerm,
     ),
   'all-have-leader': (server) =>
     server.answered((_, __, was) => (was.leadership ?? was.leaderHeardAt) !== null),
@@ -212,18 +228,54 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
       ({ from }, _, was) =>
         was.votedFor !== null && was.votedFor !== from && was.currentTerm === term,
     ),
-  'all-have-newer-logs': (server) =>
+  'empty-log-is-behind': (server) =>
     server.answered(
-      ({ request }, _, was) => 'lastLogTerm' in request && isLogBehind(request, was.log),
+      ({ request }, _, was) =>
+        'lastLogIndex' in request && request.lastLogIndex === 0 && was.log.length > 0,
     ),
-  'all-logs-too-short': (server, { prevLogIndex }) =>
+  'later-log': (server, { lastLogTerm, ownLastLogTerm }) =>
+    server.answered(
+      ({ request }, _, was) =>
+        'lastLogTerm' in request &&
+        request.lastLogTerm === lastLogTerm &&
+        termIn(was.log, was.log.length) === ownLastLogTerm &&
+        lastLogTerm < ownLastLogTerm,
+    ),
+  'longer-log': (server, { lastLogIndex, ownLastLogIndex }) =>
+    server.answered(
+      ({ request }, _, was) =>
+        'lastLogTerm' in request &&
+        request.lastLogTerm === termIn(was.log, was.log.length) &&
+        request.lastLogIndex === lastLogIndex &&
+        was.log.length === ownLastLogIndex,
+    ),
+  'vote-rule': (server) =>
+    server.answered(({ from }, _, was) => was.votedFor !== null && was.votedFor !== from),
+  'pre-vote-rule': (server) =>
+    server.answered(
+      ({ request }, _, was) =>
+        'lastLogTerm' in request && !isLogBehind(request, was.log) && was.leadership === null,
+    ),
+  'candidate-rule': (server) => server.states().some(({ votedFor }) => votedFor === server.id),
+  'new-term-rule': (server) =>
+    server.states()[0]!.currentTerm < server.states().at(-1)!.currentTerm,
+  'retry-rule': (server) =>
+    server
+      .states()
+      .some(({ leadership: was }, i, all) =>
+        Object.entries(all[i + 1]?.leadership?.nextIndex ?? {}).some(
+          ([id, next]) => next < (was?.nextIndex[id] ?? 0),
+        ),
+      ),
+  'clause-replaces': (server) => server.did('deletes') && server.did('stores'),
+  'lacks-previous': (server, { prevLogIndex }) =>
     server.answered(
       ({ request }, _, was) =>
         'prevLogIndex' in request &&
         request.prevLogIndex === prevLogIndex &&
         was.log.length < prevLogIndex,
     ),
-  'all-logs-differ': (server, { prevLogIndex, prevLogTerm, ownTerm, leader }) =>
+  'previous-differs': (server, { prevLogIndex, prevLogTerm, ownTerm, leader }) =>
     server.answered(
       ({ from, request }, _, was) =>
         'prevLogTerm' in request &&
@@ -319,7 +371,8 @@ const used = new Set<string>();
 const failures: string[] = [];
 
 function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
-  const { events, subject, otherChanges, obstacle } = page.store.getState().span!;
+  const span = page.store.getState().span!;
+  const { subject, otherChanges, obstacle } = span;
   const changes = [...(subject?.changes ?? []), ...otherChanges];
   const check = (phrases: readonly Phrase[], id: string) => {
     for (const { text, values } of phrases.flatMap(withCauses)) {
@@ -331,25 +384,30 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
         failures.push(`${run}, event ${worlds.at(-1)?.events}: ${text} about ${id}`);
     }
   };
-  for (const change of changes)
-    for (const id of change.nodes) check(changeClausePhrases(change), id);
-  for (const change of changes) {
-    const rules = changeRulePhrases(change).filter(({ text }) => text in enSpanHeadlines);
-    for (const id of change.nodes) check(rules, id);
-  }
-  for (const reason of rejectionPhrases(changes))
-    for (const id of reason.values.nodes) check([reason], id);
-  for (const title of rivalVotePhrases(subject?.changes ?? [])) {
-    if (title.text === 'votes-for-several') for (const id of title.values.nodes) check([title], id);
-    else
-      for (const part of [title.values.first, title.values.second])
-        for (const id of part.values.servers) check([title, part], id);
-  }
-  if (subject === null) check(noNewsPhrases(events), 'S1');
-  check(
-    [...obstaclePhrases(obstacle), ...endedMajorityPhrases(obstacle)],
-    obstacle && 'node' in obstacle ? obstacle.node : 'S1',
-  );
+  for (const change of changes) for (const id of change.nodes) check(clausesOf(change), id);
+  const chosen = chooseStepSubject(span);
+  const reason = chooseReason(chosen.subject, chosen.moment);
+  // `truth.test.ts` checks the other sentences, which a single event can have too.
+  const reasons: readonly Phrase[] =
+    reason !== null && reason.kind in CLAIMS ? [reasonPhrase(reason)] : [];
+  const titles = subjectTitle(chosen.subject);
+  const allTitles: readonly Phrase[] = titles;
+  if (chosen.subject.kind === 'decision') {
+    const { nodes = changes[0]!.nodes } = (reason?.values ?? {}) as Partial<Values>;
+    for (const id of nodes) check(reasons, id);
+    for (const title of titles)
+      if (title.text === 'votes-for-several')
+        for (const id of changes[0]!.nodes) check([title], id);
+      else if (title.text === 'votes-for-two')
+        for (const part of [title.values.first, title.values.second])
+          for (const id of part.values.servers) check([title, part], id);
+  } else if (subject === null) check([...allTitles, ...reasons], 'S1');
+  else if (obstacle !== null && reason?.values === obstacle)
+    check(
+      [...allTitles.filter(({ text }) => text === 'majority-ends'), ...reasons],
+      'node' in obstacle ? obstacle.node : 'S1',
+    );
+  else if (reason?.kind === 'heartbeats-prevent-election') check(reasons, 'S1');
 }
 
 /** Random runs rarely have three kinds of fault at once, or a request to a frozen server. */
@@ -393,7 +451,51 @@ function checkRivals(): void {
   checkMove('Rivals', page, [events[0]!.before, ...events.map(({ after }) => after)]);
 }
 
+/** Plays moves, and checks each of the next steps. */
+function checkStepsAfter(name: string, moves: readonly Move[], origin: Partial<Origin>): void {
+  const page = createRaftarium(
+    {
+      seed: 1,
+      nodes: 5,
+      settings: { latency: [10, 10], electionTimeout: [5000, 9000] },
+      ...origin,
+    },
+    returningVisitorPreferences,
+  );
+  for (const move of moves)
+    if (typeof move === 'number') page.seekBy(move);
+    else page.dispatch(move);
+  for (let count = 0; count < 4; count++) {
+    page.stepOver(1);
+    const events = page.store.getState().span?.events ?? [];
+    if (events[0]) checkMove(name, page, [events[0].before, ...events.map(({ after }) => after)]);
+  }
+}
+
 beforeAll(() => {
+  checkStepsAfter(
+    'Many rivals',
+    [slowLink('S1', 'S5', 12), slowLink('S1', 'S6', 12), timeOut('S1'), timeOut('S2')],
+    { nodes: 6 },
+  );
+  checkStepsAfter(
+    'A late rival',
+    [
+      cutOneWay('S2', 'S1'),
+      ...['S3', 'S4', 'S5'].map((from) => cutOneWay(from, 'S2')),
+      timeOut('S2'),
+      30,
+      timeOut('S1'),
+    ],
+    {},
+  );
+  checkStepsAfter(
+    'An outdated pre-vote',
+    [isolate('S1'), timeOut('S2'), 100, heal, timeOut('S1')],
+    { capabilities: ['pre-vote'] },
+  );
+  checkStepsAfter('Later logs', [timeOut('S1')], originOfLogs('1,1/1,2/1,2'));
+  checkStepsAfter('Conflicting logs', [timeOut('S1'), 15], originOfLogs('1,3/1,2/1,2'));
   checkRivals();
   checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S1', 'S3')]);
   checkOneWayCuts([cutOneWay('S2', 'S1'), cutOneWay('S3', 'S1')]);
@@ -413,7 +515,14 @@ it('Every sentence about a span is true of the servers’ states', () => {
 });
 
 it('Each sentence about a span is used in at least one run', () => {
-  // `rounds.test.ts` checks these by playing on, or by comparing the timers.
-  const outlooks = ['timers-keep-running', 'cannot-win', 'cannot-win-for-now', 'may-still-win'];
-  expect(Object.keys(enSpanHeadlines).filter((key) => !used.has(key))).toEqual(outlooks);
+  // These sentences need a rare event, and `truth.test.ts` checks them.
+  const rare = [
+    'clause-votes',
+    'clause-refuses-vote',
+    'clause-appends-no-op',
+    'clause-replaces',
+    'clause-commits',
+    'new-term-rule',
+  ];
+  expect(Object.keys(CLAIMS).filter((key) => !used.has(key) && !rare.includes(key))).toEqual([]);
 });

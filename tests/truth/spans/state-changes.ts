@@ -9,10 +9,14 @@ export const CHANGES = {
   'is elected': { tier: 1, words: /leads term|becomes the leader|won / },
   'steps down': { tier: 1, words: /steps? down|stepped down/ },
   commits: { tier: 2, words: /commits|committed/ },
-  deletes: { tier: 3, words: /delete/ },
-  campaigns: { tier: 3, words: /starts? an election/ },
+  deletes: { tier: 3, words: /delete|replaces? (\w+ = |GET )/ },
+  // The step that names a cycle tells its next election too.
+  campaigns: {
+    tier: 3,
+    words: /starts? an election|cannot win while|keeps? (starting elections|deposing)/,
+  },
   rejects: { tier: 4, words: /rejects? S|refuses? to vote for|would not vote|ignores S/ },
-  stores: { tier: 5, words: /store|appends|installs/ },
+  stores: { tier: 5, words: /store|appends|installs|replaces? (\w+ = |GET )|starts its term with/ },
   votes: { tier: 5, words: /(?<!to |not |would )votes? for/ },
   'learns of a commit': { tier: 5, words: /learns? that .* committed|installs/ },
   concedes: { tier: 6, words: /gives? up (its|their) candidacy/ },

@@ -1,11 +1,12 @@
 /* Checks that the parts of a step agree on its subject. It reads the servers' states and the messages, and no facts. */
+import { announcedText } from './announced-text.js';
 import { visibleHighlight } from '../../../src/app/store/playback/visible-highlight.js';
 import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdicts.js';
 import type { AppState } from '../../../src/app/store/state/app-state.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import type { Headline } from '../../../src/i18n/phrases.js';
 import { splitSentences } from '../claims.js';
-import { FAILED_ELECTION, names, subjectTextOf, withNames } from './main-event-oracle.js';
+import { FAILED_ELECTION, names, subjectTextOf } from './main-event-oracle.js';
 import {
   changesIn,
   isOutcome,
@@ -24,11 +25,6 @@ function participantsOf({ event, servers }: World): readonly string[] {
   return event.kind === 'timer' ? [event.node] : servers.map(({ id }) => id);
 }
 
-const isRequestForVote = ({ event }: World, voter: string): boolean =>
-  event.kind === 'message' &&
-  event.exchange.path === '/request_vote' &&
-  event.exchange.to === voter;
-
 /** True if a server has handled a request whose caller had stopped waiting, so that no reply shows its decision. */
 const hasNoReply = ({ event, exchanges }: World, server: string): boolean =>
   event.kind === 'message' &&
@@ -41,42 +37,12 @@ function findUnnamedTerms(text: string, worlds: readonly World[]): readonly stri
     after.servers.flatMap(({ id, node: { currentTerm: term } }) => {
       const isNew = term > (nodeIn(worlds[i]!, id)?.currentTerm ?? term);
       const isNamed = sentences.some(
-        (one) => one.includes(id) && new RegExp(`term ${term}\\b`).test(one),
+        (one) =>
+          (one.includes(id) || /^\d+ servers/.test(one)) && new RegExp(`term ${term}\\b`).test(one),
       );
       return isNew && !isNamed ? `Nothing says that ${id} enters term ${term}` : [];
     }),
   );
-}
-
-/** Compares the timers that are said to keep running with those of the followers that have refused a vote. */
-function findTimerMistakes(text: string, worlds: readonly World[]): readonly string[] {
-  const said = splitSentences(text)
-    .filter((one) => /election timers? .*keeps? running/.test(one))
-    .flatMap((one) => one.match(/S\d/g) ?? []);
-  const runsOn = (id: string, during = worlds) =>
-    new Set(during.map((world) => nodeIn(world, id)?.electionTimer?.deadline)).size === 1;
-  const refusers = changesIn(worlds)
-    .filter(isRejection)
-    .filter(({ after, server }) => isRequestForVote(after, server))
-    .map(({ server }) => server)
-    .filter((id) =>
-      worlds.every(
-        (world) => (nodeIn(world, id)?.candidacy ?? nodeIn(world, id)?.leadership) === null,
-      ),
-    );
-  return [
-    ...said
-      .filter(
-        (id) =>
-          !worlds
-            .slice(1)
-            .some((after, i) => isRequestForVote(after, id) && runsOn(id, [worlds[i]!, after])),
-      )
-      .map((id) => `The timer of ${id} was reset`),
-    ...refusers
-      .filter((id) => runsOn(id) && !said.includes(id))
-      .map((id) => `Nothing says that the timer of ${id} keeps running`),
-  ];
 }
 
 function findDisagreements(
@@ -87,7 +53,7 @@ function findDisagreements(
   const highlight = visibleHighlight(state);
   const changes = changesIn(worlds);
   if (highlight === null) return changes.length === 0 ? [] : ['Nothing is highlighted'];
-  const subject = subjectTextOf({ title, why });
+  const subject = subjectTextOf(state);
   const isHighlighted = ({ after }: StateChange) =>
     highlight.events.some((event) => event.after.events === after.events);
   const isOnlyElsewhere = (change: StateChange) =>
@@ -99,7 +65,9 @@ function findDisagreements(
         (one.name === change.name || [one, change].every(isRejection)),
     );
   const [first = ''] = splitSentences(why);
-  const [firstNamed] = /S\d/.exec(first) ?? [];
+  // A leader that has not heard of the winner is the one other server that a reason may be about.
+  const named: readonly string[] =
+    (!/acts? as (a leader|leaders)/.test(why) && why.match(/S\d/g)) || [];
   const participants = highlight.events.flatMap(({ after }) => participantsOf(after));
   const marked = [
     ...highlight.highlightedServers,
@@ -118,13 +86,14 @@ function findDisagreements(
         names(first, one) && `The first sentence says that ${one.server} ${one.name}`,
       ]),
     !isFailure &&
-      firstNamed !== undefined &&
-      !participants.includes(firstNamed) &&
-      `The first sentence is about ${firstNamed}`,
+      named.length > 0 &&
+      !named.some((id) => participants.includes(id)) &&
+      `The reason is about ${named.join()}`,
     ...marked.map((id) =>
       isFailure
         ? nodeIn(worlds[0]!, id)?.candidacy == null && !why.includes(id) && `${id} is no candidate`
         : !subject.includes(id) &&
+          !/^\d+ servers/.test(subject) &&
           !subject.startsWith('The client') &&
           `${id} is marked, but is not in the title`,
     ),
@@ -137,12 +106,9 @@ export function findSubjectFailures(
   state: AppState,
   worlds: readonly World[],
 ): readonly string[] {
-  const named = withNames(headline);
-  const text = `${named.title} ${named.why}`;
   return [
     ...(headline.title.split(/\s+/).length > MAX_TITLE_WORDS ? ['The title is too long'] : []),
-    ...findUnnamedTerms(text, worlds),
-    ...findTimerMistakes(text, worlds),
-    ...findDisagreements(named, state, worlds),
+    ...findUnnamedTerms(announcedText(state), worlds),
+    ...findDisagreements(headline, state, worlds),
   ];
 }

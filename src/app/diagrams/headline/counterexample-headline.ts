@@ -6,7 +6,7 @@ import { formatHeadline } from '../../../i18n/phrases.js';
 import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
-import type { HeadlineContent } from './episode-headline.js';
+import type { HeadlineContent } from './headline-content.js';
 
 const findScheduledBug = ({ agenda }: World) =>
   agenda.flatMap(({ command }) => (command.do === 'mistake' && command.mistake) || [])[0];

@@ -1,31 +1,32 @@
-import { findAllLeaders, type World } from '../../../core/simulation/world.js';
+import { type World } from '../../../core/simulation/world.js';
 import { greetingPhrases } from '../../../i18n/describe/greeting.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
-import { withoutBrokenRules } from '../../../i18n/without-broken-rules.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
+import { findLeaderCycle } from '../../../teaching/episodes/leader-cycle.js';
 import type { RecentDeviation } from '../../../teaching/episodes/recent-deviation.js';
+import { firstReason } from '../../../teaching/headline/choose-reason.js';
+import { choosePlayingSubject } from '../../../teaching/headline/playing-subject.js';
+import { listSideDeviationReasons } from '../../../teaching/headline/reasons/bug-reasons.js';
+import {
+  chooseDeviationSubject,
+  chooseEventSubject,
+  chooseStepSubject,
+} from '../../../teaching/headline/step-subject.js';
+import type { SubjectAtMoment } from '../../../teaching/headline/subject.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
-import {
-  currentCycle,
-  currentEpisode,
-  currentGreetingStep,
-} from '../../store/state/current-episode.js';
+import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
 import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline, demonstrationEndHeadline } from './counterexample-headline.js';
-import { editedRuleEffectHeadline } from './deviation-headline.js';
-import { episodeHeadline, type HeadlineContent } from './episode-headline.js';
 import { findingHeadline } from './finding-headline.js';
-import { headlineForMoment } from './headline-content.js';
-import { headlineSourceOf, type HeadlineEvents, type HeadlineRemark } from './headline-source.js';
+import { formatSubject, type HeadlineContent } from './headline-content.js';
+import { headlineSourceOf, type HeadlineRemark } from './headline-source.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
-import { spanHeadline } from './span-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
-import { areRivalsNews, findRivalLeaders } from '../../../teaching/episodes/rival-leaders.js';
+import { findCycleSubject } from '../../../teaching/headline/cycle-subject.js';
 
 /** The headline and the announcements both ask for the headline of the same state. */
 const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>();
@@ -33,36 +34,59 @@ const headlineCache = new WeakMap<AppState, readonly [Words, HeadlineContent]>()
 /** Returns the run's own headline, whether or not the headline area shows it. */
 export function currentHeadline(state: AppState, words: Words): HeadlineContent {
   const [cachedWords, cached] = headlineCache.get(state) ?? [];
-  const headline = (cachedWords === words && cached) || chooseHeadline(state, words);
+  const headline = (cachedWords === words && cached) || formatHeadlineOf(state, words);
   headlineCache.set(state, [words, headline]);
   return headline;
 }
 
-/** Like `currentHeadline`, but uncached. It leaves the phrases with the given keys out of an episode's explanation. */
-export function chooseHeadline(
-  state: AppState,
-  words: Words,
-  omittedReasons: readonly string[] = [],
-): HeadlineContent {
+function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
   const { remark, events } = headlineSourceOf(state);
-  return remark === null
-    ? withClusterNotes(describeEvents(events, state, words, omittedReasons), state, words)
-    : describeRemark(remark, state, words);
+  if (remark !== null) return describeRemark(remark, state, words);
+  const headline =
+    events.kind === 'fold'
+      ? skippedHeadline(events.skipped, words)
+      : formatSubject(currentSubjectOf(state)!, words, state.cellsShowCommands);
+  if (!state.isAtRest || state.playing) return headline;
+  return {
+    ...headline,
+    why: joinSentences(words.facts, [headline.why ?? '', words.headline.quiet.atRest]),
+  };
+}
+
+/** Returns the subject of the run's own headline, or null if a remark or a skipped stretch takes its place. */
+export function currentSubjectOf(state: AppState): SubjectAtMoment | null {
+  const { remark, events } = headlineSourceOf(state);
+  const { moment } = state;
+  if (remark !== null || events.kind === 'fold') return null;
+  if (state.namesCycle) return { subject: findCycleSubject(moment)!, moment };
+  if (events.kind === 'span') return chooseStepSubject(events.span);
+  if (events.kind === 'between-events') return { subject: chooseEventSubject(moment, []), moment };
+  const report = currentEpisode(state);
+  return {
+    subject: choosePlayingSubject(report, !pausesForAnimations(state)),
+    moment: report.moment,
+  };
 }
 
 /** A repeated deviation leaves the title alone, which would otherwise have to come back afterwards. */
 function deviationHeadline(
   { deviation, facts }: RecentDeviation,
   state: AppState,
-  allWords: Words,
+  words: Words,
 ): HeadlineContent {
-  const words = withoutBrokenRules(allWords, state.moment.deviations.lines);
-  if (!deviation.isRepeat) return editedRuleEffectHeadline(deviation, facts, words);
-  const { title, why = '' } = formatFactHeadline(words.facts, deviation);
-  return {
-    title: episodeHeadline(currentEpisode(state), words, false).title,
-    why: joinSentences(words.facts, [title, why]),
-  };
+  const { moment } = state;
+  if (!deviation.isRepeat)
+    return formatSubject(
+      { subject: chooseDeviationSubject(deviation, facts, moment), moment },
+      words,
+    );
+  const subject = choosePlayingSubject(currentEpisode(state), false);
+  return formatSubject(
+    { subject, moment },
+    words,
+    true,
+    firstReason(listSideDeviationReasons(deviation), moment),
+  );
 }
 
 function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): HeadlineContent {
@@ -87,62 +111,6 @@ function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): 
     case 'hint':
       return { title: hintBeforeStop(remark.stop, words.language) };
   }
-}
-
-function describeEvents(
-  events: HeadlineEvents,
-  state: AppState,
-  words: Words,
-  omittedReasons: readonly string[],
-): HeadlineContent {
-  const { moment, cellsShowCommands } = state;
-  switch (events.kind) {
-    case 'fold':
-      return skippedHeadline(events.skipped, words);
-    case 'span':
-      return spanHeadline(events.span, words, { showsCommands: cellsShowCommands });
-    case 'between-events':
-      return headlineForMoment(moment, words, [], cellsShowCommands);
-    case 'episode':
-      return episodeHeadline(
-        currentEpisode(state),
-        withoutBrokenRules(words, moment.deviations.lines),
-        !pausesForAnimations(state),
-        cellsShowCommands,
-        omittedReasons,
-      );
-  }
-}
-
-/** Appends which of several leaders can commit, and that nothing will change. */
-function withClusterNotes(
-  headline: HeadlineContent,
-  state: AppState,
-  words: Words,
-): HeadlineContent {
-  const { playing, isAtRest } = state;
-  const rivals = findRivalsToMention(state);
-  const notes = [
-    rivals === null
-      ? []
-      : words.headline.rivals(rivals.able, findAllLeaders(state.moment.world).length),
-    isAtRest && !playing ? words.headline.quiet.atRest : [],
-  ].flat();
-  if (notes.length === 0) return headline;
-  return { ...headline, why: joinSentences(words.facts, [headline.why || [], ...notes].flat()) };
-}
-
-/** Returns which of several leaders can commit. Steps and episodes mention that only while it is news. */
-function findRivalsToMention(state: AppState): ReturnType<typeof findRivalLeaders> {
-  const { moment, span, skipped, isAnimatingHighlight, highlight } = state;
-  // The diagram reveals a winner before the text does.
-  if (isAnimatingHighlight && highlight?.latest.fact.kind === 'became-leader') return null;
-  const rivals = skipped === null ? findRivalLeaders(moment) : null;
-  if (rivals !== null && headlineSourceOf(state).events.kind === 'episode')
-    return areRivalsNews(moment, rivals.able) && currentCycle(state) === null ? rivals : null;
-  const before = span?.events[0]?.before;
-  const isKnown = before && findRivalLeaders({ ...moment, world: before })?.able === rivals?.able;
-  return isKnown ? null : rivals;
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {
@@ -175,4 +143,8 @@ export const hasSameHeadline = (before: AppState, now: AppState): boolean =>
   before.playing &&
   now.playing &&
   HEADLINE_FIELDS.every((field) => before[field] === now[field]) &&
-  differOnlyInAnimatedParts(before.moment, now.moment);
+  differOnlyInAnimatedParts(before.moment, now.moment) &&
+  // A cycle of leaders ends without an event, when its last leader has stayed long enough.
+  (before.moment === now.moment || isInCycle(before) === isInCycle(now));
+
+const isInCycle = ({ moment }: AppState): boolean => findLeaderCycle(moment) !== null;

@@ -12,13 +12,14 @@ import {
 import { formatPhrase, type Phrase, type PhraseTemplates } from '../../../i18n/phrases.js';
 import { commandInSentence } from '../../../i18n/short-command-formats.js';
 import { isClientEntry } from '../../../teaching/explain/leader-log.js';
-import { hasKeyIn } from '../../../i18n/headline-keys.js';
 
 /** The values with which a phrase names one entry, or lists several in `names`. */
 interface EntryValues {
   readonly command?: unknown;
   readonly index?: number;
   readonly fromTerm?: number;
+  /** Set if a phrase without a `fromTerm` would seem to contradict the outcome of another entry with the same command. */
+  readonly isOutcome?: boolean;
   readonly names?: readonly Phrase[];
 }
 
@@ -57,16 +58,6 @@ export function withEntryNamedAsInLogCell(
   };
 }
 
-/** The phrases without a `fromTerm` that would seem to contradict the outcome of another entry with the same command. */
-const isWriteOutcome = hasKeyIn([
-  'write-blocked',
-  'write-pending',
-  'write-unsure',
-  'write-unnoticed',
-  'entry-inherited',
-  'next-marks-it',
-]);
-
 /** Makes a phrase about the outcome of a write say which entry it means, if another entry has the same command. */
 export function withDisambiguatedCommands(
   item: Phrase,
@@ -74,7 +65,7 @@ export function withDisambiguatedCommands(
   disks: InitialDisks,
 ): Phrase {
   const values = item.values as EntryValues;
-  const { command, index = 0, fromTerm, names } = values;
+  const { command, index = 0, fromTerm, isOutcome, names } = values;
   if (names !== undefined)
     return {
       ...item,
@@ -83,7 +74,7 @@ export function withDisambiguatedCommands(
         names: names.map((one) => withDisambiguatedCommands(one, stored, disks)),
       },
     };
-  const describesOutcome = fromTerm !== undefined || isWriteOutcome(item);
+  const describesOutcome = fromTerm !== undefined || isOutcome === true;
   if (!describesOutcome || index < 1 || index > stored.length) return item;
   const [entry, rival] = stored
     .at(index)

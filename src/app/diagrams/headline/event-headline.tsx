@@ -3,8 +3,8 @@ import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
 import { citationOf } from './headline-content.js';
+import { headlineSourceOf } from './headline-source.js';
 import { HeadlineText } from './headline-text.js';
-import { essentialTextOf } from './essential-text.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
 
@@ -14,15 +14,15 @@ export function CurrentEventHeadline() {
   const headline = useHeadlineContent();
   const { title, why } = headline;
   const verdict = useAppState((state) => describeVerdict(state, words));
-  const essential = useAppState((state) => essentialTextOf(state, words));
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
   const isWarning = useAppState((state) => timerResetToWarnOf(state, isRecorded) !== null);
+  const isAuthored = useAppState((state) => headlineSourceOf(state).remark?.kind === 'edited-stop');
   return (
     <HeadlineText
       title={title}
       why={pausedWhileHidden ? words.playback.hidden : (note ?? why)}
-      essential={essential}
+      isAuthored={isAuthored}
       isAnnounced={isWarning}
       cite={citationOf(headline, words)}
     >

@@ -2,7 +2,7 @@ import type { Language } from '../../../i18n/languages.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { RecordingFinding } from '../../../teaching/scenarios/run-description.js';
 import type { AppState } from '../../store/state/app-state.js';
-import type { HeadlineContent } from './episode-headline.js';
+import type { HeadlineContent } from './headline-content.js';
 import { splitSentences } from './headline-text.js';
 
 /** Returns the finding at which a recording is paused, or null. Its other branches are simulated, and have none. */

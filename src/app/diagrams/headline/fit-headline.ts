@@ -1,5 +1,3 @@
-import { hidingOrderOf, type SentenceWeight } from './sentence-weights.js';
-
 /** Minimum size of a one-line headline, in rem. Below that, it wraps and becomes larger again. */
 const MIN_ONE_LINE_REM = 1.2;
 const WRAPPED_REM = 1.3;
@@ -17,8 +15,8 @@ const HIDDEN_CLASS = 'in-words';
 
 /**
  * Shrinks a headline to one line if it stays large enough, so that the picture below keeps its room. If the text is
- * still higher than its region's usual height, the lines move closer together. If that is not enough, the least
- * important `.sentence` elements are hidden, and only then does the title become smaller. Returns the hidden text.
+ * still higher than its region's usual height, the lines move closer together. If that is not enough, the last
+ * `.sentence` elements are hidden, and only then does the title become smaller. Returns the hidden text.
  *
  * No sentence is hidden as long as the text stays within `extraShare` of the window's height.
  */
@@ -65,10 +63,11 @@ function hideSentences(
   sentences: readonly HTMLElement[],
   room: number,
 ): string {
-  const weights = sentences.map(({ dataset }) => dataset['weight'] as SentenceWeight);
-  for (const i of hidingOrderOf(weights)) {
+  // The first sentence gives the reason, and a question is for the audience, so both stay.
+  const hideable = sentences.slice(1).filter(({ dataset }) => dataset['question'] !== 'true');
+  for (const sentence of hideable.toReversed()) {
     if (container.offsetHeight <= room) break;
-    sentences[i]?.classList.add(HIDDEN_CLASS);
+    sentence.classList.add(HIDDEN_CLASS);
   }
   return sentences
     .filter(({ classList }) => classList.contains(HIDDEN_CLASS))

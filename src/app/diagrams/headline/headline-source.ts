@@ -9,7 +9,7 @@ import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { currentStop, explainsEvents } from '../../store/playback/scenario-stops.js';
+import { currentStop, showsEventsOfStop } from '../../store/playback/scenario-stops.js';
 import { editedStopToKeep, stopToHintAt } from '../../store/playback/stop-hint.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
 import { explainsEditedRules } from '../../store/playback/visible-highlight.js';
@@ -85,8 +85,7 @@ export function showsFinding(state: AppState): boolean {
 
 function chooseEvents(state: AppState): HeadlineEvents {
   const { playing, keepsConclusion, skipped, span } = state;
-  if ((playing || keepsConclusion) && !explainsEvents(currentStop(state)?.explains))
-    return { kind: 'episode' };
+  if ((playing || keepsConclusion) && !showsEventsOfStop(state)) return { kind: 'episode' };
   if (skipped !== null) return { kind: 'fold', skipped };
   return span === null ? { kind: 'between-events' } : { kind: 'span', span };
 }
@@ -149,7 +148,8 @@ function chooseKind(state: AppState) {
   if (slide === 'title') return 'description';
   if (stop !== null && stop.place !== 'start') return 'stop';
   const isAtDescription = isAtMoment(state, state.describedMoment) && state.lastStop === null;
-  const isAtStart = stop !== null || isAtDescription;
+  // A counterexample has stops, but no description.
+  const isAtStart = (stop !== null && state.runDescription !== null) || isAtDescription;
   if (isAtStart && !state.playing && tool === null) return 'description';
   return state.showsGreeting && tool?.name !== 'by-hand' ? 'greeting' : 'run';
 }

@@ -1,6 +1,5 @@
 import { useContext, useId, useLayoutEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { useWords } from '../../ui/app-context.js';
 import { useAnnouncedRef } from '../../ui/use-announced-ref.js';
 import { TextWithStyledNames } from '../../ui/named-text.js';
 import { withNonBreakingPhrases } from '../../ui/non-breaking-phrases.js';
@@ -10,28 +9,27 @@ import { fitHeadline } from './fit-headline.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
 import { ExtraShareContext, IsShortenedContext } from './headline-contexts.js';
 import { MovedSentences, MovedSentencesButton } from './moved-sentences.js';
-import { weightOfSentence } from './sentence-weights.js';
 
 /** The last word of a text, together with its number or value. In Chinese, it is the last two characters. */
 const LAST_WORD =
   /(?:\p{sc=Han}{1,2}|(?!\p{M})[^\s\p{sc=Han}]{1,16})(?: = \S{1,8}| \d{1,8})?\p{P}{0,3}$/u;
 
 /**
- * Renders a headline and its reason. If `ExtraShareContext` allows it, the sentences that do not fit move under Why?.
+ * Renders a headline and its reason. If `ExtraShareContext` allows it, an author's sentences that do not fit move under Why?.
  * Otherwise a long text wraps, and takes room from the cluster.
  */
 export function HeadlineText({
   title,
   why = '',
-  essential = '',
+  isAuthored = false,
   cite,
   isAnnounced = false,
   children,
 }: {
   readonly title: string;
   readonly why?: string | undefined;
-  /** The sentences of `why` that are never hidden. */
-  readonly essential?: string;
+  /** True if an author wrote `why`. Only such a text can be too long, and be shortened. */
+  readonly isAuthored?: boolean;
   /** The section of the paper. */
   readonly cite?: string | undefined;
   /**
@@ -70,7 +68,7 @@ export function HeadlineText({
   const [titleLines, whyLines] = [splitLines(title, direction), splitLines(why, direction)];
   const hasLineBreaks = titleLines.length > 1 || whyLines.length > 1;
   // A list, such as the answers to a question, makes sense only as a whole.
-  const canShorten = extraShare !== null && !hasLineBreaks;
+  const canShorten = isAuthored && extraShare !== null && !hasLineBreaks;
   return (
     <div
       className={hasLineBreaks ? 'headline with-line-breaks' : 'headline'}
@@ -88,7 +86,7 @@ export function HeadlineText({
       <p className={why === '' ? 'without-reason' : undefined}>
         {whyLines.map(({ text, dir, linesBelow }) => (
           <span key={linesBelow} className="headline-line" dir={dir}>
-            {canShorten ? <Sentences text={text} essential={essential} /> : <Passage text={text} />}
+            {canShorten ? <Sentences text={text} /> : <Passage text={text} />}
             {linesBelow === 0 && (
               <span className="headline-ending">
                 {' '}
@@ -106,16 +104,11 @@ export function HeadlineText({
 }
 
 /** Marks each sentence for `fitHeadline`. A space belongs to the sentence after it, and is hidden with it. */
-function Sentences({ text, essential }: Readonly<Record<'text' | 'essential', string>>): Markup {
-  const words = useWords();
+function Sentences({ text }: { readonly text: string }): Markup {
   const sentences = splitSentences(text);
   const endOf = (count: number): number => sentences.slice(0, count).join('').trimEnd().length;
   return sentences.map((sentence, i) => (
-    <span
-      key={endOf(i)}
-      className="sentence"
-      data-weight={weightOfSentence(sentence, essential, words)}
-    >
+    <span key={endOf(i)} className="sentence" data-question={/[?？]\s*$/.test(sentence)}>
       <Passage text={text.slice(endOf(i), endOf(i + 1))} />
     </span>
   ));

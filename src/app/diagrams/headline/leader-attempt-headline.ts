@@ -2,7 +2,7 @@ import { isRefusedCandidate } from '../../../core/history/outcomes/run-outcomes.
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatHeadline, joinSentences, phrase } from '../../../i18n/phrases.js';
+import { formatHeadline, phrase } from '../../../i18n/phrases.js';
 import {
   hasElectableLog,
   findLeaderWithNewerEntries,
@@ -10,8 +10,8 @@ import {
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { followsCorrectRules } from '../../../teaching/explain/entry-status.js';
 import type { AppState } from '../../store/state/app-state.js';
-import { betweenEventsHeadline, type HeadlineContent } from './episode-headline.js';
 import { isMajorityOutOfReach } from '../../../core/history/majority-outlook.js';
+import { headlineForMoment, type HeadlineContent } from './headline-content.js';
 
 /** What the "Make leader" action is waiting for, or why it failed. */
 export type LeaderAttemptStatus = { readonly candidate: NodeId } & (
@@ -67,8 +67,6 @@ export function leaderAttemptHeadline(
   if (kind === 'old-log') return { ...formatHeadline(words.facts, [title]), why: oldLog };
   if (kind === 'no-majority')
     return formatHeadline(words.facts, [title, phrase('lost-no-majority', { candidate })]);
-  const headline = betweenEventsHeadline(moment, words, cellsShowCommands);
-  return kind === 'refused'
-    ? headline
-    : { ...headline, why: joinSentences(words.facts, [headline.why ?? '', oldLog]) };
+  const headline = headlineForMoment(moment, words, [], cellsShowCommands);
+  return kind === 'refused' ? headline : { ...headline, why: oldLog };
 }

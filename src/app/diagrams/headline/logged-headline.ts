@@ -1,8 +1,8 @@
 import type { Moment } from '../../../core/history/moment.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline } from '../../../i18n/format-headlines.js';
 import type { Headline } from '../../../i18n/phrases.js';
+import { formatFactHeadline } from '../../ui/fact-headline.js';
 
 export function latestLoggedFact({ feed, world }: Moment): Fact | null {
   const fact = feed.last()?.fact ?? world.event.facts[0];
@@ -17,6 +17,6 @@ export function loggedHeadline(moment: Moment, words: Words, skippedMs?: number)
   const fact = latestLoggedFact(moment);
   if (fact === null) return null;
   return skippedMs === undefined
-    ? formatFactHeadline(words.facts, fact)
+    ? formatFactHeadline(words.facts, fact, moment)
     : { title: words.headline.quiet.unlogged(words.duration(skippedMs)) };
 }

@@ -1,11 +1,11 @@
 import type { RunPoint } from '../../../core/history/run-point.js';
 import type { RunSource } from '../../../core/history/run-source.js';
 import type { Words } from '../../../i18n/en/words.js';
+import { chooseStepSubject } from '../../../teaching/headline/step-subject.js';
 import { findLatestRound } from '../../../teaching/spans/span-events.js';
 import { summarizeSpan } from '../../../teaching/spans/summarize-span.js';
 import { formatMs } from '../../ui/formatting.js';
-import { headlineForMoment } from './headline-content.js';
-import { spanHeadline } from './span-headline.js';
+import { headlineForMoment, formatSubject } from './headline-content.js';
 
 /**
  * Names a point of a branch by its event, in quotation marks, because events chosen by hand all share one time. Only a
@@ -27,7 +27,7 @@ export function nameMoment(
   );
   const { title } =
     round.length > 1
-      ? spanHeadline(summarizeSpan(round), words, { showsCommands: true })
+      ? formatSubject(chooseStepSubject(summarizeSpan(round)), words)
       : headlineForMoment(moment, words);
   return `“${title.replace(/\.$/, '')}”`;
 }

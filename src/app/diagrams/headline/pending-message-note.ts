@@ -1,9 +1,11 @@
-import { timerResultPhrases } from '../../../i18n/describe/timer-results.js';
 import type { World } from '../../../core/simulation/world.js';
+import { reasonPhrase } from '../../../i18n/describe/reasons.js';
 import type { Words } from '../../../i18n/en/words.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { justCrashedSender } from '../../../teaching/explain/crashed-sender.js';
 import { findSnapshotBypass } from '../../../teaching/explain/snapshot-bypass.js';
+import { firstReason } from '../../../teaching/headline/choose-reason.js';
+import { listTimerReasons } from '../../../teaching/headline/reasons/cause-reasons.js';
 import { senderOfDroppableMessages, timerResetToWarnOf } from '../../store/playback/drop-offer.js';
 import type { AppState } from '../../store/state/app-state.js';
 
@@ -24,8 +26,11 @@ export function pendingMessageNoteOf(
   words: Words,
   isRecorded: boolean,
 ): string | null {
-  const [warning] = timerResultPhrases(timerResetToWarnOf(state, isRecorded));
-  if (warning !== undefined) return formatPhrase(words.facts, warning);
+  const warning = firstReason(
+    listTimerReasons(timerResetToWarnOf(state, isRecorded)),
+    state.moment,
+  );
+  if (warning !== null) return formatPhrase(words.facts, reasonPhrase(warning));
   // By hand has no button to drop the messages, but its headline is the same.
   return senderOfDroppableMessages({ ...state, tool: null }, isRecorded) === null
     ? null

@@ -1,7 +1,6 @@
 import type { Words } from '../../../i18n/en/words.js';
-import { joinSentences } from '../../../i18n/phrases.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
-import type { HeadlineContent } from './episode-headline.js';
+import type { HeadlineContent } from './headline-content.js';
 
 /** Says how much of a quiet stretch a step has skipped, and what repeated itself there. */
 export function skippedHeadline(
@@ -9,10 +8,8 @@ export function skippedHeadline(
   { headline: { quiet }, facts, duration }: Words,
 ): HeadlineContent {
   const { list } = facts.grammar;
-  const sentences = [
-    leaders.length > 0 ? quiet.heartbeats(list(leaders)) : [],
-    elections > 0 ? quiet.elections(list(candidates), elections) : [],
-    preCandidates.length > 0 ? quiet.preVotes(list(preCandidates)) : [],
-  ];
-  return { title: quiet.skipped(duration(ms)), why: joinSentences(facts, sentences.flat()) };
+  const title = quiet.skipped(duration(ms));
+  if (elections > 0) return { title, why: quiet.elections(list(candidates), elections) };
+  if (preCandidates.length > 0) return { title, why: quiet.preVotes(list(preCandidates)) };
+  return { title, why: leaders.length > 0 ? quiet.heartbeats(list(leaders)) : '' };
 }

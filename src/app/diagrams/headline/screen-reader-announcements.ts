@@ -1,11 +1,8 @@
 import { axisOf } from '../../../core/history/run-axis.js';
-import { findCurrentSplit } from '../../../teaching/explain/current-split.js';
-import { splitPhrases } from '../../../i18n/describe/election-outcomes.js';
-import type { Moment } from '../../../core/history/moment.js';
+import { namesEachChoice, changeTitle } from '../../../i18n/describe/subject-titles.js';
 import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcements.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { formatFactHeadline } from '../../../i18n/format-headlines.js';
-import { clientReplyPhrases } from '../../../i18n/describe/brief-forms.js';
+import { formatFactTitle } from '../../../i18n/format-headlines.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
 import { currentPageMode, countActivePageModes } from '../../store/modes/page-modes.js';
 import { formatSpeed } from '../../store/state/playback-speeds.js';
@@ -16,9 +13,11 @@ import { isNarratedByLesson } from '../../store/modes/lesson-view.js';
 import { pageModeLabel } from '../../ui/page-mode-label.js';
 import { formatMs } from '../../ui/formatting.js';
 import { currentHeadline, hasSameHeadline } from './current-headline.js';
-import { headlineForMoment } from './headline-content.js';
+import { formatSubject, headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 import { mainViewOf } from '../../store/modes/authored-picture.js';
+import { headlineSourceOf } from './headline-source.js';
+import { chooseStepSubject } from '../../../teaching/headline/step-subject.js';
 
 /** The page's texts, and those for screen readers only. */
 export type ScreenReaderWords = Words & { readonly aloud: AnnouncementWords };
@@ -42,11 +41,22 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
   if (playing)
     return describeNewHeadline(before, now, words) ?? headlineForMoment(moment, words).title;
   const { title, why = '' } = currentHeadline(now, words);
-  const headline = joinSentences([title, why]);
-  const split = describeNewSplitVote(moment, before, words).filter(
-    (one) => !headline.includes(one),
-  );
-  return words.headline.at(formatMs(moment.world.time), [joinSentences([headline, ...split])]);
+  const text = joinSentences([title, why, ...describeOtherDecisions(now, words)]);
+  return words.headline.at(formatMs(moment.world.time), [text]);
+}
+
+/** Says what the servers did in a step besides what its title says, which sighted users see in the picture. */
+export function describeOtherDecisions(state: AppState, words: Words): readonly string[] {
+  const { events } = headlineSourceOf(state);
+  if (events.kind !== 'span') return [];
+  const { subject, otherChanges } = events.span;
+  const choices = subject === null || namesEachChoice(subject.changes) ? [] : subject.changes;
+  return [
+    ...(state.namesCycle ? [formatSubject(chooseStepSubject(events.span), words).title] : []),
+    ...[...choices, ...otherChanges].map((change) =>
+      formatPhrase(words.facts, changeTitle(change)),
+    ),
+  ];
 }
 
 /** The parts of a playing run's headline that have changed; null if none has. */
@@ -137,15 +147,6 @@ function isAnnounced(state: AppState): boolean {
 const hasHighlight = ({ selection, causalChain }: AppState) =>
   selection !== null || causalChain !== null;
 
-/**
- * Describes a split vote that has just occurred. It has no event of its own, so it is announced with the deciding vote.
- */
-function describeNewSplitVote(moment: Moment, before: AppState, words: Words): readonly string[] {
-  const split = findCurrentSplit(moment);
-  if (split === null || findCurrentSplit(before.moment) !== null) return [];
-  return splitPhrases(split).map((one) => formatPhrase(words.facts, one));
-}
-
 /** Describes a new reply to the user's request, or returns null if none has arrived since `before`. */
 export function describeNewClientReply(
   before: AppState,
@@ -154,11 +155,16 @@ export function describeNewClientReply(
 ): string | null {
   if (clientRequest?.answer == null || clientRequest === before.clientRequest) return null;
   const fact = { kind: 'client-answered', ...clientRequest, answer: clientRequest.answer } as const;
-  return `${clientRequest.command}: ${formatFactHeadline(words.facts, fact).title}`;
+  return `${clientRequest.command}: ${formatFactTitle(words.facts, fact)}`;
 }
 
-/** Returns true if a text about the current moment already reports the replies that clients got in its event. */
-export function reportsClientReplies(text: string, state: AppState, words: Words): boolean {
-  const facts = state.span?.events.flatMap(({ after }) => after.event.facts) ?? [];
-  return clientReplyPhrases(facts).some((reply) => text.includes(formatPhrase(words.facts, reply)));
+/** Returns true if the announcement of the current step already reports a reply to a client. */
+export function reportsClientReplies(state: AppState): boolean {
+  const { events } = headlineSourceOf(state);
+  return (
+    events.kind === 'span' &&
+    events.span.events.some(({ after }) =>
+      after.event.facts.some(({ kind }) => kind === 'client-answered'),
+    )
+  );
 }

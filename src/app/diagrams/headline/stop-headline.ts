@@ -5,10 +5,9 @@ import { localizeText } from '../../../i18n/localized-text.js';
 import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
 import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';
 import type { AppState } from '../../store/state/app-state.js';
-import type { HeadlineContent } from './episode-headline.js';
 import { wordsForReader } from '../../../i18n/words-for-reader.js';
 import { draftedHeadline } from './drafted-headline.js';
-import { headlineForMoment } from './headline-content.js';
+import { headlineForMoment, type HeadlineContent } from './headline-content.js';
 import type { StoryEvent } from '../../../teaching/scenarios/story-items.js';
 
 /** Returns the text that is displayed at the current stop. Returns null between stops and at the start. */
@@ -20,11 +19,18 @@ export function stopHeadlineOf(state: AppState, words: Words): HeadlineContent |
   return stop && generated && withText(generated, stop, words);
 }
 
+/** Returns true if an author wrote the explanation of the current stop, or of a scenario's start. */
+export function hasAuthoredExplanation(state: AppState): boolean {
+  const stop = currentStop(state);
+  if (stop === null || stop.place === 'start') return true;
+  return stop.why !== undefined || picturedStopText(state) !== null;
+}
+
 /** Returns the text that the current stop has if nobody types over it. A written scenario has its original text. */
 function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {
   const stop = currentStop(state);
   if (stop === null || stop.place === 'start') return null;
-  if (stop.explains !== undefined) return draftedHeadline(state, stop.explains, words);
+  if (stop.explains !== undefined) return draftedHeadline(state, words);
   const written = picturedStopText(state);
   if (written !== null) return withText({ title: '', why: '' }, written, words);
   return headlineForMoment(

@@ -34,7 +34,7 @@ function EventSpots({ spots, gains, isLatest }: EventAnnotations) {
         />
       ))}
       {gains.map((box) => (
-        <rect key={`${box.x} ${box.width}`} className="spot gained" {...box} rx="7" />
+        <rect key={`${box.x} ${box.width}`} className="spot gained phase" {...box} rx="7" />
       ))}
     </g>
   );

@@ -1,5 +1,5 @@
 import type { Moment } from '../../../core/history/moment.js';
-import type { VotesAndLogAnnotationsWords } from '../../../i18n/en/votes-and-log-annotations.js';
+import type { LogAnnotationWords } from '../../../i18n/en/log-annotations.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
 import {
   isJointConfiguration,
@@ -31,7 +31,7 @@ export function entryLabelOf(
   { node }: RaftServer,
   index: number,
   moment: Moment,
-  words: VotesAndLogAnnotationsWords,
+  words: LogAnnotationWords,
   showsNumbers: boolean,
 ): CellLabel {
   const entry = node.log.at(index);
@@ -54,7 +54,7 @@ export function entryLabelOf(
 export function createEntryAppearanceLookup(
   server: RaftServer,
   moment: Moment,
-  words: VotesAndLogAnnotationsWords,
+  words: LogAnnotationWords,
   showsNumbers = false,
 ): (index: number) => EntryAppearance {
   const isSkipped = createIsSkippedDuplicate(server, moment);
@@ -81,7 +81,7 @@ export function createEntryAppearanceLookup(
 function formatMembershipChange(
   before: Configuration,
   after: Configuration,
-  words: VotesAndLogAnnotationsWords,
+  words: LogAnnotationWords,
 ): string {
   if (isJointConfiguration(after)) return words.joint;
   if (isJointConfiguration(before)) return words.sets.new;

@@ -42,7 +42,7 @@ export function LogEntries(props: Props) {
   const pointed = usePointedName();
   const { stateAt = (index: number) => logCellState(server, index) } = props;
   const { raftarium } = useApp();
-  const words = useWords().votesAndLogAnnotations;
+  const words = useWords().logAnnotations;
   const em = useLogEm();
   const { id } = server;
   const { moment, runDescription } = useShownStore().getState();

@@ -14,7 +14,7 @@ interface Props {
 
 /** Renders a tally for each set of voters, with one box per server and a divider at the majority. */
 export function MajorityTallies({ voters, counted, singleSetLabel, ariaLabel }: Props) {
-  const names = useWords().votesAndLogAnnotations.sets;
+  const names = useWords().logAnnotations.sets;
   return voters.map((set, i) => {
     const { count, needed } = tallyVoterSet(set, counted);
     const jointName = i === 0 ? 'old' : 'new';

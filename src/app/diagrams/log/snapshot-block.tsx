@@ -22,7 +22,7 @@ const [ICON_WIDTH_EM, GAP_EM] = [2.3, 0.4];
 
 /** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. Its values get room first, if all of them fit. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
-  const words = useWords().votesAndLogAnnotations;
+  const words = useWords().logAnnotations;
   const blockEm = x(start) / useLogEm();
   const values = useShownValues(stateInSnapshot(snapshot).machine)
     .map(([key, value]) => `${key}=${value}`)

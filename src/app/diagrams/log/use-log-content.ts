@@ -20,7 +20,7 @@ import { listScriptedLabels, recentlyDeletedRange } from './reserved-columns.js'
 /** Returns everything about the open run that decides its columns, apart from the text's subject. */
 export function useLogContent(): Required<Omit<LogPanelContent, 'mentioned' | 'opened'>> {
   const { raftarium } = useApp();
-  const words = useWords().votesAndLogAnnotations;
+  const words = useWords().logAnnotations;
   const { servers } = useWorldIgnoringTimers();
   const isLesson = useAppState(({ runDescription }) => runDescription?.lesson !== undefined);
   const run = useAppState(() => raftarium.run());

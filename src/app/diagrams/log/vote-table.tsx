@@ -7,8 +7,15 @@ import {
 } from '../../../core/history/vote-history.js';
 import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
 import { formatPhrase, formatPhrases, phrase } from '../../../i18n/phrases.js';
-import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
-import { useApp, useIsServerLog, useNodeIds, useWords, useAppState } from '../../ui/app-context.js';
+import { mayMiscountVotes } from '../../../teaching/explain/counting-lines.js';
+import {
+  useApp,
+  useIsServerLog,
+  useLocalizedCatalog,
+  useNodeIds,
+  useWords,
+  useAppState,
+} from '../../ui/app-context.js';
 import { BallotIcon } from '../../ui/icons.js';
 import { formatMs, termColorClass } from '../../ui/formatting.js';
 import { useMainEvents } from '../../ui/use-story-items.js';
@@ -23,11 +30,13 @@ import {
   type UnwonTerm,
 } from './vote-outcomes.js';
 import { voteRowsOf, type FailedElections } from './vote-rows.js';
+import { voteWords } from '../../../i18n/catalogs/votes.js';
 import './vote-table.css';
 
 /** The votes and the winner of each term. */
 export function VoteTable() {
-  const { stage, votesAndLogAnnotations: words } = useWords();
+  const { stage } = useWords();
+  const words = useLocalizedCatalog(voteWords);
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
   const list = useAppState(({ moment }) => moment.outcomes.list);
@@ -46,23 +55,21 @@ export function VoteTable() {
     if (votes.length > 0) panel?.scrollTo({ top: panel.scrollHeight });
   }, [votes.length]);
   return (
-    <section className="votes" ref={section} aria-label={words.votes.title}>
+    <section className="votes" ref={section} aria-label={words.title}>
       {shown.length === 0 ? (
-        <p className="empty">
-          {isServerLog ? `${words.votes.title}: ${stage.unlogged}` : words.votes.none}
-        </p>
+        <p className="empty">{isServerLog ? `${words.title}: ${stage.unlogged}` : words.none}</p>
       ) : (
         <table>
           <thead>
             <tr>
-              <th scope="col">{words.votes.title}</th>
+              <th scope="col">{words.title}</th>
               {ids.map((id) => (
                 <th translate="no" key={id} scope="col">
                   {id}
                 </th>
               ))}
               <th scope="col">
-                <span className="in-words">{words.votes.outcome}</span>
+                <span className="in-words">{words.outcome}</span>
               </th>
             </tr>
           </thead>
@@ -166,7 +173,7 @@ function FailedElectionsRow({
   readonly row: FailedElections;
   readonly columns: number;
 }) {
-  const words = useWords().votesAndLogAnnotations.votes;
+  const words = useLocalizedCatalog(voteWords);
   const { list } = useWords().facts.grammar;
   return (
     <tr className="failed-elections">
@@ -189,7 +196,7 @@ function VoterSetTallyRows({
   readonly votes: TermVotes;
   readonly columns: number;
 }) {
-  const words = useWords().votesAndLogAnnotations.votes;
+  const words = useLocalizedCatalog(voteWords);
   return Object.entries(voters ?? {}).map(([candidate, sets]) => (
     <tr key={candidate} className="by-set">
       <td colSpan={columns}>
@@ -216,11 +223,11 @@ function VoteCell({
   readonly voter: string;
   readonly ballots: readonly Ballot[];
 }) {
-  const words = useWords().votesAndLogAnnotations;
+  const words = useLocalizedCatalog(voteWords);
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const shown = granted.length > 0 ? granted : ballots.slice(-1);
   const { unlogged } = useWords().stage;
-  const noVote = useIsServerLog() ? `${voter}: ${unlogged}` : words.votes.notVoted(voter);
+  const noVote = useIsServerLog() ? `${voter}: ${unlogged}` : words.notVoted(voter);
   if (shown.length === 0) {
     return (
       <span className="no-vote faint" role="img" aria-label={noVote}>
@@ -229,7 +236,7 @@ function VoteCell({
     );
   }
   const icons = shown.map(({ candidate, state, at }) => {
-    const label = words.votes.cell(voter, candidate, words.votes.states[state]);
+    const label = words.cell(voter, candidate, words.states[state]);
     return (
       <svg key={candidate} viewBox="0 0 34 28" width="34" height="28" role="img" aria-label={label}>
         <title>{`${label}, ${formatMs(at)} ms`}</title>
@@ -246,7 +253,7 @@ interface OutcomeProps extends TermProps {
 }
 
 function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomeProps) {
-  const words = useWords().votesAndLogAnnotations;
+  const words = useLocalizedCatalog(voteWords);
   const { ballots, leader } = votes;
   const granted = ballots.filter(({ state }) => state !== 'refused');
   const counted = countBallotsByCandidate(ballots.filter(({ state }) => state === 'counted'));
@@ -263,19 +270,17 @@ function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomePr
   if (hasTwoLeaders) {
     return (
       <>
-        <b className="rivals">{words.votes.rivals}</b>
-        <span>{words.votes.given(granted.length)}</span>
+        <b className="rivals">{words.rivals}</b>
+        <span>{words.given(granted.length)}</span>
       </>
     );
   }
-  if (isServerLog) return <b>{leader === null ? unloggedOutcome : words.votes.won(leader)}</b>;
+  if (isServerLog) return <b>{leader === null ? unloggedOutcome : words.won(leader)}</b>;
   if (unseenWin !== null) {
     return (
       <>
-        <b>
-          {unseenWin.leader === null ? words.votes.hadLeader : words.votes.won(unseenWin.leader)}
-        </b>
-        {!isObserved && <span>{words.votes.beforeRun}</span>}
+        <b>{unseenWin.leader === null ? words.hadLeader : words.won(unseenWin.leader)}</b>
+        {!isObserved && <span>{words.beforeRun}</span>}
       </>
     );
   }
@@ -285,24 +290,24 @@ function ElectionOutcome({ votes, outcomes, unseenWin, nodes, label }: OutcomePr
     const total = counted.get(leader) ?? 0;
     return (
       <>
-        <b>{words.votes.won(leader)}</b>
+        <b>{words.won(leader)}</b>
         <span>
           {votes.voters?.[leader] === undefined &&
             (winningVotes < needed || isCountDoubtful
-              ? (isCountDoubtful ? words.votes.countedVoters : words.votes.count)(total, nodes)
-              : words.votes.wonWith(winningVotes, nodes, total - winningVotes))}
+              ? (isCountDoubtful ? words.countedVoters : words.count)(total, nodes)
+              : words.wonWith(winningVotes, nodes, total - winningVotes))}
         </span>
       </>
     );
   }
   return (
     <>
-      <b>{words.votes[label]}</b>
+      <b>{words[label]}</b>
       <span>
         {votes.voters === undefined &&
           label !== 'split' &&
           counted.size <= MAX_NAMED_CANDIDATES &&
-          words.votes.tally(counted)}
+          words.tally(counted)}
       </span>
     </>
   );

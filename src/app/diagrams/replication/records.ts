@@ -7,6 +7,7 @@ import {
   areElectionsScripted,
   currentLessonStep,
   partsHiddenByLesson,
+  showsFigure2Names,
 } from '../../store/modes/lesson-view.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { marksOfAllTexts } from '../subject/authored-subject.js';
@@ -34,6 +35,10 @@ export function visibleRecordNames(state: AppState): readonly RecordName[] {
   return RECORD_NAMES.filter((name) => marks?.includes(name) ?? true);
 }
 
+/** Returns whether a candidate's count is hidden. Figure 2 has no name for it, so the lesson on its names must ask for it. */
+export const hidesVoteCount = (state: AppState): boolean =>
+  showsFigure2Names(state) && currentLessonStep(state)?.picture?.marks?.includes('votes') === false;
+
 /**
  * Returns whether the box beside the logs has anything to show. If a lesson leaves it empty, it is not drawn, but its
  * room is reserved if another step of the run has records.
@@ -46,9 +51,9 @@ export function recordsDisplayOf(
   const selected = selection?.kind === 'node' ? selection.id : null;
   const owner = findRecordOwner(moment.world, selected, sender);
   const isEmpty =
-    owner === null
-      ? areElectionsScripted(state)
-      : owner.node.leadership !== null && visibleRecordNames(state).length === 0;
+    owner?.node.leadership == null
+      ? hidesVoteCount(state) || (owner === null && areElectionsScripted(state))
+      : visibleRecordNames(state).length === 0;
   if (!isEmpty) return 'shown';
   const marks = marksOfAllTexts(state).flat();
   return RECORD_NAMES.some((name) => marks.includes(name)) ? 'reserved' : 'none';

@@ -14,6 +14,7 @@ import { visibleTallies } from '../../../teaching/annotations/server-annotations
 import { partsHiddenByLesson } from '../../store/modes/lesson-view.js';
 import { formatShortTally } from '../stage/labels/tally-variants.js';
 import { plannedPartitionGroupsOf, type AppState } from '../../store/state/app-state.js';
+import { hidesVoteCount } from './records.js';
 import { useReplicationWords } from './words.js';
 import { isPendingRequest } from '../../../core/simulation/exchange.js';
 
@@ -46,7 +47,8 @@ export function useLinkNote(props: TrackProps): LinkNote {
 /** Returns a running candidate's count, because this view has no ballots. */
 function describeVotes(state: AppState, { id, status }: RaftServer, words: Words): string | null {
   const { moment } = state;
-  if (status !== 'up' || partsHiddenByLesson(state).includes('elections')) return null;
+  const isHidden = hidesVoteCount(state) || partsHiddenByLesson(state).includes('elections');
+  if (status !== 'up' || isHidden) return null;
   const tally = visibleTallies(moment.world, null, moment).find(({ node }) => node === id);
   return tally ? formatShortTally(tally, rulesOf(moment.world, id), words) : null;
 }
@@ -122,10 +124,10 @@ function describeCut(
 function describeStatus(
   world: World,
   { id, status }: RaftServer,
-  { stage, votesAndLogAnnotations }: Words,
+  { stage, logAnnotations }: Words,
 ): string | null {
   if (status === 'paused') return stage.frozen;
   if (world.servers.every(({ node }) => hasFixedMembers(node))) return null;
   const role = membershipRoleOf(displayedConfiguration(world), id);
-  return role === 'voter' ? null : votesAndLogAnnotations.parts[role];
+  return role === 'voter' ? null : logAnnotations.parts[role];
 }

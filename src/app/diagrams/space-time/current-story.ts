@@ -4,6 +4,7 @@ import { startsElection } from '../../../core/history/news.js';
 import { keyReadBy } from '../../../core/history/read-results.js';
 import type { RunAxis } from '../../../core/history/run-axis.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
+import type { TimeWindow } from '../../store/state/app-state.js';
 
 /** A story with more facts than this does not fit into the picture anyway. */
 const MAX_FACTS_SEARCHED = 300;
@@ -23,6 +24,31 @@ export function currentStoryStart(
   const term = startsElection(latest.fact) ? latest.fact.term : null;
   const other = starts.findLastIndex(({ fact }) => !startsElection(fact) || fact.term !== term);
   return positionOf(starts[other + 1] ?? latest);
+}
+
+/** By this multiple of the longest latency, most votes have reached their candidate. */
+const VOTING_LATENCIES = 1.6;
+
+/**
+ * Returns the ranges of positions in which the elections near a position collect their votes. Elections that the user
+ * runs by hand are left out, because each of their events has its own room.
+ */
+export function electionsAround(
+  feed: Moment['feed'],
+  axis: RunAxis,
+  position: number,
+  latencyMs: number,
+): readonly TimeWindow[] {
+  const reached = binarySearch(
+    0,
+    feed.length,
+    (i) => axis.positionOf(feed.at(i + 1).at) > position,
+  );
+  return feed
+    .slice(Math.max(1, reached - MAX_FACTS_SEARCHED), reached + MAX_FACTS_SEARCHED)
+    .filter(({ fact, event }) => startsElection(fact) && !axis.hasSlot(event + 1))
+    .map(({ at, event }) => axis.positionOf(at, event))
+    .map((from) => [from, from + VOTING_LATENCIES * latencyMs]);
 }
 
 /** A repair begins when a server or a link comes back. A read belongs to the story of the write before it. */

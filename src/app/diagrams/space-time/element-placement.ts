@@ -445,14 +445,16 @@ function placeTimerLabel(
 ): readonly PlacedLabel[] {
   const wedge = timerWedgeShape(timer, layout, Infinity, axis);
   const { em } = layout;
-  if (timer.cause === null || wedge === null || wedge.heightAt(wedge.to) < em) return [];
+  // A candidate's lane is thicker, and covers the top of the wedge.
+  const covered = timer.cause === 'election' ? (layout.thick - layout.thin) / 2 : 0;
+  if (timer.cause === null || wedge === null || wedge.heightAt(wedge.to) < em + covered) return [];
   const text = words.spaceTime.timer[timer.cause];
   const width = textWidth(text, FONT_SIZE_EM * em);
   const left = x(timer.from) + LABEL_PADDING_EM * em;
   const right = Math.min(x(wedge.to), layout.width) - width - LABEL_PADDING_EM * em;
   const candidates = [];
   for (let at = left; at <= right && candidates.length < 8; at += 1.7 * em) {
-    candidates.push({ x: at, y: wedge.top + 1, width, height: em, text });
+    candidates.push({ x: at, y: wedge.top + covered + 1, width, height: em, text });
   }
   const label = collisions.claimFirstFree(candidates);
   return label === null ? [] : [label];

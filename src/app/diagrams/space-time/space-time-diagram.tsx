@@ -50,8 +50,9 @@ export function SpaceTimeDiagram({ isPicture = false }: { readonly isPicture?: b
   const words = useSpaceTimeWords();
   const ids = useNodeIds();
   const viewState = useAppState(
-    ({ branch, preferences, runDescription, liveSource, timeWindow, zoomedAt }) => ({
+    ({ branch, preferences, runDescription, modeStack, liveSource, timeWindow, zoomedAt }) => ({
       branch,
+      modeStack,
       preferences,
       runDescription,
       liveSource,

@@ -1,6 +1,6 @@
 /*
  * Space-time needs its width for the messages that matter. It draws active periods at full scale, the waits between
- * them at a smaller scale, and each fold as a narrow band.
+ * them at a smaller scale, and each fold as a narrow band. Elections have the most messages, so they are enlarged.
  */
 import type { ActivePeriod } from '../../../core/history/activity.js';
 import type { RunAxis } from '../../../core/history/run-axis.js';
@@ -18,6 +18,8 @@ export interface SpaceTimeFolding {
 
 /** At this scale, an election timer that runs out is still easy to see. */
 const WAIT_SCALE = 0.2;
+/** At this scale, the requests and votes of five servers can be told apart on a phone. */
+const ELECTION_SCALE = 2.5;
 const BAND_LENGTH = 24;
 /** The present starts over after this many ms, and keeps the last `KEPT_MS`. The older events thus stand still. */
 const CYCLE_MS = 100;
@@ -30,11 +32,13 @@ interface RunParts {
   readonly folds: readonly Fold[];
   /** The times that keep their full scale. */
   readonly unfolded: readonly TimeWindow[];
+  /** The positions from the start of each election until most of its votes are back. */
+  readonly elections?: readonly TimeWindow[];
 }
 
 /** Folds a run as it was at the time `now`, in ms. */
 export function foldSpaceTime(
-  { periods, folds, unfolded }: RunParts,
+  { periods, folds, unfolded, elections = [] }: RunParts,
   axis: RunAxis,
   now: number,
 ): SpaceTimeFolding {
@@ -56,7 +60,12 @@ export function foldSpaceTime(
     const start = axis.positionOf(from);
     return [start, start + to - from];
   };
+  const enlarged = gapsBetween([
+    ...gapsBetween([...elections, [Infinity, Infinity]]),
+    ...[...waits, ...bands].map(onAxis),
+  ]);
   const ranges: readonly ShortenedRange[] = [
+    ...enlarged.map(([from, to]) => ({ from, to, length: (to - from) * ELECTION_SCALE })),
     ...waits.map(onAxis).map(([from, to]) => ({ from, to, length: (to - from) * WAIT_SCALE })),
     ...bands.map(onAxis).map(([from, to]) => ({ from, to, length: BAND_LENGTH })),
   ];

@@ -3,7 +3,7 @@ import { axisOf } from '../../../core/history/run-axis.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
 import { foldsOf, unfoldedRangesOf, type FoldingState } from '../../store/playback/folds.js';
 import type { AppState, TimeWindow } from '../../store/state/app-state.js';
-import { currentStoryStart } from './current-story.js';
+import { currentStoryStart, electionsAround } from './current-story.js';
 import { followedOffset, foldSpaceTime, type SpaceTimeFolding } from './space-time-folding.js';
 import { lengthOfPast, windowAroundPlayhead, type WindowLayout } from './visible-window.js';
 
@@ -48,6 +48,10 @@ export function spaceTimeViewOf(
         ? folds.slice(Math.max(0, passed - NEARBY_PERIODS), passed + NEARBY_PERIODS)
         : folds,
     unfolded: unfoldedRangesOf(state),
+    // Without folds, the user expects an even time axis.
+    elections: state.preferences.skipQuiet
+      ? electionsAround(branch.tip.feed, axis, centre, branch.tip.world.settings.latency[1])
+      : [],
   };
   const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));
   const folded = foldSpaceTime(parts, axis, now);

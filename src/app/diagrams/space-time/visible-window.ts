@@ -26,7 +26,7 @@ export const PAST_FRACTION_BEFORE_TEXT = 0.7;
 /** During playback, the picture is rendered again after this many simulated ms. In between, it only slides. */
 const RENDER_STEP_MS = 20;
 /** The picture extends this many ms beyond its edges, so it can be moved that far. */
-export const OVERDRAW_MS = 40;
+export const OVERDRAW_MS = 50;
 
 /** The part of the layout that decides which part of the run is visible. */
 export type WindowLayout = Pick<

@@ -2,7 +2,7 @@ import { ageOf } from '../../../core/history/event-age.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findPartitionGroups } from '../../../core/simulation/partition-groups.js';
 import type { World } from '../../../core/simulation/world.js';
-import { mayMiscountVotes } from '../../../i18n/without-broken-rules.js';
+import { mayMiscountVotes } from '../../../teaching/explain/counting-lines.js';
 import { buildViolationProof } from '../../../teaching/explain/violations/violation-proof.js';
 import { findNetworkSides } from '../../../teaching/annotations/network-sides.js';
 import { plannedPartitionGroupsOf, type AppState } from '../../store/state/app-state.js';

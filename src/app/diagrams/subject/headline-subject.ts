@@ -1,11 +1,13 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
-import type { Moment } from '../../../core/history/moment.js';
 import type { PanicCause } from '../../../core/server/panic-cause.js';
 import type { Fact } from '../../../core/simulation/facts.js';
-import { findClientDisagreement } from '../../../teaching/episodes/client-disagreement.js';
+import {
+  findClientDisagreement,
+  findLatestClientDisagreement,
+} from '../../../teaching/episodes/client-disagreement.js';
 import { findClosedEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
 import { conclusionOf, type Episode } from '../../../teaching/episodes/episode-types.js';
-import type { SideEffect } from '../../../teaching/episodes/side-effects.js';
+import { type SideEffect, findSideEffects } from '../../../teaching/episodes/side-effects.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
@@ -24,12 +26,9 @@ export interface TextSubject {
 export function headlineSubjectOf(state: AppState): TextSubject {
   const { moment } = state;
   const { events } = headlineSourceOf(state);
-  if (events.kind === 'episode') return subjectOfEpisode(currentEpisode(state), moment);
+  if (events.kind === 'episode') return subjectOfEpisode(currentEpisode(state));
   if (events.kind !== 'span')
-    return subjectOfEpisode(
-      { ...currentEpisode(state), episode: findClosedEpisode(moment) },
-      moment,
-    );
+    return subjectOfEpisode({ ...currentEpisode(state), episode: findClosedEpisode(moment) });
   const { span } = events;
   const subjectEvents = span.subject?.events ?? [];
   const facts = [
@@ -66,23 +65,25 @@ function markOfFact(fact: Fact): PictureMark | undefined {
   return factTrait(fact, 'topic') === 'elections' ? 'votes' : undefined;
 }
 
-function subjectOfEpisode(
-  { episode, action, news, sideEffects, disagreement }: EpisodeReport,
-  { outcomes }: Moment,
-): TextSubject {
-  const abandoned = sideEffects.filter((effect) => effect.kind === 'client-gave-up');
-  const requests = [action?.request, ...abandoned];
+function subjectOfEpisode(report: EpisodeReport): TextSubject {
+  const { episode, action, moment } = report;
+  const news = report.news ?? report.interimResult;
+  const { outcomes } = moment;
+  const disagreement = findLatestClientDisagreement(moment);
+  const olderWrites = [...findSideEffects(moment, action)].find(
+    ({ kind }) => kind === 'older-writes',
+  );
   const entries = [
     ...(news === null ? [] : entriesOfEffect(news)),
     ...entriesOf(episode),
-    ...outcomes.writes.filter(({ command }) => requests.some((one) => one?.command === command)),
-    ...sideEffects.flatMap(entriesOfEffect),
+    ...outcomes.writes.filter(({ command }) => command === action?.request?.command),
+    ...(olderWrites ? entriesOfEffect(olderWrites) : []),
     disagreement,
   ];
   return {
     discussed: entries.flatMap((entry) => entry?.index ?? []),
     marks: isElectionResult(episode) ? ['votes'] : [],
-    keepsClients: disagreement !== null || abandoned.length > 0 || hasUnconfirmedWrite(episode),
+    keepsClients: disagreement !== null || hasUnconfirmedWrite(episode),
   };
 }
 
@@ -104,7 +105,7 @@ function entriesOf(episode: Episode): Entries {
   if ('index' in topic) return [topic];
   if (!('pending' in topic)) return [];
   const unmarked = topic.kind === 'still-leads' ? topic.unmarked : null;
-  return [topic.pending, unmarked, ...(topic.dropped?.writes ?? [])];
+  return [topic.pending, unmarked, ...topic.dropped];
 }
 
 function entriesOfEffect(effect: SideEffect): Entries {

@@ -5,7 +5,7 @@ import { contradictionOf } from '../../../teaching/annotations/contradiction-ann
 import { discussedExchangesOf } from '../../../teaching/replication/discussed-exchange.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import { currentLessonStep } from '../../store/modes/lesson-view.js';
-import { currentStop, explainsEvents } from '../../store/playback/scenario-stops.js';
+import { currentStop, showsEventsOfStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { lessonToolOf, predictionStateOf, type AppState } from '../../store/state/app-state.js';
 import { headlineSourceOf } from '../headline/headline-source.js';
@@ -114,7 +114,7 @@ function authorsMessageFilter(state: AppState): (exchange: Exchange) => boolean 
 /** Returns the span whose subject is highlighted. A stop has one only if its text is generated from its events. */
 export function findSpanOfHighlight(state: AppState): SpanSummary | null {
   const { span, isAtStop } = state;
-  if (isAtStop && !explainsEvents(currentStop(state)?.explains)) return null;
+  if (isAtStop && !showsEventsOfStop(state)) return null;
   const main = span?.subject?.events.at(-1);
   return main !== undefined && isSameEvent(main, visibleHighlight(state)?.latest) ? span : null;
 }

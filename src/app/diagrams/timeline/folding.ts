@@ -9,7 +9,7 @@ import type { Fold } from '../../store/playback/folds.js';
  */
 export type Folding = ScaleLinear<number, number>;
 
-/** A range of positions that is drawn with a shorter length. */
+/** A range of positions that is drawn with another length, usually a shorter one. */
 export interface ShortenedRange {
   readonly from: number;
   readonly to: number;

@@ -10,7 +10,8 @@ import { useApp, useWords } from '../../ui/app-context.js';
 /** Returns the cure to offer beside the headline. Only free play offers one, because it leaves the run. */
 export function offeredCureOf(state: AppState): CycleCure | null {
   const { kind, remark, events } = headlineSourceOf(state);
-  const showsEpisode = kind === 'run' && remark === null && events.kind === 'episode';
+  const showsEpisode =
+    kind === 'run' && remark === null && (events.kind === 'episode' || state.namesCycle);
   return showsEpisode && isFreePlay(state) && state.embedding === 'none'
     ? findCycleCure(state.moment, currentEpisode(state))
     : null;

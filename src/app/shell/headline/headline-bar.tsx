@@ -15,6 +15,7 @@ import {
   type HeadlineKind,
 } from '../../diagrams/headline/headline-source.js';
 import { senderOfDroppableMessages } from '../../store/playback/drop-offer.js';
+import { nextStop } from '../../store/playback/scenario-stops.js';
 import { isSharedEnd } from '../../store/playback/shared-end.js';
 import { WatchFromStartButton } from './watch-from-start-button.js';
 import { CycleCureButton, offeredCureOf } from './cycle-cure-button.js';
@@ -46,7 +47,9 @@ export function HeadlineBar() {
   const extraShare = useAppState(extraShareOf);
   const inClass = useAppState(isInClass);
   const followsScenario =
-    useAppState(({ runDescription }) => runDescription?.outline !== undefined) &&
+    useAppState(
+      (state) => state.runDescription?.outline !== undefined || nextStop(state) !== null,
+    ) &&
     (['description', 'stop', 'entry', 'run'].includes(kind) || (inClass && kind === 'broken'));
   const isChallenge = useAppState(
     ({ runDescription }) => runDescription !== null && hasChallengeGoal(runDescription),

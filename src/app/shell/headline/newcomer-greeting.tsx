@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import { INTRODUCTION_NAME } from '../../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../../teaching/scenarios/lesson-names.js';
 import { readIntroductionStatus } from '../../features/course/progress/introduction-status.js';
 import type { Markup } from '../../ui/jsx/jsx-runtime.js';
 import { loadLesson, NextLessonOffer } from '../../features/course/lesson/lazy.js';

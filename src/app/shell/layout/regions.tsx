@@ -55,7 +55,6 @@ export function layoutAttributes(
     'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
     'data-text-alone': flag(layout === 'story' && showsTextAlone(state)),
     'data-tab': tab,
-    'data-tool-open': flag(tab !== 'story' || activePanelToolName(state) !== null),
     'data-panel': layout === 'story' ? undefined : panelDisplayOf(state),
     'data-panel-column': flag(panelNeedsColumn(state, isRecorded)),
     'data-can-hide-panel': flag(panelVisibilityOf(state, isRecorded) === 'shown'),

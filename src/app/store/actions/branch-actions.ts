@@ -25,6 +25,16 @@ export function createBranchActions(
       controller.publishBranches();
     },
 
+    /** Opens another branch where the user has left it. */
+    reopenBranch(id: number): void {
+      const { run, branch, playhead, branchPlaces } = controller;
+      branchPlaces.leave(run, branch.id, playhead);
+      controller.branch = run.branch(id);
+      set(withDetourStart(get(), null));
+      controller.moveTo(branchPlaces.playheadOf(run, id));
+      controller.publishBranches();
+    },
+
     renameBranch(id: number, name: string | null): void {
       recorder.asOneAction('rename-branch', () => {
         controller.run.rename(id, name);

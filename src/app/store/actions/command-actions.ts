@@ -43,6 +43,12 @@ const ELECTION_COMMANDS = new Set<SimulationCommand['do']>([
 /** The commands of the panel's own fields. The panel stays open, so that the user can fill in the next field. */
 const PANEL_FIELD_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'link']);
 
+/** The commands with which the user arranges the next events in a paused run. They never resume it. */
+const BY_HAND_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'deliver']);
+
+/** The commands that adjust a server while the user keeps looking at it. */
+const ADJUSTMENT_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'clock']);
+
 /** What the page does for a person in addition to a command. A program gets none of it. */
 interface Conveniences {
   /** True if a generated run first gets ordinary timers. */
@@ -80,7 +86,7 @@ function addCommand(
 export function createCommandActions(
   controller: PlayheadController,
   recorder: UndoRecorder,
-  play: () => void,
+  { play, resumeForAction }: Readonly<Record<'play' | 'resumeForAction', () => void>>,
   tryAnimateFrom: (origin: Playhead) => boolean,
 ) {
   const { getState: get, setState: set } = controller.store;
@@ -161,10 +167,23 @@ export function createCommandActions(
   /** Carries out a person's commands. In a paused run, delivered messages travel before the diagrams show the result. */
   function dispatchAll(commands: readonly SimulationCommand[]): void {
     if (commands.length === 0) return;
+    if (!commands.some((command) => BY_HAND_COMMANDS.has(command.do))) resumeForAction();
     const origin = controller.playhead;
     const travels = !get().playing && commands.some((command) => command.do === 'deliver');
     carryOutAll(commands, { ...FOR_PEOPLE, defersResult: travels });
     if (travels && !tryAnimateFrom(origin)) controller.publish();
+    if (!commands.some((command) => ADJUSTMENT_COMMANDS.has(command.do))) endLookAtServer(commands);
+  }
+
+  /**
+   * Returns to the user's own tab if a click on a server has opened Inspect. A server that the commands were about stays
+   * selected, so that the key that crashed it can also restart it.
+   */
+  function endLookAtServer(commands: readonly SimulationCommand[]): void {
+    const { selection, tab, baseTab } = get();
+    if (selection?.kind !== 'node' || selection.by !== undefined || tab === baseTab) return;
+    const isTarget = commands.some((command) => 'node' in command && command.node === selection.id);
+    set(isTarget ? { tab: baseTab } : { selection: null });
   }
 
   function startAttempt(node: NodeId): void {
@@ -200,6 +219,7 @@ export function createCommandActions(
      * paused run plays until the result.
      */
     makeLeader(node: NodeId): void {
+      resumeForAction();
       recorder.asOneAction('make-leader', () => {
         if (cancelMakeLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
           controller.pause();

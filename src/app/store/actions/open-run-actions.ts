@@ -1,10 +1,15 @@
 import { Run } from '../../../core/history/run.js';
-import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { Origin } from '../../../core/simulation/world.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { Playhead } from '../state/playhead.js';
-import type { SuspendedRun, SheetToReopen, RunPosition, StackedMode } from '../state/app-state.js';
+import type {
+  CounterexamplePlan,
+  SuspendedRun,
+  SheetToReopen,
+  RunPosition,
+  StackedMode,
+} from '../state/app-state.js';
 import {
   freePlayRunOf,
   captureRun,
@@ -39,7 +44,11 @@ function startOf(origin: Origin): RunPlace {
  * Creates the actions that open another run or real nodes. The user's own run is either suspended until Exit, or
  * replaced until Undo.
  */
-export function createOpenRunActions(controller: PlayheadController, recorder: UndoRecorder) {
+export function createOpenRunActions(
+  controller: PlayheadController,
+  recorder: UndoRecorder,
+  resumeForAction: () => void,
+) {
   const { getState: get, setState: set } = controller.store;
 
   function closeLiveSource(): void {
@@ -114,19 +123,20 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
     /** Gives the user a new run of their own. */
     startNewRun(origin: Origin): void {
       if (refuseIfLive()) return;
+      resumeForAction();
       recorder.asOneAction('new-cluster', () => {
         replaceRun(startOf(origin), true);
       });
     },
 
     /** Opens a run that shows the effect of changed rules. One counterexample takes the place of another. */
-    showCounterexample(origin: Origin, end: DemonstrationEnd | null = null): void {
+    showCounterexample(origin: Origin, plan: CounterexamplePlan = {}): void {
       if (refuseIfLive()) return;
       const returnTo =
         findMode(get().modeStack, 'counterexample')?.returnTo ?? captureRun(controller);
       show(startOf(origin), {
         ...PREPARED_VIEW,
-        modeStack: [{ mode: 'counterexample', returnTo, end }],
+        modeStack: [{ mode: 'counterexample', returnTo, ...plan }],
       });
     },
 
@@ -150,6 +160,7 @@ export function createOpenRunActions(controller: PlayheadController, recorder: U
       if (refuseIfLive()) return;
       const { playhead, run, branch } = controller;
       const setup = clusterSetupOf(run.origin, branch, playhead.moment.world);
+      resumeForAction();
       recorder.asOneAction('start-over', () => {
         replaceRun(startOf({ ...setup, seed: run.origin.seed }));
       });

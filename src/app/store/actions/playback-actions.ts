@@ -23,7 +23,8 @@ import { differOnlyInAnimatedParts, createRedrawThrottle } from '../playback/red
 import { startTimeSlice } from '../util/time-slicing.js';
 import { adjacentSpeed } from '../state/playback-speeds.js';
 import { pendingMakeLeaderAttempt } from './leader-attempt.js';
-import { HeadlineTimer } from '../playback/headline-timer.js';
+import { HeadlineTimer, type HeadlineReader } from '../playback/headline-timer.js';
+import { StandstillLimit } from '../playback/standstill-limit.js';
 import { isAtDemonstrationEnd } from '../playback/reached-demonstration-end.js';
 import { isSharedEnd } from '../playback/shared-end.js';
 import { isUnscriptedPanic } from '../playback/unscripted-panic.js';
@@ -45,12 +46,13 @@ export function createPlaybackActions(
   const { getState: get, setState: set } = controller.store;
   const { stopPolicy: stops } = controller;
   const redraws = createRedrawThrottle();
-  const headlineTimer = new HeadlineTimer(
-    (moment) => controller.peek(moment),
-    () => get().preferences.language,
-  );
+  const standstill = new StandstillLimit();
+  let allowsMotion: (() => boolean) | undefined;
+  let headlineTimer: HeadlineTimer | null = null;
   const waitsForReader = (before: Moment): boolean =>
-    !stops.isPlayedByProgram && headlineTimer.holdsAfter(get(), before);
+    !stops.isPlayedByProgram &&
+    headlineTimer?.holdsAfter(get(), before) === true &&
+    standstill.allowsReading(headlineTimer.isEssentialTitleUnread);
 
   /** Plays the run. This closes menus, and ends manual control. */
   function play(): void {
@@ -61,8 +63,15 @@ export function createPlaybackActions(
     stops.pausesAtNextStop = false;
     stops.pausesAtElectionResult = false;
     stops.isPlayedByProgram = false;
+    if (!get().playing) standstill.reset();
     if (controller.isLingering) controller.advanceWait(Infinity);
-    set({ playing: true, span: null, keepsConclusion: false, pausedWhileHidden: false });
+    set({
+      playing: true,
+      span: null,
+      keepsConclusion: false,
+      namesCycle: false,
+      pausedWhileHidden: false,
+    });
   }
 
   const isLastMomentBefore = (stop: StoryStop | null, moment: Moment): boolean =>
@@ -93,7 +102,7 @@ export function createPlaybackActions(
 
   /**
    * Plays the next event, and reports any reason to interrupt playback. A safety violation is such a reason, unless the
-   * next stop's text explains it.
+   * next stop's text explains it, or it happens during a lesson's step.
    */
   function playEvent(
     before: Moment,
@@ -110,7 +119,8 @@ export function createPlaybackActions(
     const moment = moments.next(before);
     const isSafe = controller.recordMoment(moment, before);
     const isExplained = stop?.title !== undefined && stops.endsAtStop;
-    if (!isSafe && !isExplained) return { moment, interruptedBy: 'violation' };
+    if (!isSafe && !isExplained && !get().tool?.playsPastViolation?.(before))
+      return { moment, interruptedBy: 'violation' };
     if (get().tool?.endsWith?.(moment)) return { moment };
     if (question === 'after') return { moment, interruptedBy: 'question' };
     const reason = stops.isPlayedByProgram ? null : findPauseForPeople(moment, attempt);
@@ -142,7 +152,7 @@ export function createPlaybackActions(
       const { playing, speed, followsLive, liveSource, comparison } = get();
       // A sheet holds the run without changing `playing`, so the run continues once the sheet is closed.
       if (!playing || isRunPausedBySheet(get()) || comparison !== null || isClockHeld(get()))
-        return;
+        return standstill.reset();
       // A tap acts on the moment at which it was made.
       if (tap.isWaiting()) return;
       if (controller.isLingering) return controller.advanceWait(realMs);
@@ -152,7 +162,7 @@ export function createPlaybackActions(
       const from = get().isAtStop
         ? pacer.leaveStop(get(), controller.playhead)
         : controller.playhead;
-      headlineTimer.count(get(), from, realMs);
+      headlineTimer?.count(get(), from.moment, realMs);
       const end = Math.min(controller.maxTime, stop?.at ?? Infinity);
       const elapsedMs = followsLive ? Math.max(0, end - from.time) / speed : realMs;
       const isOutOfTime = startTimeSlice();
@@ -160,7 +170,7 @@ export function createPlaybackActions(
       const { interruptedBy, ...playhead } = advancePlayhead(
         from,
         elapsedMs,
-        pacer.speedsAt(get(), from.time),
+        standstill.limitHighlights(get(), pacer.speedsAt(get(), from.time)),
         moments,
         (before) => playEvent(before, stop, questionAt, isOutOfTime),
         (before) =>
@@ -169,6 +179,7 @@ export function createPlaybackActions(
           questionAt(before) === 'before',
         get().tool?.endsWith,
       );
+      standstill.count(get(), from, playhead, realMs);
       controller.playhead = playhead;
       const { moment, time, highlightProgress } = playhead;
       if (highlightProgress !== undefined) {
@@ -188,6 +199,11 @@ export function createPlaybackActions(
       const hasEnded = isPastEnd && liveSource === null;
       if (hasEnded || PAUSING_REASONS.has(interruptedBy)) controller.pause();
       else redrawPanels(now, visiblePlayhead);
+    },
+
+    /** Makes playback wait for the titles that `headlineOf` returns. The store does not know the page's words itself. */
+    waitForHeadlines(headlineOf: HeadlineReader): void {
+      headlineTimer = new HeadlineTimer((moment) => controller.peek(moment), headlineOf);
     },
 
     play,
@@ -239,6 +255,21 @@ export function createPlaybackActions(
 
     pause: () => controller.pause(),
 
+    /** Pauses for something other than the Pause button. The user's next action or `resume` continues the run. */
+    interrupt: () => controller.interrupt(() => controller.pause()),
+    resume: () => controller.resume(),
+
+    /** Lets an action continue an interrupted run, unless a lecturer or a tool may be preparing it. */
+    resumeForAction: (): void => {
+      if (!get().presenting && get().tool === null && (allowsMotion?.() ?? true))
+        controller.resume();
+    },
+
+    /** Makes an action resume the run only while `condition` holds. */
+    resumeForActionsWhile(condition: () => boolean): void {
+      allowsMotion = condition;
+    },
+
     togglePlayback(): void {
       if (get().playing) controller.pause(true);
       else play();
@@ -247,7 +278,7 @@ export function createPlaybackActions(
     pauseWhileHidden(): void {
       const { playing, liveSource } = get();
       if (!playing || liveSource !== null) return;
-      controller.pause(true);
+      controller.interrupt(() => controller.pause(true));
       set({ pausedWhileHidden: true });
     },
 

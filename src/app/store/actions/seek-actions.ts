@@ -40,11 +40,13 @@ export function createSeekActions(
       controller.moveTo({ moment, time: Math.max(moment.world.time, Math.min(ms, end)) });
     },
 
-    /** Goes to a position on the branch's axis, within the existing part of the branch. */
+    /** Follows a drag to a position on the branch's axis, within the existing part of the branch. */
     seekPosition(position: number): void {
       const { at: time, events } = axisOf(controller.latestBranch).pointAt(Math.max(0, position));
-      if (events === undefined) this.seekTime(time);
-      else controller.moveTo({ moment: controller.source.at(controller.branch.id, events), time });
+      controller.interrupt(() => {
+        if (events === undefined) this.seekTime(time);
+        else this.seekAfterEvent(events, time);
+      });
     },
 
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */

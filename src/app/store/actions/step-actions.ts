@@ -26,6 +26,7 @@ import {
   type BranchHistoryWithStops,
 } from '../playback/step-targets.js';
 import { presentedClass } from '../modes/class-item.js';
+import { isAtImpossibleAction } from '../../../teaching/explain/recent-facts.js';
 
 /** The frame loop reports no elapsed time for its first frame, so an animation starts this many real ms in. */
 const FIRST_FRAME_MS = 16;
@@ -68,10 +69,10 @@ export function createStepActions(
     // an unrelated event.
     const { selection, tab } = get();
     if (selection?.kind === 'message' && selection.hasEnded && tab === 'inspect')
-      set({ selection: null, baseTab: tab });
+      set({ selection: null });
     if (target.skipped && get().tool?.stopAt === undefined) controller.moveTo(target);
     else advanceTo(target);
-    stepOrigins.set(controller.playhead, origin);
+    if (!isAtImpossibleAction(origin.moment)) stepOrigins.set(controller.playhead, origin);
     forgetRepeatedStepBefore(origin);
     const maxMs = stepSizeOf(get()) === 'round' ? ROUND_ANIMATION_MS : STEP_ANIMATION_MS;
     if (!tryAnimateFrom(origin, maxMs)) controller.pause();

@@ -12,21 +12,15 @@ import {
 import { findSnapshotBypass } from '../../../teaching/explain/snapshot-bypass.js';
 import { isByUser } from '../../../teaching/annotations/annotate-event.js';
 import type { AppState } from '../state/app-state.js';
-import { pausesForAnimations } from './visible-highlight.js';
 import { isFollowingScenarioStops } from './scenario-stops.js';
 
 /**
- * Returns the server whose messages the headline offers to drop, or null. During playback, the offer
- * appears only while the clock pauses for the user's crash or snapshot. There is no offer in lessons, scripted
- * scenarios or manual mode, because those show their own buttons.
+ * Returns the server whose messages the headline of a paused run offers to drop, or null. There is no offer in lessons,
+ * scripted scenarios or manual mode, because those show their own buttons.
  */
 export function senderOfDroppableMessages(state: AppState, isRecorded: boolean): NodeId | null {
   const { world } = state.moment;
-  if (!allowsOffers(state, isRecorded)) return null;
-  if (state.playing)
-    return pausesForAnimations(state) && isByUser(world.event)
-      ? senderOfLeftoverEntries(world)
-      : null;
+  if (state.playing || !allowsOffers(state, isRecorded)) return null;
   return (
     timerResetToWarnOf(state, isRecorded)?.leader ??
     senderOfLeftoverEntries(world) ??
@@ -36,7 +30,7 @@ export function senderOfDroppableMessages(state: AppState, isRecorded: boolean):
 }
 
 /** Returns a server that has just crashed or discarded entries, and whose entries are still in flight, or null. */
-export const senderOfLeftoverEntries = (world: World): NodeId | null =>
+const senderOfLeftoverEntries = (world: World): NodeId | null =>
   justCrashedSender(world) ?? findSnapshotBypass(world)?.leader ?? null;
 
 export interface DropOffer {

@@ -6,13 +6,13 @@ import { shallow } from 'zustand/vanilla/shallow';
 import type { Activity, QuietStretch } from '../../../core/history/activity.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
 import type { AppState } from '../state/app-state.js';
-import { activeStops, departureFromScript } from './scenario-stops.js';
+import { activeStops, departureFromScript, outlineOf } from './scenario-stops.js';
 
 export type Fold = QuietStretch;
 type TimeRange = readonly [from: number, to: number];
 export type FoldingState = Pick<
   AppState,
-  'branch' | 'preferences' | 'runDescription' | 'liveSource'
+  'branch' | 'preferences' | 'runDescription' | 'modeStack' | 'liveSource'
 >;
 
 /** A fold ends this long before a stop, so that the heartbeats that lead to the stop are shown. */
@@ -25,7 +25,7 @@ const BEFORE_STOP_MS = 100;
 export function unfoldedRangesOf(state: FoldingState): readonly TimeRange[] {
   const { branch, preferences, runDescription } = state;
   if (!preferences.skipQuiet) return [[0, Infinity]];
-  const { lesson, outline } = runDescription ?? {};
+  const [lesson, outline] = [runDescription?.lesson, outlineOf(state)];
   const isScriptedLesson = lesson?.parts[lesson.part]?.run.branches.every(
     ({ events }) => events === 0,
   );

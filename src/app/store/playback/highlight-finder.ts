@@ -39,10 +39,6 @@ import { eventsOfStop } from '../../../teaching/story/stop-events.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 import { canSteppingStopAt, isRoutineLastArrival } from './step-events.js';
-import { senderOfLeftoverEntries } from './drop-offer.js';
-
-/** How long playback pauses, in real ms, to let the user drop the entries that are still in flight after a crash or a snapshot. */
-const DROP_OFFER_MS = 6000;
 
 type PlaybackState = Pick<AppState, 'playing' | 'isAtStop' | 'preferences'> & {
   /** True at a stop that explains its event. It looks the same however the user got there. */
@@ -160,8 +156,6 @@ export class HighlightFinder {
   }
 
   #computeHighlightMs(moment: Moment): number {
-    if (isByUser(moment.world.event) && senderOfLeftoverEntries(moment.world) !== null)
-      return DROP_OFFER_MS;
     const recent = this.#recentEvents(moment);
     if (moment.deviations.current && recent.at(-1)?.isDecisive) return HIGHLIGHT_ANIMATION_MS.long;
     const annotationsMs = highlightDurationMs(recent, moment.world);

@@ -33,6 +33,8 @@ import { createDrawnStore, type DrawnStore } from './drawn-store.js';
 import { foldsOf } from './folds.js';
 import { isAtRest } from '../../../core/history/quiet-future.js';
 import { isAtNews } from '../../../core/history/activity.js';
+import { namesCycle } from '../../../teaching/headline/cycle-subject.js';
+import { BranchPlaces } from './branch-places.js';
 
 /**
  * What the page is waiting for, in real ms: the user to read a stop, the throttled panels, or a step's animation. In the
@@ -48,6 +50,9 @@ type Wait =
       readonly step: StepAnimation;
       readonly elapsedMs: number;
     };
+
+/** The fields that hold a run's stops. While a run opens, the store still has those of the previous run. */
+type StopsOwner = Pick<AppState, 'runDescription' | 'modeStack'>;
 
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
@@ -66,6 +71,7 @@ export class PlayheadController {
   branch: Branch;
   #playhead: Playhead;
   #wait: Wait | null = null;
+  #isInterrupted = false;
   /** The number of the stop that was reached or asked for last. It decides between stops that share a moment. */
   #stopNumber = 0;
   readonly moments: MomentSource = {
@@ -85,6 +91,7 @@ export class PlayheadController {
     (state) => this.stopPolicy.comingStop(state),
     (state) => (this.stopPolicy.isPlayedByProgram || state.followsLive ? [] : foldsOf(state)),
   );
+  readonly branchPlaces = new BranchPlaces();
   readonly stopPolicy: ScenarioStopPausePolicy;
   #unpublishedMoments: Moment[] = [];
   /** The step that a stop explains, for each playhead at such a stop. It keeps the published span's identity. */
@@ -112,6 +119,7 @@ export class PlayheadController {
   set playhead(playhead: Playhead) {
     this.#playhead = playhead;
     this.#wait = null;
+    this.#isInterrupted = false;
   }
 
   /**
@@ -120,6 +128,29 @@ export class PlayheadController {
    */
   get visiblePlayhead(): Playhead {
     return this.#wait === null || this.#wait.kind === 'stop' ? this.#playhead : this.#wait.drawn;
+  }
+
+  /**
+   * Does something that pauses the run, although the user has not asked for a pause, such as a drag of the timeline. If
+   * the run was playing, `resume` can continue it until the next move or pause.
+   */
+  interrupt(pause: () => void): void {
+    const wasPlaying = this.store.getState().playing || this.#isInterrupted;
+    pause();
+    this.#isInterrupted = wasPlaying && this.source === this.run;
+  }
+
+  /** Continues a run that was interrupted. Any other run stays as it is. */
+  resume(): void {
+    if (!this.#isInterrupted) return;
+    this.#isInterrupted = false;
+    this.store.setState({
+      playing: true,
+      span: null,
+      keepsConclusion: false,
+      namesCycle: false,
+      pausedWhileHidden: false,
+    });
   }
 
   get isLingering(): boolean {
@@ -212,6 +243,7 @@ export class PlayheadController {
   /** Shows the moment of the playhead in the panels. The diagrams catch up too, which ends a step's animation. */
   publish(): void {
     if (this.#wait?.kind !== 'stop') this.#wait = null;
+    this.branchPlaces.visit(this.source, this.branch.id, this.playhead);
     const { selection, clientRequest, moment, branch } = this.store.getState();
     if (moment === this.playhead.moment && branch.id === this.branch.id) {
       this.#publishChanges(this.#position());
@@ -251,15 +283,22 @@ export class PlayheadController {
   #position(
     {
       runDescription,
+      modeStack,
       playing,
-    }: Pick<AppState, 'runDescription' | 'playing'> = this.store.getState(),
+    }: StopsOwner & Pick<AppState, 'playing'> = this.store.getState(),
     playhead = this.playhead,
-    position = this.#stopPosition(runDescription),
+    position = this.#stopPosition({ runDescription, modeStack }),
   ) {
     const about = position.isAtStop
       ? position.lastStop?.about
       : this.store.getState().tool?.highlightTargetAt?.(playhead.moment);
-    const explains = currentStop({ ...this.store.getState(), ...position })?.explains;
+    const saved = currentStop({ ...this.store.getState(), ...position })?.explains;
+    const mayNameCycle = position.isAtStop
+      ? saved === 'result'
+      : !playing && this.#isFreeStep(playhead);
+    const isAtCycle = mayNameCycle && namesCycle(playhead.moment, this.past);
+    // A stop that names a cycle is saved as a result, and has the picture of its step.
+    const explains = isAtCycle && position.isAtStop ? 'step' : saved;
     const keepsConclusion =
       !playing &&
       (explains === undefined
@@ -282,6 +321,7 @@ export class PlayheadController {
     const state = {
       ...this.store.getState(),
       runDescription,
+      modeStack,
       branch: this.branch,
       ...position,
       ...highlightState,
@@ -290,12 +330,21 @@ export class PlayheadController {
       ...position,
       ...highlightState,
       keepsConclusion,
+      namesCycle: isAtCycle,
       skipped: playhead.skipped ?? null,
       isAtRest: !playing && this.#hasSteppedToRest(playhead),
       isAnimatingStep: false,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, playhead),
     };
+  }
+
+  /** True after a step that may sum up the run. Every event and a tool such as Predict explain single events instead. */
+  #isFreeStep({ spanLength, skipped }: Playhead): boolean {
+    const { tool, preferences } = this.store.getState();
+    return (
+      spanLength !== undefined && !skipped && tool === null && preferences.stepSize !== 'event'
+    );
   }
 
   /** True if a step has led to the end of a simulated run without finding news, and none will ever come. */
@@ -311,8 +360,8 @@ export class PlayheadController {
   }
 
   /** Returns the playhead's position among the stops, and remembers the stop that it has reached. */
-  #stopPosition(runDescription = this.store.getState().runDescription) {
-    const position = this.#stopPositionAt(this.playhead, this.#stopNumber, runDescription);
+  #stopPosition(owner: StopsOwner = this.store.getState()) {
+    const position = this.#stopPositionAt(this.playhead, this.#stopNumber, owner);
     this.#stopNumber = position.lastStop?.number ?? 0;
     return position;
   }
@@ -320,11 +369,11 @@ export class PlayheadController {
   #stopPositionAt(
     playhead: Playhead,
     stopNumber: number,
-    runDescription = this.store.getState().runDescription,
+    { runDescription, modeStack }: StopsOwner = this.store.getState(),
   ) {
     const { liveSource } = this.store.getState();
     const position = playheadPositionAmongStops(
-      { runDescription, branch: this.branch, liveSource },
+      { runDescription, modeStack, branch: this.branch, liveSource },
       playhead,
       () => this.moments.nextAt(playhead.moment),
       stopNumber,
@@ -387,11 +436,13 @@ export class PlayheadController {
     this.branch = source.branch(branchId);
     this.playhead = pausedPlayhead(playhead);
     this.#unpublishedMoments = [];
+    this.branchPlaces.leave(source, branchId, playhead);
     this.store.setState({
       ...createRunState(),
       ...state,
       ...this.#position({
         runDescription: state.runDescription ?? null,
+        modeStack: state.modeStack ?? [],
         playing: state.playing ?? this.store.getState().playing,
       }),
       moment: playhead.moment,

@@ -11,10 +11,15 @@ import type {
   StoryStop,
 } from '../../../teaching/scenarios/story-items.js';
 import type { StopExplanation, StopText } from '../../../teaching/scenarios/scenario-stops.js';
+import { findMode } from '../modes/mode-stack.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
-type OpenRun = Pick<AppState, 'runDescription' | 'branch' | 'liveSource'>;
+type OpenRun = Pick<AppState, 'runDescription' | 'modeStack' | 'branch' | 'liveSource'>;
+
+/** Returns the stops of the open scenario, or of a bug's demonstration, which has no description. */
+export const outlineOf = ({ runDescription, modeStack }: OpenRun): ScenarioOutline | undefined =>
+  runDescription === null ? findMode(modeStack, 'counterexample')?.outline : runDescription.outline;
 
 /** The action at which a branch leaves the scenario's script; undefined if it never does. */
 export function departureFromScript(
@@ -27,10 +32,10 @@ export function departureFromScript(
 }
 
 /** The start, the stops and the end of the open scenario, up to the visitor's first action. */
-export function activeStops({ runDescription, branch, liveSource }: OpenRun): readonly StoryStop[] {
-  const outline = runDescription?.outline;
-  if (outline === undefined || liveSource !== null) return [];
-  const departure = departureFromScript(outline, branch);
+export function activeStops(run: OpenRun): readonly StoryStop[] {
+  const outline = outlineOf(run);
+  if (outline === undefined || run.liveSource !== null) return [];
+  const departure = departureFromScript(outline, run.branch);
   if (departure === undefined) return outline.stops;
   return outline.stops.filter(
     ({ at, events = 0 }) => at <= departure.timed.at && events <= departure.after,
@@ -41,13 +46,9 @@ export function activeStops({ runDescription, branch, liveSource }: OpenRun): re
  * Returns whether playback follows a scenario's stops, which it does unless the user has left the script or activated a
  * tool.
  */
-export function isFollowingScenarioStops({
-  runDescription,
-  branch,
-  liveSource,
-  tool,
-}: AppState): boolean {
-  const outline = runDescription?.outline;
+export function isFollowingScenarioStops(state: AppState): boolean {
+  const { branch, liveSource, tool } = state;
+  const outline = outlineOf(state);
   if (outline === undefined || liveSource !== null || tool !== null) return false;
   return departureFromScript(outline, branch) === undefined;
 }
@@ -62,7 +63,7 @@ export function playheadPositionAmongStops(
   nextEventAt: () => number,
   nearNumber = Infinity,
 ): Pick<AppState, 'lastStop' | 'isAtStop'> {
-  const outline = run.runDescription?.outline;
+  const outline = outlineOf(run);
   const hasActed =
     outline !== undefined &&
     (departureFromScript(outline, run.branch)?.after ?? Infinity) < moment.world.events;
@@ -94,6 +95,10 @@ export const currentStop = ({ lastStop, isAtStop, tool }: AppState): StoryStop |
 /** True for a stop whose text is generated from the events that led to it, as in a paused run. */
 export const explainsEvents = (explains: StopExplanation | undefined): boolean =>
   explains === 'step' || explains === 'event';
+
+/** Like `explainsEvents`, for the current stop. One that names a cycle has the picture of its events too. */
+export const showsEventsOfStop = (state: AppState): boolean =>
+  state.namesCycle || explainsEvents(currentStop(state)?.explains);
 
 /** Returns the written text for which the current stop's picture was made, or null if the run decides the picture. */
 export function picturedStopText(state: AppState): StopText | null {

@@ -11,6 +11,8 @@ import { isInFlight, type Exchange } from '../../../core/simulation/exchange.js'
 import type { World } from '../../../core/simulation/world.js';
 import type { BranchHistory } from '../state/playhead.js';
 import { isExceptionalEvent, settlesElection, type EventTest } from './step-events.js';
+import type { Fact } from '../../../core/simulation/facts.js';
+import { recentFacts } from '../../../teaching/explain/recent-facts.js';
 
 export interface StepRound {
   /** The moments after its first and its last event. */
@@ -62,10 +64,19 @@ const hasMessage = ({ messages }: StepRound, { id, phase }: Exchange): boolean =
 const awaitsMessages = (round: StepRound, { exchanges }: World): boolean =>
   exchanges.some((exchange) => isInFlight(exchange) && hasMessage(round, exchange));
 
+const isStartWithPreVote = (fact: Fact): boolean =>
+  fact.kind === 'pre-vote-started' ||
+  (fact.kind === 'election-started' && fact.rule === 'pre-vote');
+
+/** A start would take the title from the votes before it. With pre-vote that is common, because elections take longer. */
+const hasVotes = ({ first }: StepRound, moment: Moment): boolean =>
+  [...recentFacts(moment, first.world.events - 1)].some(({ fact }) => fact.kind === 'vote-granted');
+
 /** True if an event does not depend on the round so far. */
 function canJoin(round: StepRound, before: World, moment: Moment): boolean {
   const { event } = moment.world;
   if (event.kind === 'command' || isExceptionalEvent(before, moment)) return false;
+  if (event.facts.some(isStartWithPreVote) && hasVotes(round, moment)) return false;
   return event.kind !== 'message' || hasMessage(round, event.exchange);
 }
 

@@ -4,9 +4,11 @@
  * 1. A significant event, which makes a decision or changes a variable. Holding back is a decision too.
  * 2. An event that sends a message which leads to a significant event.
  * 3. The last reply to a leader's heartbeats, if no news is coming. If the next heartbeats leave before that reply
- *    arrives, their sending is the step instead.
+ *    arrives, their sending is the step instead. A conclusion (`summary-steps.ts`) stays a step if an action follows.
  * 4. A scenario's stop.
- * 5. The end of a recorded fold. It replaces all steps between the news before the fold and the news after it.
+ * 5. The end of a recorded fold. It replaces the steps that repeat themselves there, so a fold without any is no step.
+ *
+ * An impossible action is no step.
  *
  * When the user steps by rounds, events that change nothing are left out, and the others of kinds 1 and 2 are grouped.
  * A leader's bookkeeping is left out too, unless the picture shows its records. It plays within the next step.
@@ -14,11 +16,7 @@
  * Whether an event is a step depends only on the run, so both directions and all tabs find the same steps. `HighlightFinder`
  * then highlights the step's event, and the headline describes the highlighted event.
  */
-import {
-  compareRunPoints,
-  isNextEventPast,
-  type RunPoint,
-} from '../../../core/history/run-point.js';
+import { compareRunPoints, isNextEventPast } from '../../../core/history/run-point.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
@@ -38,11 +36,19 @@ import {
   raisesMatchIndex,
   sendsHeartbeats,
 } from './step-events.js';
-import { findRoundOf, type StepRound } from './step-rounds.js';
+import { findRoundOf, type RoundSource, type StepRound } from './step-rounds.js';
+import {
+  peekWithoutActions,
+  findSummaryStep,
+  isConclusionStep,
+  wouldStayQuiet,
+} from './summary-steps.js';
+import { recentFacts, isAtImpossibleAction } from '../../../teaching/explain/recent-facts.js';
+import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 
 export interface BranchHistoryWithStops extends BranchHistory {
   /** The scenario's stops, in the order of the run. */
-  readonly stops: readonly RunPoint[];
+  readonly stops: readonly Pick<StoryStop, 'at' | 'events' | 'explains'>[];
   readonly folds: readonly Fold[];
   /** The last moment that has been recorded. */
   readonly tip: Moment;
@@ -60,15 +66,27 @@ const MAX_EVENTS_PER_STEP = 20_000;
 /** Step back first searches this many past events, and doubles that until it finds a step. */
 const FIRST_LOOKBACK_EVENTS = 16;
 
-const isNothingComing = (moment: Moment, { stops, peek }: BranchHistoryWithStops): boolean =>
-  !stops.some(({ at }) => moment.world.time <= at && at <= lookaheadEndOf(moment.world)) &&
-  playWhileQuiet(moment, peek) !== null;
+const listComingStops = (
+  { world }: Moment,
+  { stops }: BranchHistoryWithStops,
+): BranchHistoryWithStops['stops'] =>
+  stops.filter(({ at }) => world.time <= at && at <= lookaheadEndOf(world));
 
-/** True if all messages arrive before the next heartbeats leave, so that stepping can rest without any in flight. */
+const isNothingComing = (moment: Moment, branch: BranchHistoryWithStops): boolean =>
+  listComingStops(moment, branch).length === 0 && playWhileQuiet(moment, branch.peek) !== null;
+
+/** True if an author's text is about to draw the conclusion. */
+const isWrittenStopComing = (moment: Moment, branch: BranchHistoryWithStops): boolean =>
+  listComingStops(moment, branch).some(({ explains }) => explains === undefined);
+
+const senderOf = ({ event }: World) =>
+  event.facts.find((fact) => fact.kind === 'heartbeat-sent')?.node;
+
+/** True if all messages arrive before the same leader sends heartbeats again, so that stepping can rest without any in flight. */
 function endsBeforeNextHeartbeats(sent: Moment, { peek }: BranchHistory): boolean {
   for (let moment = sent; peek(moment) !== moment; moment = peek(moment)) {
     const { world } = peek(moment);
-    if (sendsHeartbeats(world)) return false;
+    if (senderOf(world) === senderOf(sent.world)) return false;
     if (emptiesNetwork(moment.world, world)) return true;
   }
   return false;
@@ -78,11 +96,10 @@ const isRestingPlace = (before: World, moment: Moment, branch: BranchHistory): b
   (emptiesNetwork(before, moment.world) && !raisesMatchIndex(moment.world)) ||
   (sendsHeartbeats(moment.world) && !endsBeforeNextHeartbeats(moment, branch));
 
-function isWorthShowing(
-  before: World,
-  moment: Moment,
-  { stepSize, showsRecords, peek }: BranchHistoryWithStops,
-): boolean {
+function isWorthShowing(before: World, moment: Moment, branch: BranchHistoryWithStops): boolean {
+  const { stepSize, showsRecords } = branch;
+  const peek = peekWithoutActions(moment, branch);
+  if (isAtImpossibleAction(moment)) return false;
   if (stepSize === 'event') return true;
   if (stepSize === 'message') return isOrCauses(isSignificantEvent, before, moment, peek);
   if (!showsRecords && isBookkeepingEvent(before, moment)) return false;
@@ -91,7 +108,9 @@ function isWorthShowing(
 
 const isStep = (before: World, moment: Moment, branch: BranchHistoryWithStops): boolean =>
   isWorthShowing(before, moment, branch) ||
-  (isRestingPlace(before, moment, branch) && isNothingComing(moment, branch));
+  (isRestingPlace(before, moment, branch) &&
+    (isNothingComing(moment, branch) ||
+      (!isWrittenStopComing(moment, branch) && isConclusionStep(before, moment, branch))));
 
 /** A step is explained by its last event alone, because the events that it passes bring nothing new. */
 const playheadAt = (moment: Moment): Playhead => ({
@@ -119,12 +138,42 @@ function stopsAfter(moment: Moment, { stops, peek }: BranchHistoryWithStops): re
 /** Returns the round of the event at a playhead, or null if the step to that playhead is no part of a round. */
 function findRoundAt(step: Playhead, branch: BranchHistoryWithStops): StepRound | null {
   if (branch.stepSize !== 'round' || step.spanLength === undefined || step.skipped) return null;
-  return findRoundOf(step.moment.world.events, {
+  const { events } = step.moment.world;
+  const source: RoundSource = {
     ...branch,
     isWorthShowing: (before, moment) => isWorthShowing(before, moment, branch),
     hasStopAfter: (moment) => stopsAfter(moment, branch).length > 0,
     continuesAfter: (world) => !branch.showsRecords && commitsBeforeLastCopy(world),
+  };
+  const round = findRoundOf(events, {
+    ...source,
+    // A stop at a step must not change the next step, and this step lies inside its round.
+    hasStopAfter: (moment) => source.hasStopAfter(moment) && !isAtCoveredVote(moment, source),
   });
+  const vote = round && findCoveredVote(round, branch);
+  return vote && events <= vote.world.events ? { ...round, last: vote } : round;
+}
+
+/**
+ * Returns the moment of a round's last real vote, if refused pre-votes are the round's subject. The votes get a step of
+ * their own there. The whole round keeps its subject, because saved stops depend on it.
+ */
+function findCoveredVote(round: StepRound, past: PastMoments): Moment | undefined {
+  const facts = [...recentFacts(round.last, round.first.world.events - 1)];
+  if (!facts.some(({ fact }) => fact.kind === 'pre-vote-refused')) return undefined;
+  const { subject, events } = summarizeStep(playheadAfter(round), past);
+  return subject?.events.at(-1)?.fact.kind === 'pre-vote-refused'
+    ? events.findLast(({ fact }) => fact.kind === 'vote-granted')?.moment
+    : undefined;
+}
+
+function isAtCoveredVote({ world }: Moment, source: RoundSource): boolean {
+  if (!world.event.facts.some(({ kind }) => kind === 'vote-granted')) return false;
+  const round = findRoundOf(world.events, {
+    ...source,
+    hasStopAfter: (moment) => moment.world.events !== world.events && source.hasStopAfter(moment),
+  });
+  return round !== null && findCoveredVote(round, source)?.world.events === world.events;
 }
 
 const playheadAfter = ({ first, last }: StepRound): Playhead => ({
@@ -179,13 +228,14 @@ export function findPreviousStep(from: Playhead, branch: BranchHistoryWithStops)
     const round = findRoundAt(step, branch);
     if (round === null) return step;
     if (isEarlier(playheadAfter(round), from)) return playheadAfter(round);
-    end = playheadAt(round.first);
+    end = step;
   }
 }
 
 /** Like `findNextStep`, but does not group events into rounds. */
 function findNextSingleStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
-  const fold = skippableFolds(branch).find(({ end }) => end > from.time);
+  const later = skippableFolds(branch).filter(({ end }) => end > from.time);
+  const fold = findSkippedFold(later, branch);
   let { moment } = from;
   for (let count = 0; count < MAX_EVENTS_PER_STEP; count++) {
     const stop = stopsAfter(moment, branch).find((one) => isEarlier(from, one));
@@ -205,7 +255,8 @@ function findNextSingleStep(from: Playhead, branch: BranchHistoryWithStops): Pla
  * starts, in order to say what it has skipped.
  */
 function findPreviousSingleStep(from: Playhead, branch: BranchHistoryWithStops): Playhead {
-  const fold = skippableFolds(branch).findLast(({ newsAt }) => newsAt < from.time);
+  const earlier = skippableFolds(branch).filter(({ newsAt }) => newsAt < from.time);
+  const fold = findSkippedFold(earlier.toReversed(), branch, ({ newsAt }) => newsAt < from.time);
   if (fold === undefined)
     return findLastStepAfter(branch.first(), from, branch) ?? playheadAt(branch.first());
   if (from.time >= fold.causeAt) {
@@ -216,20 +267,25 @@ function findPreviousSingleStep(from: Playhead, branch: BranchHistoryWithStops):
   if (Math.floor(from.time) > fold.from && !isAtItsStep)
     return skipQuiet(from.time, fold.from, branch);
   const afterNews = { moment: branch.atTime(fold.newsAt), time: fold.newsAt + 0.5 };
-  const folds = branch.folds.filter(({ newsAt }) => newsAt < fold.newsAt);
+  const folds = branch.folds.filter(({ to }) => to < fold.to);
   return findPreviousSingleStep(afterNews, { ...branch, folds });
 }
 
 export const isInsideFold = ({ time }: Playhead, branch: BranchHistoryWithStops): boolean =>
   skippableFolds(branch).some(({ from, end }) => from <= time && time < end);
 
-/** Lists the folds that are worth a step, each with the last whole ms of its recorded part. */
+/** A fold, with the last whole ms of its recorded part. */
+type RecordedFold = Fold & { readonly end: number };
+
+const isLongEnough = ({ from, end }: RecordedFold): boolean => end - from >= MIN_SKIPPED_MS;
+
+/** Lists the folds that are long enough for a step. */
 function skippableFolds({
   folds,
   tip,
   first,
   stepSize,
-}: BranchHistoryWithStops): readonly (Fold & { readonly end: number })[] {
+}: BranchHistoryWithStops): readonly RecordedFold[] {
   if (stepSize === 'event') return [];
   // The oldest moments of a live cluster are discarded.
   const start = first().world.time;
@@ -241,7 +297,34 @@ function skippableFolds({
       to,
       end: Math.min(causeAt - 1, tip.world.time),
     }))
-    .filter(({ from, end }) => end - from >= MIN_SKIPPED_MS);
+    .filter(isLongEnough);
+}
+
+/** Returns the first of some folds that has steps to replace. It begins after the step that sums up the news before it. */
+function findSkippedFold(
+  folds: readonly RecordedFold[],
+  branch: BranchHistoryWithStops,
+  matches: (fold: RecordedFold) => boolean = () => true,
+): RecordedFold | undefined {
+  for (const whole of folds) {
+    const summaryAt = findSummaryStep(branch.atTime(whole.newsAt), branch)?.moment.world.time ?? 0;
+    const [newsAt, from] = [Math.max(whole.newsAt, summaryAt), Math.max(whole.from, summaryAt)];
+    const fold = { ...whole, newsAt, from };
+    if (isLongEnough(fold) && matches(fold) && hasSteps(fold, branch)) return fold;
+  }
+  return undefined;
+}
+
+/** True if stepping would have stopped inside a fold while that was the end of the run. Real servers do not wait for steps. */
+function hasSteps({ from, end }: RecordedFold, branch: BranchHistoryWithStops): boolean {
+  if (branch.tip.isObserved) return true;
+  for (let before = branch.atTime(from); ;) {
+    const moment = branch.peek(before);
+    if (moment === before || moment.world.time > end) return false;
+    if (isWorthShowing(before.world, moment, branch)) return true;
+    if (isRestingPlace(before.world, moment, branch) && wouldStayQuiet(moment, branch)) return true;
+    before = moment;
+  }
 }
 
 /** Returns the playhead after a jump between two times that have no news between them. */

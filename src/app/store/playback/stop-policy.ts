@@ -34,13 +34,14 @@ export class ScenarioStopPausePolicy {
    * keep an even pace.
    */
   comingStop(state: AppState): StoryStop | null {
-    const waits = this.endsAtStop || (this.#options.lingersAtStops && pausesForAnimations(state));
-    const stop = waits ? nextStop(state) : null;
-    // A program plays the lecturer's own run as it would outside the class.
-    return this.isPlayedByProgram && stop?.explains ? null : stop;
+    const stop = nextStop(state);
+    // A program plays a demonstration as a plain run, and the lecturer's own run as it would outside the class.
+    if (this.isPlayedByProgram && (stop?.pauses || stop?.explains)) return null;
+    const lingers = this.#options.lingersAtStops && pausesForAnimations(state);
+    return stop?.pauses || this.endsAtStop || lingers ? stop : null;
   }
 
-  pausesAt({ place }: StoryStop): boolean {
-    return this.pausesAtNextStop || (place === 'end' && this.#options.pausesAtEnd);
+  pausesAt({ place, pauses = false }: StoryStop): boolean {
+    return pauses || this.pausesAtNextStop || (place === 'end' && this.#options.pausesAtEnd);
   }
 }

@@ -10,12 +10,6 @@ import { currentLessonStep, partsHiddenByLesson } from '../modes/lesson-view.js'
 import { animationTimeScaleAt } from '../state/playback-speeds.js';
 import { nextStop } from './scenario-stops.js';
 
-/**
- * How long playback pauses, in real ms, when an edited rule changes a server's decision. The user needs this time to
- * read what the original rule would have done.
- */
-const DEVIATION_MS = 10_000;
-
 /** Returns whether playback pauses for highlight animations. It does not at high speeds, or for real servers. */
 export const pausesForAnimations = ({ speed, liveSource }: AppState): boolean =>
   liveSource === null && animationTimeScaleAt(speed) > 0;
@@ -47,8 +41,6 @@ export const explainsEditedRules = (state: AppState): boolean =>
  */
 export function animationPauseMs(state: AppState, event: AnnotatedEvent, fullMs: number): number {
   if (!isExplained(state, event)) return 0;
-  if (fullMs > 0 && event.isDecisive && explainsEditedRules(state))
-    return DEVIATION_MS * animationTimeScaleAt(state.speed);
   const hidesLogs = partsHiddenByLesson(state).includes('log');
   const followsCheck = currentLessonStep(state)?.picture?.marks?.includes('check');
   return fullMs * (hidesLogs ? 0.5 : followsCheck ? 2 : 1) * animationTimeScaleAt(state.speed);

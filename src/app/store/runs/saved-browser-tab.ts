@@ -1,9 +1,6 @@
 import type { MakeLeaderAttempt, LessonProgress } from '../state/app-state.js';
-import { readStored, writeStored } from '../util/browser-storage.js';
+import { LAST_RUN_STORAGE_KEY, readStored, writeStored } from '../util/browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
-
-/** The `sessionStorage` key under which the tab's run is saved. */
-export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
 
 /** The start of a detour, which the run's file does not contain. */
 export interface StoredDetour {

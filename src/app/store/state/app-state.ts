@@ -25,7 +25,7 @@ import type {
   DeletionAnnotation,
 } from '../../../teaching/annotations/annotation-types.js';
 import type { SpanSummary } from '../../../teaching/spans/summarize-span.js';
-import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
+import type { ScenarioOutline, StoryStop } from '../../../teaching/scenarios/story-items.js';
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
@@ -148,6 +148,8 @@ interface ToolHandlers {
   readonly stopAt?: ((moment: Moment) => QuestionPauseTiming) | undefined;
   /** Returns whether playback animates a moment's event before it makes the pause that `stopAt` asks for. */
   readonly endsWith?: (moment: Moment) => boolean;
+  /** Returns whether playback goes on if the event after a moment violates a safety property. */
+  readonly playsPastViolation?: (before: Moment) => boolean;
   /** Returns what to highlight at a moment, instead of that moment's event. */
   readonly highlightTargetAt?: (moment: Moment) => HighlightTarget | undefined;
   /** The action of a number key; null for the default action. */
@@ -301,11 +303,7 @@ export type StackedMode =
       readonly isClassItem?: true;
     }
   /** The run shows the effect of changed rules. */
-  | {
-      readonly mode: 'counterexample';
-      readonly returnTo: SuspendedRun;
-      readonly end: DemonstrationEnd | null;
-    }
+  | ({ readonly mode: 'counterexample'; readonly returnTo: SuspendedRun } & CounterexamplePlan)
   /** The run demonstrates the answer to a question, or replays a trial from Setup's plot. */
   | {
       readonly mode: 'demonstration';
@@ -314,6 +312,12 @@ export type StackedMode =
     }
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: SuspendedRun };
+
+/** Where a counterexample pauses. It is worked out when the run opens, and is not saved. */
+export interface CounterexamplePlan {
+  readonly outline?: ScenarioOutline | undefined;
+  readonly end?: DemonstrationEnd | null;
+}
 
 /** The sheet that started a demonstration run, and that Exit reopens. */
 export interface SheetToReopen {
@@ -411,6 +415,8 @@ export interface AppState extends RunState {
   readonly span: SpanSummary | null;
   /** True if the user paused at a conclusion, and has neither stepped nor acted since. */
   readonly keepsConclusion: boolean;
+  /** True at the step or the stop that names a cycle instead of its next election. */
+  readonly namesCycle: boolean;
   /** What the latest step skipped, if it crossed a fold. */
   readonly skipped: QuietSummary | null;
   /** True after a step to the end of the run, if nothing will change there until the user acts. */

@@ -1,7 +1,6 @@
 import { exchangeIdOfEvent } from '../../../core/history/event-exchange-id.js';
 import { reportEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
 import { greetingStepOf, type GreetingStep } from '../../../teaching/episodes/greeting-step.js';
-import type { LeaderCycle } from '../../../teaching/episodes/leader-cycle.js';
 import type { AppState } from './app-state.js';
 
 /** The headline and both diagrams ask for the episode of the same state. */
@@ -21,14 +20,6 @@ export function currentEpisode(state: AppState): EpisodeReport {
     reportCache.get(state) ?? reportEpisode(moment, isDeciding ? highlight?.latest.before : null);
   reportCache.set(state, report);
   return report;
-}
-
-/** Returns the cycle of leaders that the headline of a playing run names, if any. */
-export function currentCycle(state: AppState): LeaderCycle | null {
-  const { episode } = currentEpisode(state);
-  return episode.phase === 'open' && episode.opening.kind === 'leader-cycle'
-    ? episode.opening
-    : null;
 }
 
 /** Returns the current step of the greeting, or null if it is not shown. */

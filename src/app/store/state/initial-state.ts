@@ -11,6 +11,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     moment: branch.tip,
     span: null,
     keepsConclusion: false,
+    namesCycle: false,
     skipped: null,
     isAtRest: false,
     highlight: null,

@@ -5,6 +5,7 @@ import { SLOT_LENGTH, type RunAxis } from '../../../core/history/run-axis.js';
 import type { RunSource } from '../../../core/history/run-source.js';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
+import type { Run } from '../../../core/history/run.js';
 
 /** A moment and the time of the playhead, which is between the moment's last event and the next one. */
 export interface Playhead {
@@ -64,6 +65,17 @@ export function peekAtEvent(
   if (events <= moment.world.events) return source.at(branch, events);
   for (let count = moment.world.events; count < events; count++) moment = peek(moment);
   return moment;
+}
+
+/** Returns the history of a run's branch, which can look beyond the recorded part without extending it. */
+export function historyOfBranch(run: Run, id: number): BranchHistory {
+  const peek = (moment: Moment): Moment => run.peek(id, moment);
+  return {
+    first: () => run.at(id, 0),
+    at: (events) => peekAtEvent(run, id, events, peek),
+    atTime: (time) => run.atTime(id, time),
+    peek,
+  };
 }
 
 /** The speed of a run in simulated ms per real ms, in general and while no message is in flight. */

@@ -7,6 +7,9 @@ export type StorageArea = 'local' | 'session';
 /** The type of the window's event for a write that the browser has refused. */
 export const SAVE_FAILED_EVENT = 'raftarium-save-failed';
 
+/** The `sessionStorage` key under which the tab's run is saved. */
+export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
+
 /** Returns an area's `Storage`. Throws if the browser forbids storage. */
 const storageOf = (area: StorageArea): Storage =>
   area === 'local' ? localStorage : sessionStorage;

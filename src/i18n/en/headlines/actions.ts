@@ -32,12 +32,10 @@ export const enActionHeadlines = {
   'too-few-run': 'Too few servers are running.',
   'majority-not-connected': 'No majority is connected.',
   'is-stuck': '{count|It is|They are} stuck at {leader}.',
-  'stored-without-majority':
-    '{leader} stored {count|it|them}, but cannot commit without a majority.',
-  'went-to-old-leader': '{count|It|They} went to {node}, but {leader} leads a later term.',
   'no-leader-took': 'No leader was there to take {count|it|them}.',
   'was-forwarded': '{node} forwarded {count|it|them} to {leader}.',
   'waits-at': '{count|It is|They are} waiting at {node}.',
   'request-given-up': 'The client got no answer, and gave up.',
   'request-failed': 'The client got an error.',
+  'gets-too-few-replies': '{leader} gets too few replies.',
 } as const;

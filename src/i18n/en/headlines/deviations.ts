@@ -4,10 +4,6 @@
  */
 export const enDeviationHeadlines = {
   deviates: '{node} {does}.',
-  'correct-would': 'In correct Raft, it would {would}.',
-  'unedited-would': 'With the original rules, it would {would}.',
-  'had-said-no': '{follower} had said no.',
-  'bug-is': 'Bug: {bug}.',
   itself: 'itself',
 
   'to-panic': '{s|crashes|crash} on an error in its own code',

@@ -19,43 +19,14 @@ export const enEventHeadlines = {
   'clause-installs-snapshot':
     '{servers|installs|install} a snapshot up to entry {lastIncludedIndex}',
 
-  // Elections
-  'own-term-ended': '{node}’s own term {from} is over, so it becomes a follower.',
-  'retry-due': 'Its timer for repeating requests ran out at {at} ms.',
-  'deciding-vote': '{voter}’s vote completes a majority.',
-  'announces-itself': '{node} sends heartbeats at once, to announce that it is the leader.',
-  'knows-leader-now': '{node} now knows that {leader} is the leader of term {term}.',
-
   // Replication
-  'heartbeat-due': '{node}’s heartbeat timer ran out at {at} ms.',
-  'clock-skips':
-    'Each forced timer moves {node}’s own clock forward, and {node} counts that time as waiting.',
   'heartbeats-with-range': '{node} sends heartbeats, with {range} for {followers}.',
   'heartbeats-with-entries': '{node} sends heartbeats, with entries for {followers}.',
   'heartbeats-with-commit': '{node} sends heartbeats to announce that entry {index} is committed.',
-  'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
-  'keeps-surplus':
-    '{node} keeps its extra {range}, because the message contains no conflicting entry.',
-  'proves-match-up-to':
-    'The leader’s commit index was {leaderCommit}, but its message proves that {node}’s log matches only up to entry {end}.',
-  'proves-no-match':
-    'The leader’s commit index was {leaderCommit}, but its message does not prove that any of {node}’s entries match.',
-  'later-entries-unproven': '{node}’s later entries could be wrong.',
-  'keeps-later-entries':
-    'The request ends earlier, but nothing in it conflicts, so {node} keeps {range}.',
-  'commit-index-stays':
-    '{node}’s commit index stays at {commitIndex}, because a request never lowers it.',
-  'reply-confirms-less':
-    'The reply is out of date: {node} has already recorded that {follower} has entry {matchIndex}.',
-  'copies-of-older-term':
-    'Counting copies does not commit entry {index}, because it is from term {term}, not {currentTerm}.',
-  'write-removes-surplus':
-    'Heartbeats do not remove {count|it|them}, but {leader}’s next write will.',
   'counts-copy':
     '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count}, but it needs {needed}.',
-  'waits-for-majority': 'A leader waits for a majority before it commits an entry.',
   'counts-extra-copy':
     '{node} counts {follower}’s copy of entry {matchIndex}: that makes {count} {count|copy|copies}.',
-  'copy-after-commit': '{node} had already marked this entry as committed.',
-  'deciding-copy': 'After {follower}’s reply, {node} counts {share} that have entry {to}.',
+  'steps-down-and': '{nodes} steps down and {clause}.',
+  'clause-replaces': '{servers|replaces|replace} {old} with {next}',
 } as const;

@@ -4,7 +4,6 @@ export const enOpeningHeadlines = {
   'who-takes-over': 'Who takes over?',
   'who-leads': 'Who will lead?',
   'can-stay-leader': 'Can {leader} stay leader?',
-  'has-higher-term': '{node} is already in term {term}, which is higher than {leader}’s.',
   'can-take-over': 'Can {to} take over?',
   'elections-failed': '{nodes} {count|keeps|keep} starting elections that nobody wins.',
   'faults-are-on': 'Random faults are on.',
@@ -22,4 +21,8 @@ export const enOpeningHeadlines = {
 
   'can-catch-up': 'Can {count|it|they} catch up?',
   'can-servers-catch-up': 'Can {nodes} catch up?',
+  'elections-unanswered': '{nodes} keeps starting elections, but hears too few replies.',
+  'depose-each-other': '{nodes} keep deposing each other.',
+  'keeps-forcing-elections': '{nodes} keeps forcing new elections.',
+  'followers-force-elections': 'Followers keep timing out and forcing new elections.',
 } as const;

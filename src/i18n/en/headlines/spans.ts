@@ -8,7 +8,7 @@ export const enSpanHeadlines = {
   'clause-would-not-vote': 'would not vote for {candidate}',
   'clause-follows': '{servers|follows|follow} {leader} in term {term}',
   'clause-counts-votes':
-    'hears from {repliers}, and has {votes} of {needed} needed {needed|vote|votes}',
+    'gets {count} {count|reply|replies}, and has {votes} of {needed} needed {needed|vote|votes}',
   'clause-records-copies': 'records that {repliers} {count|has|have} entry {matchIndex}',
   'clause-goes-back': 'tries again with {repliers}, starting at entry {nextIndex}',
 
@@ -17,44 +17,15 @@ export const enSpanHeadlines = {
   'vote-for': '{servers} {count|votes|vote} for {candidate}',
   'votes-for-several': '{nodes} vote for different candidates in term {term}.',
 
-  // Why servers rejected a request
-  'all-in-later-term': '{nodes} {count|is|are} already in a later term.',
-  'all-have-voted': '{nodes} {count|has|have} already voted in term {term}.',
-  'all-have-newer-logs':
-    '{nodes} {count|has a|have} more up-to-date {count|log|logs} than {candidate}.',
-  'all-have-leader': '{nodes} {count|assumes|assume} that there is still a leader.',
-  'all-logs-too-short':
-    '{nodes} had no entry {prevLogIndex}, because {count|its log was|their logs were} too short.',
-  'all-logs-differ':
-    '{nodes} had an entry {prevLogIndex} from term {ownTerm}, but {leader}’s is from term {prevLogTerm}.',
-  'timers-keep-running': 'The election timers of {nodes} keep running.',
-
-  // Rules that several servers have followed
-  'voters-rule':
-    'A server votes once per term, and only for a log at least as up to date as its own.',
-  'followers-store-rule':
-    'A follower stores new entries only if it has the leader’s entry just before them.',
-  'followers-learn-rule': 'A follower learns what is committed from the leader’s messages.',
-  'follow-rule': 'Only a leader sends AppendEntries, so a server follows the sender.',
-
   // Failed elections
   'cannot-win': '{candidate} cannot win term {term}.',
   'cannot-win-for-now': '{candidate} cannot win term {term} for now.',
-  'may-still-win': '{candidate} can reach {regained} again, so it may still win term {term}.',
 
   // Messages without news
   'no-news': 'These messages bring no news.',
-  'nothing-changes': 'No server changes its term, vote or log.',
-  'only-timers-reset':
-    '{nodes} only {count|resets its election timer|reset their election timers}.',
-  'some-undelivered': '{count} of the messages {count|does|do} not reach a running server.',
 
   // Obstacles
   'majority-ends': 'No majority is left.',
-  'all-in-minority': 'Elections and writes require a majority, but {causes}.',
-  'in-minority': '{node} cannot reach a majority, because {causes}.',
-  'hears-minority': '{node} cannot hear from a majority, because replies from {unheard} are lost.',
-  'request-at-frozen': '{node} is frozen, so it cannot handle the request.',
   'two-causes': '{first}, and {second}',
   'three-causes': '{first}, {second}, and {third}',
   'cause-down': '{nodes} {count|is|are} down',
@@ -62,4 +33,8 @@ export const enSpanHeadlines = {
   'cause-cut-off': '{nodes} {count|is|are} cut off from it',
   'cause-unreached': 'its requests to {nodes} are lost',
   'cause-links': 'links between running servers are cut',
+  'servers-do': '{nodes} {clause}.',
+  'servers-do-both': '{nodes} {clause} and {next}.',
+  'same-for': '{title} The same goes for {others}.',
+  'so-many-servers': '{count} {count|server|servers}',
 } as const;

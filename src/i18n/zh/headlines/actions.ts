@@ -32,11 +32,10 @@ export const zhActionHeadlines = {
   'too-few-run': '运行的服务器不够。',
   'majority-not-connected': '没有连通的多数派。',
   'is-stuck': '请求卡在 {leader}。',
-  'stored-without-majority': '{leader} 已存储，但没有多数派就无法提交。',
-  'went-to-old-leader': '请求发给了 {node}，但 {leader} 是更高任期的领导者。',
   'no-leader-took': '没有领导者接收。',
   'was-forwarded': '{node} 已转发给 {leader}。',
   'waits-at': '请求正在 {node} 处等待。',
   'request-given-up': '客户端没有等到答复，放弃了。',
   'request-failed': '客户端收到了错误。',
+  'gets-too-few-replies': '{leader} 收到的应答太少',
 } as const;

@@ -4,10 +4,6 @@
  */
 export const zhDeviationHeadlines = {
   deviates: '{node} {does}',
-  'correct-would': '在正确的 Raft 中，它会{would}。',
-  'unedited-would': '按原来的规则，它会{would}。',
-  'had-said-no': '{follower} 其实拒绝了。',
-  'bug-is': '错误：{bug}。',
   itself: '自己',
 
   'to-panic': '因自身代码出错而崩溃',

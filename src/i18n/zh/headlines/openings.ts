@@ -4,7 +4,6 @@ export const zhOpeningHeadlines = {
   'who-takes-over': '谁来接任？',
   'who-leads': '谁会当选？',
   'can-stay-leader': '{leader} 还能继续当领导者吗？',
-  'has-higher-term': '{node} 已进入任期 {term}，高于 {leader} 的任期。',
   'can-take-over': '{to} 能接任吗？',
   'elections-failed': '{nodes} 不断发起选举，但没有服务器当选。',
   'faults-are-on': '随机故障已开启。',
@@ -22,4 +21,8 @@ export const zhOpeningHeadlines = {
 
   'can-catch-up': '能跟上吗？',
   'can-servers-catch-up': '{nodes} 能跟上吗？',
+  'elections-unanswered': '{nodes} 不断发起选举，却收不到足够的应答',
+  'depose-each-other': '{nodes} 不断迫使对方退位',
+  'keeps-forcing-elections': '{nodes} 不断引发新的选举',
+  'followers-force-elections': '跟随者不断超时，引发新的选举',
 } as const;

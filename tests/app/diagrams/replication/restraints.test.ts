@@ -71,7 +71,7 @@ it('A follower says why it commits less than leaderCommit', () => {
   deliver(page, toS2(page).at(-1)!);
   expect(screenOf(page)).toMatchObject({
     headline: expect.stringContaining(
-      'entries 1 to 2 are committed. The leader’s commit index was 5, but its message proves that S2’s log matches only up to entry 2. S2’s later entries could be wrong.',
+      'entries 1 to 2 are committed. The leader’s commit index was 5, but its message proves that S2’s log matches only up to entry 2.',
     ),
     atReceiver: {
       commit: 'learns 1–2 are committed',
@@ -100,7 +100,7 @@ describe('A request that a longer one has overtaken', () => {
     );
     expect(request).toMatchObject({
       headline: expect.stringContaining(
-        'S2 stores nothing new. The request ends earlier, but nothing in it conflicts, so S2 keeps entry 3. S2’s commit index stays at 3',
+        'S2 stores nothing new. The request ends earlier, but nothing in it conflicts, so S2 keeps entry 3.',
       ),
       atReceiver: { restraint: 'keeps entry 3: no conflict; commitIndex stays at 3' },
       spots: expect.arrayContaining(['S2 3']),

@@ -55,7 +55,7 @@ describe.each([
   it('is said to need the snapshot, which the leader then sends', () => {
     const page = pageAtRejection(moves);
     expect(whyOf(page)).toMatch(factPattern('needs-snapshot'));
-    expect(whyOf(page)).not.toMatch(factPattern('mismatch-rule'));
+    expect(whyOf(page)).not.toMatch(factPattern('lacks-previous'));
     for (let i = 0; i < 3 && !hasFact(page, 'snapshot-sent'); i++) page.stepOver(1);
     expect(currentHeadline(page.store.getState(), en).title).toMatch(factPattern('sends-snapshot'));
     expect(whyOf(page)).not.toMatch(/tries|retries/);
@@ -93,6 +93,6 @@ describe.each([
 
 it('A leader whose snapshot ends before the rejected entry is said to try an earlier one', () => {
   const page = pageAtRejection([{ do: 'compact', node: 'S2', index: 2 }, ...ELECT_S2]);
-  expect(whyOf(page)).toMatch(factPattern('mismatch-rule'));
+  expect(whyOf(page)).toMatch(factPattern('lacks-previous'));
   expect(explainedNextIndex(page)).toBeNull();
 });

@@ -21,7 +21,7 @@ it('Inspect follows the steps again once the selected exchange has ended', () =>
     exchange: page.playhead().moment.world.exchanges[0]!,
     hasEnded: false,
   });
-  page.openTemporaryTab('inspect');
+  page.selectTab('inspect');
   page.stepOver(1);
   expect(page.store.getState().selection?.kind).toBe('message');
   for (let i = 0; i < 6; i++) page.stepOver(1);

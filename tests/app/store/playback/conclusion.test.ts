@@ -20,6 +20,7 @@ const FRAME_MS = 100;
 function pageAfter(...moves: Move[]): Raftarium {
   const settings = { latency: [10, 10], electionTimeout: [5000, 9000] } as const;
   const page = createRaftarium({ seed: 1, nodes: 5, settings }, returningVisitorPreferences);
+  page.waitForHeadlines((state) => currentHeadline(state, en));
   for (const move of [timeOut('S1'), 50, ...moves]) {
     if (typeof move === 'number') page.seekBy(move);
     else page.dispatch(move);
@@ -89,7 +90,8 @@ describe('With two leaders', () => {
       // At rest, the headline describes the whole cluster instead of an event.
       return page.store.getState().span === null ? '' : textOn(page);
     });
-    expect(texts.filter((text) => text.includes(en.headline.rivals('S3', 2)))).toHaveLength(1);
+    const rivals = outcomePattern('only-one-commits', { deposed: 'S1', count: 1, leader: 'S3' });
+    expect(texts.filter((text) => rivals.test(text))).toHaveLength(1);
   });
 
   it('a write to the old leader is called lost, also after the new leader’s first commit', () => {
@@ -108,7 +110,7 @@ describe('With two leaders', () => {
 });
 
 describe('The conclusion about two servers that delete entries', () => {
-  const DELETED = sideEffectPattern('deleted-uncommitted-entry', { servers: 'S1 and S2' });
+  const DELETED = outcomePattern('deleted-to-catch-up', { servers: 'S1 and S2', command: 'x = 1' });
 
   it('names both, and stays during a pause until the next step', () => {
     const diverged = [isolate('S1', 'S2'), write(1), 30, timeOut('S3'), 50, write(2, 'S3'), 30];

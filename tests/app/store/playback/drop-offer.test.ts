@@ -30,17 +30,14 @@ describe('The offer to drop a crashed leader’s messages', () => {
     expect(offerOf(raftarium)).toBeNull();
   });
 
-  it('pauses playback for at least five seconds', () => {
+  it('does not hold a playing run, and appears once the user pauses it', () => {
     const raftarium = sendAndCrash((one) => one.play());
-    for (let now = 20; now <= 5000; now += 20) raftarium.tick(20, now);
-    expect(raftarium.playhead().time).toBe(260);
-    expect(offerOf(raftarium)).toBe('S3');
-  });
-
-  it('is not shown at speeds too high to read it', () => {
-    const raftarium = sendAndCrash((one) => one.play());
-    raftarium.setSpeed(1);
     expect(offerOf(raftarium)).toBeNull();
+    for (let now = 20; now <= 3000 && raftarium.playhead().time === 260; now += 20)
+      raftarium.tick(20, now);
+    expect(raftarium.playhead().time).toBeGreaterThan(260);
+    raftarium.togglePlayback();
+    expect(offerOf(raftarium)).toBe('S3');
   });
 });
 
@@ -87,13 +84,5 @@ describe('The offer to drop discarded entries after a snapshot', () => {
     const page = restWithCrashedFollower(3);
     page.dispatch(compact);
     expect(getsSnapshotAfterRestart(page, 'S3')).toBe(false);
-  });
-
-  it('pauses playback for at least five seconds', () => {
-    const page = restWithCrashedFollower(3);
-    page.play();
-    page.dispatch(compact);
-    for (let now = 20; now <= 5000; now += 20) page.tick(20, now);
-    expect(offerOf(page)).toBe('S1');
   });
 });

@@ -20,6 +20,7 @@ const stateWith = (runDescription: object | null, actionTimes: number[] = [], sk
     },
     preferences: { skipQuiet },
     runDescription,
+    modeStack: [],
     liveSource: null,
   }) as unknown as FoldingState;
 

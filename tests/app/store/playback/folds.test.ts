@@ -44,10 +44,12 @@ const kindsAt = (page: Raftarium) =>
 const placeOf = (page: Raftarium) => [page.playhead().time, page.playhead().moment.world.events];
 
 describe('After five minutes of heartbeats,', () => {
-  it('two steps back reach the latest news', () => {
+  it('three steps back cross the conclusion and reach the latest news', () => {
     const page = giveTalk(README_TALK);
     page.stepOver(-1);
     expect(stateOf(page).skipped?.ms).toBeGreaterThan(10_000);
+    page.stepOver(-1);
+    expect(currentHeadline(stateOf(page), en).title).toMatch(/^S3 has caught up/);
     page.stepOver(-1);
     expect(page.playhead().moment.world.event.facts).toContainEqual(
       expect.objectContaining({ kind: 'append-accepted', node: 'S3', stored: 1 }),
@@ -90,15 +92,19 @@ describe('After five minutes of heartbeats,', () => {
   });
 });
 
-it('The first two elections of a cut-off server get their steps, and one step passes the others', () => {
+it('The first two elections of a cut-off server get their steps, the third names the cycle, and one step passes the others', () => {
   const page = giveTalk({ ...README_TALK, actions: [isolate('S1')] });
-  const steps = stepThrough(page, () => (stateOf(page).skipped ? 'fold' : kindsAt(page)[0]));
-  // The first election's requests are lost before the fold starts, which is the step for its failure.
+  const steps = stepThrough(page, () => {
+    const { skipped, namesCycle } = stateOf(page);
+    return (skipped && 'fold') ?? (namesCycle ? 'cycle' : kindsAt(page)[0]);
+  });
   expect(steps.slice(steps.indexOf('partitioned'))).toEqual([
     'partitioned',
     'election-started',
     'message-lost',
     'election-started',
+    'message-lost',
+    'cycle',
     'fold',
   ]);
 });

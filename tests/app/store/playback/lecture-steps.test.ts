@@ -1,11 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
-import { splitSentences } from '../../../../src/app/diagrams/headline/headline-text.js';
-import { essentialTextOf } from '../../../../src/app/diagrams/headline/essential-text.js';
-import {
-  hidingOrderOf,
-  weightOfSentence,
-} from '../../../../src/app/diagrams/headline/sentence-weights.js';
 import { subjectMessagesOf } from '../../../../src/app/diagrams/subject/message-subject.js';
 import { STARTER_SCENARIOS } from '../../../../src/app/features/course/scenarios/scenario-order.js';
 import { activeStops } from '../../../../src/app/store/playback/scenario-stops.js';
@@ -21,6 +15,7 @@ import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { sampleSize } from '../../../support/sample-size.js';
 import { crash, isolate, write } from '../../../support/short-runs.js';
+import { factPattern } from '../../../support/words.js';
 
 const headlineOf = (page: Raftarium) => currentHeadline(page.store.getState(), en);
 const titleOf = (page: Raftarium): string => headlineOf(page).title.replaceAll(/\s/g, ' ');
@@ -71,14 +66,6 @@ function resultsOf({ store }: Raftarium): readonly string[] {
   return visibleTallies(moment.world, highlight, moment).map(({ result }) => result);
 }
 
-/** Returns the sentences that remain if as many as possible are hidden. */
-function shortestTextOf(page: Raftarium): string {
-  const sentences = splitSentences(headlineOf(page).why ?? '');
-  const essential = essentialTextOf(page.store.getState(), en);
-  const hidden = hidingOrderOf(sentences.map((one) => weightOfSentence(one, essential, en)));
-  return sentences.filter((_, i) => !hidden.includes(i)).join('');
-}
-
 const pressesOfWrite = (seed: number): number =>
   stepToRest(pageAfterWrite({ seed, nodes: seed % 2 === 0 ? 5 : 3 })).length;
 
@@ -119,14 +106,14 @@ describe('A write', () => {
     expect(titleOf(page)).toMatch(/^S\d sends heartbeats to announce that entry 1 is committed/);
   });
 
-  it('needs no earlier entry if it is the first, in a round as in a single message', () => {
+  it('says what the first entry still waits for, in a round as in a single message', () => {
     const [ofRound, ofMessage] = (['round', 'message'] as const).map((stepSize) => {
       const page = pageAfterWrite({ seed: 23, nodes: 5 });
       page.updatePreferences({ stepSize });
       page.stepOver(1);
       return headlineOf(page).why;
     });
-    expect(ofRound).toBe(en.facts.texts['first-entry-rule']);
+    expect(ofRound).toMatch(factPattern('awaits-copies', { leader: 'S2', from: 1 }));
     expect(ofMessage).toBe(ofRound);
   });
 });
@@ -141,7 +128,6 @@ it('The step that overrules a write says so, and its row in Story opens that ste
   page.seekOutcome([...page.branch().tip.outcomes.list].find(({ kind }) => kind === 'lost-write')!);
   expect(titleOf(page)).toMatch(/commits entry 1/);
   expect(headlineOf(page).why).toMatch(/x\s=\s1 is lost/);
-  expect(essentialTextOf(page.store.getState(), en)).toContain('is lost');
 });
 
 describe('A split vote', () => {
@@ -187,26 +173,11 @@ describe('A split vote', () => {
   });
 });
 
-describe('An explanation that is too long', () => {
-  it('loses stock sentences first, and then others from the end', () => {
-    expect(hidingOrderOf(['stock', 'plain', 'stock', 'plain', 'essential', 'plain'])).toEqual([
-      2, 0, 5, 3,
-    ]);
-    expect(hidingOrderOf(['stock', 'stock'])).toEqual([1]);
-  });
-
-  it('keeps a decision', () => {
-    const page = createRaftarium({ seed: 26, nodes: 5 }, returningVisitorPreferences);
-    stepUntil(page, /vote for S4/);
-    expect(shortestTextOf(page)).toMatch(/^S1, S2, S3, S4 and S5 refuse to vote twice in term.1.$/);
-  });
-
-  it('keeps the notice that nothing more will change', () => {
-    const page = pageAtRest({ seed: 23, nodes: 5 });
-    page.dispatch({ do: 'isolate', node: 'S2' });
-    stepToRest(page);
-    expect(shortestTextOf(page)).toMatch(/^[^.]+\. Nothing will change until you act\.$/);
-  });
+it('The step at which a cluster comes to rest says that nothing more will change', () => {
+  const page = pageAtRest({ seed: 23, nodes: 5 });
+  page.dispatch({ do: 'isolate', node: 'S2' });
+  stepToRest(page);
+  expect(headlineOf(page).why).toContain(en.headline.quiet.atRest);
 });
 
 it.each([...STARTER_SCENARIOS, 'split-vote', 'split-after-crash'] as const)(

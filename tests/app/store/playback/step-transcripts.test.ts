@@ -16,13 +16,14 @@ const keys: Words = {
   ...en,
   facts: {
     ...en.facts,
-    ...Object.fromEntries(Object.keys(en.facts).map((key) => [key, key])),
-    grammar: en.facts.grammar,
-  },
-  headline: {
-    ...en.headline,
-    changes: (_, clauses) => clauses.join(' + '),
-    several: (title) => title,
+    texts: {
+      ...en.facts.texts,
+      ...Object.fromEntries(Object.keys(en.facts.texts).map((key) => [key, key])),
+      'servers-do': '{clause}',
+      'servers-do-both': '{clause} + {next}',
+      'steps-down-and': 'clause-steps-down + {clause}',
+      'same-for': '{title}',
+    },
   },
 };
 

@@ -72,7 +72,7 @@ describe('A stale read by lease', () => {
   it('is blamed only on the forced timer that the lease relied on', () => {
     const run = runWithStaleRead();
     const { why, causes, gap } = explain(run);
-    expect(why).toMatch(factPattern('you-broke-lease', { nodes: ['S2'], count: 1, leader: 'S1' }));
+    expect(why).toMatch(factPattern('lease-was-broken', { nodes: ['S2'], count: 1, leader: 'S1' }));
     expect(causes).toMatchObject([{ step: { kind: 'timeout', node: 'S2', leader: 'S1' } }]);
     expect(run.at(0, causes[0]!.event).world.event).toMatchObject({
       command: { do: 'time-out', node: 'S2' },

@@ -4,7 +4,7 @@ import { buttonPressProps } from '../../../ui/button-press-props.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ClientQueue } from './client-queues.js';
 import type { LabelBoxes, StageGeometry } from '../geometry.js';
-import { clientQueueAt } from './use-visible-clients.js';
+import { clientQueueAt, followedCommandOf } from './use-visible-clients.js';
 
 interface Props {
   readonly clients: readonly TrackedClientRequest[];
@@ -19,6 +19,7 @@ export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'clients' ? selection.node : null,
   );
+  const followedCommand = useAppState(followedCommandOf);
   return geometry.spots.map((spot) => {
     const box = boxes[spot.id];
     return (
@@ -33,7 +34,10 @@ export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
           {...buttonPressProps(() => raftarium.select({ kind: 'clients', node: spot.id }))}
         >
           <rect x={box.x} y={box.y} width={box.width} height={box.height} />
-          <ClientQueue clients={clientQueueAt(clients, spot.id)} {...{ box, spot, geometry }} />
+          <ClientQueue
+            clients={clientQueueAt(clients, spot.id, followedCommand)}
+            {...{ box, spot, geometry }}
+          />
         </g>
       )
     );

@@ -7,7 +7,9 @@ import {
   type TrackedClientResult,
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
+import { findServer } from '../../../../core/simulation/world.js';
 import { isAction, recentFacts } from '../../../../teaching/explain/recent-facts.js';
+import { currentLessonStep } from '../../../store/modes/lesson-view.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 import { pictureNeedsOf } from '../../subject/authored-subject.js';
@@ -59,24 +61,33 @@ export function drawnClients(
   return [...latestRequestsAt(moment, missing), ...usual];
 }
 
-const wasOverwritten = ({ end }: TrackedClientRequest, since: number): boolean =>
-  typeof end?.answer === 'object' &&
-  'error' in end.answer &&
-  end.answer.error === 'overwritten' &&
-  end.at > since;
+const wasOverwritten = ({ end }: TrackedClientRequest): boolean =>
+  typeof end?.answer === 'object' && 'error' in end.answer && end.answer.error === 'overwritten';
+
+/** Returns the command of the entry that a lesson's step is about, if there is one. */
+export function followedCommandOf(state: AppState): string | undefined {
+  const about = currentLessonStep(state)?.about;
+  if (about === undefined || !('entry' in about)) return undefined;
+  const log = findServer(state.moment.world, about.on)?.node.log;
+  return log?.has(about.entry) ? log.at(about.entry).command : undefined;
+}
 
 /**
- * A server's clients: first the newest, or one that has heard since then that its write is lost. Those that wait follow,
- * and then those that have their replies.
+ * A server's clients: first the newest, or one that has heard since then that its write is lost, or what became of
+ * `followedCommand`. Those that wait follow, and then those that have their replies.
  */
 export function clientQueueAt(
   all: readonly TrackedClientRequest[],
   id: NodeId,
+  followedCommand?: string,
 ): readonly TrackedClientRequest[] {
   const clients = all.filter(({ node }) => node === id).toReversed();
   const [newest] = clients;
   if (newest === undefined) return [];
-  const first = clients.find((client) => wasOverwritten(client, newest.askedAt)) ?? newest;
+  const first =
+    clients
+      .filter(({ end }) => end !== null && end.at > newest.askedAt)
+      .find((client) => wasOverwritten(client) || client.command === followedCommand) ?? newest;
   const others = clients.filter((client) => client !== first);
   return [
     first,

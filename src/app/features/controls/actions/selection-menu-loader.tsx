@@ -33,6 +33,7 @@ export function SelectionMenuLoader({ showKnowledge }: Props) {
       }),
     [raftarium],
   );
+  useDeselectOnBackground();
   const isOpen = selection !== null && selection !== dismissed;
   // Pause playback here rather than in the lazily loaded menu, or the selected message could arrive before the menu
   // loads.
@@ -47,6 +48,25 @@ export function SelectionMenuLoader({ showKnowledge }: Props) {
       )}
     </Suspense>
   );
+}
+
+const CONTROL =
+  'button, input, select, [role="button"], [role="slider"], .timer-ring-target, .timer-handle, .selection-menu';
+
+/** Ends a selection that has opened Inspect when the user presses an empty part of a diagram, so that their tab returns. */
+function useDeselectOnBackground(): void {
+  const { raftarium, root } = useApp();
+  useEffect(() => {
+    function onPointerDown({ target }: PointerEvent): void {
+      const { tab, baseTab, viewpoint } = raftarium.store.getState();
+      // One server's view keeps that server selected.
+      if (tab === baseTab || viewpoint !== null) return;
+      const isInDiagram = (target as Element).closest('.main-view, .log-view') !== null;
+      if (isInDiagram && (target as Element).closest(CONTROL) === null) raftarium.select(null);
+    }
+    root.addEventListener('pointerdown', onPointerDown, { capture: true });
+    return () => root.removeEventListener('pointerdown', onPointerDown, { capture: true });
+  }, [raftarium, root]);
 }
 
 /**

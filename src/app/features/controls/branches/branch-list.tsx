@@ -32,7 +32,7 @@ export function BranchList() {
                 type="button"
                 className="branch-name text-button"
                 title={words.goTo(nameOf(branch))}
-                onClick={() => branch.id !== current && raftarium.goToBranch(branch.id)}
+                onClick={() => branch.id !== current && raftarium.reopenBranch(branch.id)}
               >
                 {nameOf(branch)}
               </button>

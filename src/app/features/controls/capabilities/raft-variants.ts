@@ -27,7 +27,8 @@ export function raftVariantOf({ preset, capabilities: enabled }: RaftSetup): Raf
 
 /**
  * Turns one capability on or off. Turning it on adds its requirements and removes conflicts; turning it off removes the
- * capabilities that depend on it.
+ * capabilities that depend on it. A learner becomes a voter only with joint consensus or single-server changes. That is
+ * not among its `needs`, because saved runs and commands with learners alone must stay the same.
  */
 export function withCapabilityToggled(
   enabled: readonly CapabilityName[],
@@ -35,7 +36,16 @@ export function withCapabilityToggled(
 ): readonly CapabilityName[] {
   const without = (removed?: CapabilityName) =>
     enabled.filter((one) => withRequiredCapabilities([one]).every((needed) => needed !== removed));
-  return enabled.includes(name)
-    ? without(name)
-    : withRequiredCapabilities([...without(CAPABILITY_DEFINITIONS[name].excludes), name]);
+  if (enabled.includes(name)) {
+    const losesVoterChanges = changesVoters(enabled) && !changesVoters(without(name));
+    return without(name).filter((one) => !(losesVoterChanges && one === 'learners'));
+  }
+  return withRequiredCapabilities([
+    ...without(CAPABILITY_DEFINITIONS[name].excludes),
+    name,
+    ...(name === 'learners' && !changesVoters(enabled) ? (['single-server'] as const) : []),
+  ]);
 }
+
+const changesVoters = (names: readonly CapabilityName[]): boolean =>
+  names.includes('joint-consensus') || names.includes('single-server');

@@ -12,7 +12,7 @@ import {
   type RunWithSpareServer,
 } from '../../../../teaching/explain/members/replay-with-spare-server.js';
 import { membersOf, newestVoterSet } from '../../../../core/raft/configuration.js';
-import { isValidClusterSize, type World } from '../../../../core/simulation/world.js';
+import { isValidClusterSize, rulesOf, type World } from '../../../../core/simulation/world.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
 import type { Raftarium } from '../../../store/store.js';
 import {
@@ -71,7 +71,9 @@ export function startAddServerDraft(raftarium: Raftarium): void {
   if (id === null) return;
   if (id === `S${draft.size + 1}`)
     setMemberSelection(raftarium, { ...draft, size: draft.size + 1 });
-  toggleSelectedMember(raftarium, id);
+  // A cluster that cannot change its voters can still take the server as a learner.
+  const rules = rulesOf(worldOf(raftarium));
+  toggleSelectedMember(raftarium, id, rules.hasLearners() && rules.changesVoters() === null);
 }
 
 /** Begins a draft in which a voter or a learner leaves. */

@@ -1,9 +1,9 @@
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { membersOf, newestVoterSet } from '../../../../core/raft/configuration.js';
 import { whyCannotChangeMembers } from '../../../../core/raft/membership-change.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
+import { formatPhrase, phrase } from '../../../../i18n/phrases.js';
 import { displayedConfiguration } from '../../../../teaching/explain/members/displayed-configuration.js';
 import { withoutNodes } from '../../../../teaching/explain/members/node-sets.js';
 import { useApp, useIsLive, useWords, useAppState } from '../../../ui/app-context.js';
@@ -57,13 +57,7 @@ export function summarizeMembershipDraft(
   if (leader === null || plan === null) return { title, why: words.noLeader, button: null };
   const reason = whyCannotChangeMembers(leader, plan.next, rulesOf(world, leader.id));
   if (reason !== null) {
-    const fact = {
-      kind: 'configuration-refused',
-      rule: 'members',
-      node: leader.id,
-      reason,
-    } as const;
-    return { title, why: formatFactHeadline(facts, fact).why ?? '', button: null };
+    return { title, why: formatPhrase(facts, phrase(`change-${reason}`)), button: null };
   }
   if (plan.stuck !== null)
     return { title, why: words.stuck(leader.id, plan.stuck.silent), button: words.anyway };

@@ -1,3 +1,5 @@
+import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { Timeline } from '../../../diagrams/timeline/timeline.js';
 import { isClockHeld } from '../../../store/playback/clock-hold.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
@@ -53,17 +55,33 @@ export function PlaybackBar({ onBeforeAdvance }: Props) {
   );
 }
 
+/** True if the user has just acted in a paused challenge, where the action has no effect until they press Play. */
+const isChallengeAwaitingPlay = ({
+  runDescription,
+  playing,
+  tool,
+  branch,
+  moment,
+}: AppState): boolean =>
+  runDescription !== null &&
+  hasChallengeGoal(runDescription) &&
+  !playing &&
+  tool === null &&
+  branch.actions.at(-1)?.after === moment.world.events - 1 &&
+  branch.tip.world.events === moment.world.events;
+
 /** The timeline, and the buttons at its right end. */
 function RunTrack({ isHeld }: { readonly isHeld: boolean }) {
   const words = useWords().playback;
   const { raftarium } = useApp();
+  const awaitsPlay = useAppState(isChallengeAwaitingPlay);
   const isZoomed = useAppState(({ timeWindow }) => timeWindow !== null);
   return (
     <>
       <Timeline {...useTimelineItems()} />
-      {isHeld && (
+      {(isHeld || awaitsPlay) && (
         <div className="held-note">
-          <span>{words.held}</span>
+          <span>{isHeld ? words.held : words.awaitsPlay}</span>
         </div>
       )}
       <div className="timeline-buttons">

@@ -8,11 +8,10 @@ import {
 import { refutePrediction } from '../../../../teaching/explain/predictions/prediction-refutation.js';
 import { suggestSituation } from '../../../../teaching/explain/predictions/question-selection.js';
 import { isRightAnswer } from '../../../../teaching/explain/predictions/right-answers.js';
-import { withoutBrokenRules } from '../../../../i18n/without-broken-rules.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import type { PredictWords } from '../../../../i18n/en/predict.js';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
 import { predictionStateOf, type PredictionQuestionState } from '../../../store/state/app-state.js';
+import { formatFactHeadline } from '../../../ui/fact-headline.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { decidingValuesOf } from '../../../../teaching/explain/predictions/deciding-values.js';
@@ -149,11 +148,10 @@ function PredictionResult({ pending }: { readonly pending: PredictionQuestionSta
   const { question, moment } = pending;
   const words = usePredictWords();
   const outcomes = useOutcomeWords(question.decision);
-  const brokenLines = useAppState((state) => state.moment.deviations.lines);
-  const { facts, sections, bugNames } = withoutBrokenRules(useWords(), brokenLines);
+  const { facts, sections, bugNames } = useWords();
   const { node, outcome, byPaper, fact } = question;
   const bug = moment.world.oddities.mistakes[node];
-  const { title, why } = formatFactHeadline(facts, fact);
+  const { title, why } = formatFactHeadline(facts, fact, moment);
   const isBuggy = byPaper !== outcome && bug !== undefined;
   const because = isBuggy ? undefined : words.because[outcome];
   return (

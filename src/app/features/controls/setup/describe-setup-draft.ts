@@ -1,7 +1,6 @@
-import { withRequiredCapabilities } from '../../../../core/raft/capabilities.js';
 import type { CapabilityWords } from '../../../../i18n/en/capabilities.js';
 import type { ClusterSetupWords } from '../../../../i18n/en/cluster-setup.js';
-import { raftVariantOf } from '../capabilities/raft-variants.js';
+import { raftVariantOf, withCapabilityToggled } from '../capabilities/raft-variants.js';
 import { toleratedFailures, initialVotersOfDraft, type SetupDraft } from './setup-draft.js';
 
 /** The headline of Setup: the cluster that the draft would start, and the failures that it survives. */
@@ -14,7 +13,8 @@ export function describeSetupDraft(
   const variant = raftVariantOf(draft);
   if (variant === 'minimal') return headline.minimal(nodes);
   const only = capabilities.find(
-    (name) => withRequiredCapabilities([name]).length === capabilities.length,
+    (name) =>
+      capabilities.length === 1 || withCapabilityToggled([], name).join() === capabilities.join(),
   );
   const additions = only === undefined ? headline.capabilities(capabilities.length) : names[only];
   const kind = variant === 'own' ? headline.with(additions) : headline[variant];

@@ -1,16 +1,18 @@
 import { useEffect, useMemo, useRef } from 'react';
+import { reasonPhrase } from '../../../../i18n/describe/reasons.js';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import type { CausalStep, CausalChain } from '../../../../teaching/explain/causes/causal-chain.js';
 import { findTimerResult } from '../../../../teaching/episodes/timer-result.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { causesWords } from '../../../../i18n/catalogs/causes.js';
-import { timerResultPhrases } from '../../../../i18n/describe/timer-results.js';
 import type { CausesWords } from '../../../../i18n/en/causes.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { formatWinReasons } from '../../../../i18n/format-win-reasons.js';
 import { formatPhrase, joinSentences } from '../../../../i18n/phrases.js';
+import { firstReason } from '../../../../teaching/headline/choose-reason.js';
+import { listTimerReasons } from '../../../../teaching/headline/reasons/cause-reasons.js';
+import { useFactReason } from '../../../ui/fact-headline.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
-import { useWordsWithoutBrokenRules } from '../../../ui/use-run-words.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { causeNumberOf } from './chain-queries.js';
@@ -52,23 +54,23 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
   const { steps } = chain;
   const text = useAnnouncedRef<HTMLParagraphElement>();
   // A race between timers that the user has set is explained as in the headline.
-  const race = useMemo(
-    () =>
-      chain.winReasons ? findTimerResult(raftarium.run().at(chain.branch, chain.effect)) : null,
-    [raftarium, chain],
-  );
-  const isExplained = race?.kind === 'unopposed' || race?.kind === 'contested';
+  const { race, reason } = useMemo(() => {
+    const moment = raftarium.run().at(chain.branch, chain.effect);
+    const result = chain.winReasons ? findTimerResult(moment) : null;
+    return { race: result?.kind, reason: firstReason(listTimerReasons(result), moment) };
+  }, [raftarium, chain]);
+  const isExplained = race === 'unopposed' || race === 'contested';
   const summary = [
-    ...timerResultPhrases(isExplained || race?.kind === 'earlier-reset' ? race : null).map((one) =>
-      formatPhrase(facts, one),
-    ),
+    ...(reason && (isExplained || race === 'earlier-reset')
+      ? [formatPhrase(facts, reasonPhrase(reason))]
+      : []),
     ...(isExplained ? [] : summarizeCauses(chain, words)),
   ];
 
   return (
     <div className="causes-panel">
       <header className="row spread">
-        <p className="why panel-title">{formatFactHeadline(facts, fact).title}</p>
+        <p className="why panel-title">{formatFactTitle(facts, fact)}</p>
         <button type="button" className="compact" onClick={() => raftarium.highlightCauses(null)}>
           {words.close}
         </button>
@@ -138,15 +140,15 @@ function CauseItem({
 
 /** The headlines of a step and the reason for the last one. The explained event adds its replies to clients. */
 function CauseText({ step, chain, words }: Props & { readonly step: CausalStep }) {
-  const { facts } = useWordsWithoutBrokenRules();
+  const { facts } = useWords();
   const isEffect = step.event === chain.effect;
   const main = isEffect ? chain.fact : step.facts.at(-1);
+  const why = useFactReason(main);
   if (main == null) return <>{words.start}</>;
   const titlesOf = (some: readonly Fact[]) =>
-    some.map((fact) => formatFactHeadline(facts, fact).title).join(words.between);
+    some.map((fact) => formatFactTitle(facts, fact)).join(words.between);
   // Such a step matters only because it set a timer or sent a heartbeat, which its reason is not about.
   const isRoutine = step.ends === 'timer' || step.ends === 'routine';
-  const { why } = formatFactHeadline(facts, main);
   return (
     <>
       {titlesOf(step.facts)}

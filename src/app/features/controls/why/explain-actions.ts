@@ -9,13 +9,13 @@ import {
 import { collectViolationEvidence } from '../../../../teaching/explain/violations/violation-evidence.js';
 import { Run } from '../../../../core/history/run.js';
 import type { SafetyViolation } from '../../../../core/safety/check-safety.js';
-import { findConcludingEvent } from '../../../../teaching/episodes/episode.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
 import { worldAfterHeadlineEvent } from '../../../diagrams/headline/current-headline.js';
 import { visibleCausalChain } from '../../../ui/use-causal-chain.js';
+import { findConcludingEvent } from '../../../../teaching/episodes/concluding-event.js';
 
 /** Highlights the causes of an event. `kind` selects one of its facts; by default, the most important one. */
 export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['kind']): void {
@@ -26,7 +26,7 @@ export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['k
 
 /** Makes the headline say whether an entry is committed. Its button lists the events that put the entry there. */
 export function explainEntry(raftarium: Raftarium, node: NodeId, index: number): void {
-  raftarium.pause();
+  raftarium.interrupt();
   const { moment } = raftarium.playhead();
   raftarium.highlightCauses(
     buildEntryCausalChain(raftarium.runSource(), raftarium.branch().id, moment, node, index),
@@ -49,7 +49,7 @@ export function clickedEntryExplanation(state: AppState): ClickedEntry | null {
  * the event that brought about the outcome in the headline.
  */
 export function explainCurrentEvent(raftarium: Raftarium): void {
-  raftarium.pause();
+  raftarium.interrupt();
   const { moment } = raftarium.playhead();
   const event =
     worldAfterHeadlineEvent(raftarium.store.getState())?.events ?? findConcludingEvent(moment);

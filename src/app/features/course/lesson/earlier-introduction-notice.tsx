@@ -1,7 +1,4 @@
-import {
-  INTRODUCTION_NAME,
-  lessonNumberOf,
-} from '../../../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME, lessonNumberOf } from '../../../../teaching/scenarios/lesson-names.js';
 import { isInClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';

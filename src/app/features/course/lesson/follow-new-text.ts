@@ -1,5 +1,8 @@
 const FEEDBACK = '.step > .answer-feedback';
 
+/** The verdict on each answer, and the step's result. They appear one after another while the step plays. */
+const FEEDBACK_PARTS = `${FEEDBACK} > li, ${FEEDBACK} ~ .seen`;
+
 /** The parts of a step that appear after the learner has answered or acted. */
 const NEW_TEXT = `${FEEDBACK}, .key-points, .member-result, .seen, .inherited-answers, .headline-bar, .lesson-summary`;
 
@@ -16,17 +19,21 @@ const MARGIN_PX = 8;
 
 /**
  * A ref callback for the scrolling part of the reading column. If added text does not fit, the
- * column scrolls to it, but never past its first line, which the learner may still be reading, or
- * past the question that it answers.
+ * column scrolls to it, but never past its first line, which the learner may still be reading. It
+ * scrolls past the question only to reach the end of the feedback.
  */
 export function followNewText(column: HTMLDivElement): () => void {
-  let hadFeedback = false;
+  let shown: readonly Element[] = [];
+  let firstUnread: Element | undefined;
   const observer = new ResizeObserver(() => {
-    const hasFeedback = column.querySelector(FEEDBACK) !== null;
+    const feedback = [...column.querySelectorAll(FEEDBACK_PARTS)];
     // The learner may have scrolled past the question to reach an option.
-    if (hasFeedback && !hadFeedback) column.scrollTop = 0;
-    hadFeedback = hasFeedback;
-    scrollToNewText(column);
+    if (feedback.length > 0 && shown.length === 0) column.scrollTop = 0;
+    firstUnread =
+      feedback.find((part) => !shown.includes(part)) ??
+      feedback.find((part) => part === firstUnread);
+    shown = feedback;
+    scrollToNewText(column, firstUnread);
   });
   for (const content of column.children) observer.observe(content);
   return () => observer.disconnect();
@@ -40,21 +47,24 @@ function partsToRead(column: HTMLElement): readonly Element[] {
   return waiting ? [waiting] : [...column.querySelectorAll(NEW_TEXT)];
 }
 
-function scrollToNewText(column: HTMLElement): void {
+function scrollToNewText(column: HTMLElement, firstUnread: Element | undefined): void {
   const parts = partsToRead(column);
-  const [first, last] = [parts[0], parts.at(-1)].map((part) => part?.getBoundingClientRect());
+  const isFeedback = parts[0]?.matches(FEEDBACK) === true;
+  const [first, last, question, lastFeedback] = [
+    (isFeedback && firstUnread) || parts[0],
+    parts.at(-1),
+    column.querySelector('.question'),
+    [...column.querySelectorAll(FEEDBACK_PARTS)].at(-1),
+  ].map((part) => part?.getBoundingClientRect());
   if (first === undefined || last === undefined) return;
   const { top, bottom } = column.getBoundingClientRect();
   const toTop = (box: DOMRect): number => box.top - MARGIN_PX - top;
   const toBottom = (box: DOMRect): number => box.bottom + MARGIN_PX - bottom;
-  const [question, verdict] = ['.question', `${FEEDBACK} > li`].map((selector) =>
-    column.querySelector(selector)?.getBoundingClientRect(),
-  );
-  // If a question is so long that the verdict does not fit below it, the verdict matters more.
+  // If the feedback does not fit below the question, the feedback matters more.
   // So does an open form for handing in the result.
   const limit =
-    question && verdict && parts[0]?.matches(FEEDBACK) && !column.querySelector(OPEN_FORM)
-      ? Math.max(question.top - top, toBottom(verdict))
+    question && lastFeedback && isFeedback && !column.querySelector(OPEN_FORM)
+      ? Math.max(question.top - top, toBottom(lastFeedback))
       : Infinity;
   const distance = Math.min(toBottom(last), toTop(first), limit);
   if (distance > 0) column.scrollTop += distance;

@@ -42,7 +42,7 @@ export function LessonEndingContent({
           </ul>
         </>
       )}
-      {note !== undefined && <p className="muted">{withNonBreakingPhrases(localize(note))}</p>}
+      {note !== undefined && <EndingNote text={localize(note)} />}
       <div className="row">
         {links.map((link) => (
           <button
@@ -60,6 +60,24 @@ export function LessonEndingContent({
         )}
       </div>
     </div>
+  );
+}
+
+/** The only address that becomes a link, so that a lesson cannot lead its learners to any other site. */
+const PAPER_ADDRESS = 'raft.github.io/raft.pdf';
+
+function EndingNote({ text }: { readonly text: string }): Markup {
+  const [before = '', ...rest] = text.split(PAPER_ADDRESS);
+  return (
+    <p className="muted">
+      {withNonBreakingPhrases(before)}
+      {rest.length > 0 && (
+        <a href={`https://${PAPER_ADDRESS}`} target="_blank" rel="noreferrer">
+          {PAPER_ADDRESS}
+        </a>
+      )}
+      {withNonBreakingPhrases(rest.join(PAPER_ADDRESS))}
+    </p>
   );
 }
 

@@ -8,7 +8,7 @@ import { GoalCard, useRequestedGoal } from './goal-loader.js';
 import { LessonCard } from './lesson-card.js';
 import { answerByPress, leaveStepIfItWaits } from './lesson-runner.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
-import { pictureOfStep, showsRun } from './step-picture.js';
+import { figureMarksOf, pictureOfStep, showsRun } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import { mainViewOf } from '../../../store/modes/authored-picture.js';
@@ -32,6 +32,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const { raftarium } = useApp();
   const words = useLessonWords();
   const current = useActiveStep();
+  const runDescription = useAppState((state) => state.runDescription);
   const hiddenParts = useAppState((state) => partsHiddenByLesson(state).join(' '));
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const view = useAppState(mainViewOf);
@@ -88,6 +89,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
         <div className="step-figure" aria-hidden="true">
           <QuestionLogsFigure
             rows={current?.step.figure ?? []}
+            marks={current && runDescription ? figureMarksOf(current, runDescription) : []}
             onPress={(pressed) => answerByPress(raftarium, pressed)}
           />
         </div>

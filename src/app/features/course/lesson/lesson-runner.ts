@@ -49,8 +49,11 @@ import { highlightTargetOfStep } from './step-highlight-target.js';
 import {
   adjacentLesson,
   continuesIntroduction,
+  endsCourse,
   findNextLesson,
+  findOpenTest,
   loadCourseLessons,
+  loadCourseTests,
 } from '../progress/syllabus.js';
 import { findPressedAnswer, listPressableObjects, type PressedObject } from './pressed-answer.js';
 import { isClassItem, presentedClass } from '../../../store/modes/class-item.js';
@@ -305,9 +308,10 @@ async function openAdjacentLesson(
     return;
   }
   const course = await loadCourseLessons();
+  const test = endsCourse(runDescription) ? findOpenTest(await loadCourseTests()) : undefined;
   const lesson =
     direction === 1
-      ? findNextLesson(course, runDescription)
+      ? (test ?? findNextLesson(course, runDescription))
       : adjacentLesson(course, runDescription, -1);
   if (lesson?.lesson !== undefined)
     openLessonStep(raftarium, lesson, direction === 1 ? 0 : countLessonSteps(lesson.lesson) - 1);
@@ -395,6 +399,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const current = getCurrent(moment);
       return current?.phase === 'running' && current.events === current.range.ends;
     },
+    playsPastViolation: (before) => hasEventsToPlay(getCurrent(before)),
     onAdvance(how) {
       const current = getCurrent();
       const state = raftarium.store.getState();

@@ -9,11 +9,8 @@ import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
 import { QuestionFacts } from './question-facts.js';
 import { pictureOfStep, showsRun } from './step-picture.js';
 import { QuestionLogsFigure } from './question-logs-figure.js';
-import {
-  SubmitResultForm,
-  buildLessonResult,
-  UnsavedProgressWarning,
-} from '../submit-result/submit-result.js';
+import { buildLessonResult } from '../submit-result/build-result.js';
+import { SubmitResultForm, UnsavedProgressWarning } from '../submit-result/submit-result.js';
 import { EarlierVersionNotice } from '../submit-result/earlier-version-notice.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import {
@@ -56,6 +53,8 @@ export function LessonStepContent({
   useLessonFocus();
   const isDone = phase === 'complete' && progress.step === countLessonSteps(lesson) - 1;
   const isTestOver = isDone && lesson.test;
+  // A result that the ending repeats is what the lesson is for.
+  const isKeyPoint = lesson.ending?.points.map(localize).includes(localize(step.seen ?? ''));
   return (
     <>
       {!presenting && !inClass && (
@@ -91,7 +90,7 @@ export function LessonStepContent({
         )}
         {phase === 'complete' && range.lacks !== null && <p className="seen">{words.lost}</p>}
         {phase === 'complete' && range.lacks === null && step.seen !== undefined && (
-          <p className="seen">
+          <p className={isKeyPoint ? 'seen key-point' : 'seen'}>
             <LessonProse text={localize(step.seen)} />
           </p>
         )}

@@ -1,4 +1,4 @@
-import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-names.js';
 import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import {

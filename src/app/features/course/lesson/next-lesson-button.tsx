@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { use } from 'react';
-import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-names.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
@@ -10,11 +10,18 @@ import { openLessonStep } from './lesson-runner.js';
 import { continueOrRestartLesson } from './open-lesson.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
-import { findNextLesson, loadCourseLessons, omittedSplitLessonHalf } from '../progress/syllabus.js';
+import {
+  endsCourse,
+  findNextLesson,
+  findOpenTest,
+  loadCourseLessons,
+  loadCourseTests,
+  omittedSplitLessonHalf,
+} from '../progress/syllabus.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 /**
- * A button that opens the next lesson. After the last lesson, it opens the list of lessons and tests. The button is
+ * A button that opens the next lesson. After the last lesson, it opens a test, or else the list. The button is
  * hidden in a custom lesson outside a class, so that students do not leave before they hand in their result.
  * An ending always leads on to the course.
  */
@@ -29,7 +36,8 @@ export function NextLessonButton({
   const words = useLessonWords();
   const activeClass = useAppState(presentedClass);
   const course = use(loadCourseLessons());
-  const next = findNextLesson(course, runDescription);
+  const test = endsCourse(runDescription) ? findOpenTest(use(loadCourseTests())) : undefined;
+  const next = test ?? findNextLesson(course, runDescription);
   const builtIn = builtInLessonOf(runDescription);
   const isCustomLesson = !course.some((one) => lessonIdOf(one) === builtIn);
   const hasEnding = runDescription.lesson?.ending !== undefined;
@@ -42,7 +50,7 @@ export function NextLessonButton({
   }
   const listLabel = hasEnding ? words.ending.course : words.toList;
   const nextLabel = builtIn === INTRODUCTION_NAME ? words.introduction.toNext : words.toNext;
-  const courseLabel = next === undefined ? listLabel : nextLabel;
+  const courseLabel = next === undefined ? listLabel : next === test ? words.toTest : nextLabel;
   const secondPart =
     activeClass && omittedSplitLessonHalf(course, runDescription, activeClass.document.items);
   return (

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { use } from 'react';
-import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-names.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';

@@ -1,3 +1,4 @@
+import { NAME, type FigureMarks } from '../../../../teaching/scenarios/figure-marks.js';
 import type { LogFigureRow } from '../../../../teaching/scenarios/lesson-steps.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
@@ -7,13 +8,16 @@ import './question-logs-figure.css';
 
 interface Props {
   readonly rows: readonly LogFigureRow[];
+  readonly marks?: readonly FigureMarks[];
   readonly onPress?: (pressed: PressedObject) => void;
 }
 
 /** Logs for a question, with the index and the term of each entry. They are not part of the run. */
-export function QuestionLogsFigure({ rows, onPress }: Props): Markup {
+export function QuestionLogsFigure({ rows, marks, onPress }: Props): Markup {
   const words = useLessonWords();
   const columns = Math.max(0, ...rows.map(({ log }) => log.length));
+  const markAt = (name: string, index: number): true | undefined =>
+    marks?.some((one) => one[name]?.includes(index)) || undefined;
   return (
     <table className="figure" style={{ '--columns': columns, '--nodes': rows.length }}>
       <thead>
@@ -30,14 +34,17 @@ export function QuestionLogsFigure({ rows, onPress }: Props): Markup {
         {rows.map(({ name, log }) => (
           <tr key={name}>
             <th translate="no" scope="row" onClick={() => onPress?.({ server: name })}>
-              {name}
+              <span data-marked={markAt(name, NAME)}>{name}</span>
             </th>
             {log.map((term, i) => (
               <td key={i} onClick={() => onPress?.({ server: name, index: i + 1 })}>
                 {term === null ? (
                   '–'
                 ) : (
-                  <span className={`log-entry ${termColorClass(term)}`}>{`t${term}`}</span>
+                  <span
+                    className={`log-entry ${termColorClass(term)}`}
+                    data-marked={markAt(name, i + 1)}
+                  >{`t${term}`}</span>
                 )}
               </td>
             ))}

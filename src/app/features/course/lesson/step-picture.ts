@@ -1,5 +1,11 @@
+import { FIGURE_MARKS, type FigureMarks } from '../../../../teaching/scenarios/figure-marks.js';
 import { hiddenPagePartsAt } from '../../../../teaching/scenarios/hidden-page-parts.js';
-import { ENDING_STEP } from '../../../../teaching/scenarios/run-description.js';
+import {
+  ENDING_STEP,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
+import { questionsOf } from '../progress/lesson-id.js';
+import { progressKeyOf } from '../progress/progress-storage.js';
 import type { ActiveLessonStep } from './lesson-runner.js';
 
 /** What stands beside a step's text. */
@@ -19,4 +25,16 @@ export function pictureOfStep(current: ActiveLessonStep | null): StepPicture {
     if (step.figure !== undefined && !isWatched) return 'figure';
   }
   return hiddenPagePartsAt(lesson, progress.step).includes('log') ? 'only-cluster' : 'diagrams';
+}
+
+/** Returns what the shown feedback marks in a step's figure. A teacher's lesson has another key, and so has no marks. */
+export function figureMarksOf(
+  { progress: { step, said }, isOutcomeShown }: ActiveLessonStep,
+  runDescription: RunDescription,
+): readonly FigureMarks[] {
+  const question = questionsOf(runDescription).find((one) => one.step === step);
+  const marks = question && FIGURE_MARKS[progressKeyOf(runDescription)]?.[question.id];
+  return (question?.answers ?? [])
+    .filter(({ right }, i) => i === said[step] || (right && isOutcomeShown))
+    .map(({ id }) => marks?.[id] ?? {});
 }

@@ -1,10 +1,8 @@
 import { Check, X } from 'lucide-react';
 import { use } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import {
-  COURSE_EXAM_LOADERS,
-  lessonNumberOf,
-} from '../../../../teaching/scenarios/lesson-loaders.js';
+import { COURSE_EXAM_LOADERS } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { lessonNumberOf } from '../../../../teaching/scenarios/lesson-names.js';
 import reasons from '../../../../teaching/scenarios/reasons.json';
 import { useApp } from '../../../ui/app-context.js';
 import { isAnsweredWrongly } from './missed-questions.js';

@@ -1,5 +1,5 @@
 /* In release 7dbfef9b, the introduction consisted of the beginnings of six lessons, and saved its progress in them. */
-import type { LessonName } from '../../../../teaching/scenarios/lesson-loaders.js';
+import type { LessonName } from '../../../../teaching/scenarios/lesson-names.js';
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { loadAllProgress } from './progress-storage.js';
 import type { StoredProgress } from './stored-progress.js';

@@ -98,25 +98,37 @@ export function loadLessonProgress(runDescription: RunDescription): StoredProgre
     : loadCustomProgress(runDescription, lesson);
 }
 
+/** Lists the progress in every edition of a teacher's lesson that the learner has opened. */
+export function findEditions(
+  runDescription: RunDescription,
+  all: ProgressByLesson = loadAllProgress(),
+): readonly StoredProgress[] {
+  const name = lessonIdOf(runDescription);
+  const isEditionKey = (key: string): boolean => {
+    const otherName = key.slice(0, key.lastIndexOf('#'));
+    // A title can have a typo too.
+    return runDescription.lesson?.name === null
+      ? isSameWording(otherName, name)
+      : otherName === name;
+  };
+  return Object.entries(all).flatMap(([key, one]) =>
+    'steps' in one && isEditionKey(key) ? [one] : [],
+  );
+}
+
 /** Loads the progress in a teacher's lesson, with the answers that the learner gave to its questions in any edition. */
 function loadCustomProgress(runDescription: RunDescription, lesson: Lesson): StoredProgress {
   const name = lessonIdOf(runDescription);
   const steps = stepIdentitiesOf(lesson);
-  const all = new Map(Object.entries(loadAllProgress()));
-  const isEditionKey = (key: string): boolean => {
-    const otherName = key.slice(0, key.lastIndexOf('#'));
-    // A title can have a typo too.
-    return lesson.name === null ? isSameWording(otherName, name) : otherName === name;
-  };
-  const editions = [...all].flatMap(([key, one]) =>
-    'steps' in one && isEditionKey(key) ? [one] : [],
-  );
+  const stored = loadAllProgress();
+  const all = new Map(Object.entries(stored));
+  const editions = findEditions(runDescription, stored);
   const saved = all.get(progressKeyOf(runDescription));
   const own = editions.find((one) => one === saved);
   const progress = carryOverProgress(steps, own, editions);
   if (progress !== undefined) return progress;
   if (isBuiltInLesson(name)) {
-    const shared = findVersionProgress(loadAllProgress(), runDescription, runDescription.version);
+    const shared = findVersionProgress(stored, runDescription, runDescription.version);
     return shared === undefined ? emptyProgress() : progressForCopy(shared, runDescription, lesson);
   }
   // Earlier releases saved progress under the name alone. Only the first lesson that it fits may take it.
@@ -151,6 +163,10 @@ function loadBuiltInProgress(runDescription: RunDescription): StoredProgress {
     (later, attempt) => continueAttempt(later, attempt, opened),
     own,
   );
+  // A learner who stopped at the result stays there, even if the lesson has gained an ending since.
+  const last = opened.steps - 1;
+  if (progress?.sawResult && progress.step === last - 1 && progress.reached === last - 1)
+    return { ...progress, step: last, reached: last };
   if (progress !== undefined && progress.step < opened.steps) return progress;
   if (progress !== undefined) {
     // An earlier release saved the progress of a longer copy under the same key.

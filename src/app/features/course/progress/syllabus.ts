@@ -2,13 +2,15 @@ import type { ClassItem } from '../../../../formats/class-document.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
 import {
+  LESSON_LOADERS,
+  COURSE_EXAM_LOADERS,
+} from '../../../../teaching/scenarios/lesson-loaders.js';
+import {
   CORE_LESSON_NAMES,
   INTRODUCTION_NAME,
   LESSON_AFTER_INTRODUCTION,
-  LESSON_LOADERS,
-  NUMBERED_LESSON_LOADERS,
-  COURSE_EXAM_LOADERS,
-} from '../../../../teaching/scenarios/lesson-loaders.js';
+  NUMBERED_LESSON_NAMES,
+} from '../../../../teaching/scenarios/lesson-names.js';
 import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { builtInLessonOf } from './built-in-lesson.js';
 import { readIntroductionStatus } from './introduction-status.js';
@@ -31,7 +33,7 @@ let coursePromise: Promise<readonly RunDescription[]> | null = null;
 /** The numbered lessons in order, fetched once, because suspended components need the same promise each time. */
 export function loadCourseLessons(): Promise<readonly RunDescription[]> {
   return (coursePromise ??= Promise.all(
-    Object.values(NUMBERED_LESSON_LOADERS).map(loadLessonFile),
+    NUMBERED_LESSON_NAMES.map((name) => loadLessonFile(LESSON_LOADERS[name])),
   ));
 }
 
@@ -108,10 +110,16 @@ export function findEndOfCourseTest(
   course: readonly RunDescription[],
   courseTests: readonly RunDescription[],
 ): RunDescription | undefined {
-  return firstUnfinishedLesson(course) === undefined
-    ? courseTests.find((test) => !isLessonFinished(test))
-    : undefined;
+  return firstUnfinishedLesson(course) === undefined ? findOpenTest(courseTests) : undefined;
 }
+
+/** True for the last lesson of the course, which leads on to a test. */
+export const endsCourse = (runDescription: RunDescription): boolean =>
+  builtInLessonOf(runDescription) === CORE_LESSON_NAMES.at(-1);
+
+/** The first test that the learner has not taken; undefined if there is none. */
+export const findOpenTest = (courseTests: readonly RunDescription[]): RunDescription | undefined =>
+  courseTests.find((test) => !isLessonFinished(test));
 
 /** The next or previous lesson, in the course or among the optional ones; undefined if there is none. */
 export function adjacentLesson(

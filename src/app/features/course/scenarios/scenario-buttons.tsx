@@ -20,7 +20,8 @@ export function ScenarioButtons() {
   const { nextInClass } = useWords().top;
   const isShown = useAppState(isFollowingScenarioStops);
   const hasEnded = useAppState((state) => nextStop(state) === null);
-  const number = useAppState((state) => state.lastStop?.number ?? 0);
+  // A bug's demonstration has only one stop before its end, so it does not count them.
+  const number = useAppState(({ lastStop }) => (lastStop?.pauses ? 0 : (lastStop?.number ?? 0)));
   const count = useAppState((state) => (activeStops(state).at(-1)?.number ?? 1) - 1);
   const sequel = useAppState(
     suggestedNextScenario,

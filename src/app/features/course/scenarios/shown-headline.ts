@@ -6,7 +6,7 @@ import type { Headline } from '../../../../i18n/phrases.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
 import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
-import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
+import type { HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { stopHeadlineOf } from '../../../diagrams/headline/stop-headline.js';
 import { hasOpenQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';

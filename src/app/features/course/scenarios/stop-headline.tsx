@@ -1,11 +1,11 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
-import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
+import type { HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
-import { essentialTextOf } from '../../../diagrams/headline/essential-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
+import { hasAuthoredExplanation } from '../../../diagrams/headline/stop-headline.js';
 import { firstInstructionOf } from './challenge-start.js';
 import { useScenarioWords } from './words.js';
 import { shownHeadlineOf } from './shown-headline.js';
@@ -24,7 +24,7 @@ export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
   const stop = useAppState(currentStop);
-  const essential = useAppState((state) => essentialTextOf(state, words));
+  const isAuthored = useAppState(hasAuthoredExplanation);
   const scenarioWords = useScenarioWords();
   const description = useAppState((state) =>
     headlineKindOf(state) === 'description' ? state.runDescription : null,
@@ -37,7 +37,7 @@ export function ScenarioHeadline() {
     <HeadlineText
       title={title}
       why={text}
-      essential={essential}
+      isAuthored={isAuthored}
       cite={section && words.sections(section)}
       isAnnounced
     >

@@ -1,8 +1,7 @@
-import type { LessonResult } from '../../../../formats/lesson-result.js';
 import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { useLessonWords } from '../../../ui/use-lesson-words.js';
+import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import {
   asksSameQuestions,
@@ -11,44 +10,21 @@ import {
   stepToContinueAt,
   type EarlierAttempt,
 } from '../progress/earlier-attempt.js';
+import { listEarlierTexts } from '../progress/earlier-texts.js';
 import {
   findEarlierAttempts,
   loadLessonProgress,
   openedVersionOf,
 } from '../progress/progress-storage.js';
-import { SubmitResultForm, effortOf } from './submit-result.js';
+import { buildEarlierResult } from './build-result.js';
+import { SubmitResultForm } from './submit-result.js';
 
-/** Builds the result that the earlier version itself would have offered. */
-function buildEarlierResult({
-  lesson: { name, version, correctAnswers },
-  progress,
-}: EarlierAttempt): Omit<LessonResult, 'studentName' | 'word'> {
-  return {
-    about: name,
-    firstAnswers: correctAnswers.map((_, id) => progress.answers[id] ?? null),
-    correctAnswers,
-    run: null,
-    ...effortOf(progress),
-    ...(version !== undefined && { version }),
-  };
-}
-
-/**
- * Tells a learner that the lesson has changed since their attempt, and offers that attempt's result if they finished
- * it. It appears in the first step, and in the step at which the attempt continues.
- */
-export function EarlierVersionNotice({
-  runDescription,
-  step,
-}: {
-  readonly runDescription: RunDescription;
-  readonly step: number;
-}): Markup {
-  const words = useLessonWords().earlierVersion;
-  if (builtInLessonOf(runDescription) === null) return null;
+/** Lists the attempts at earlier versions that a step mentions: the first step, and the one at which the attempt continues. */
+function attemptsShownAt(runDescription: RunDescription, step: number): readonly EarlierAttempt[] {
+  if (builtInLessonOf(runDescription) === null) return [];
   const opened = openedVersionOf(runDescription);
-  const { answers, sawResult = false } = loadLessonProgress(runDescription);
-  function isShown(attempt: EarlierAttempt): boolean {
+  const { answers } = loadLessonProgress(runDescription);
+  return findEarlierAttempts(runDescription).filter((attempt) => {
     const { progress } = attempt;
     // If the questions are the same, the lesson's own result is that of the attempt, unless the learner answered again.
     if (asksSameQuestions(attempt, opened))
@@ -59,17 +35,53 @@ export function EarlierVersionNotice({
       );
     if (progress.step === 0 && Object.keys(progress.answers).length === 0) return false;
     return step === 0 || step === stepToContinueAt(keptAnswersOf(attempt, opened), opened);
-  }
-  const attempts = findEarlierAttempts(runDescription).filter(isShown);
+  });
+}
+
+/**
+ * Tells a learner that the lesson has changed since their attempt, and offers that attempt's result if they finished
+ * it. Their written answers that the lesson no longer shows appear with it, and in the first and the last step.
+ */
+export function EarlierVersionNotice({
+  runDescription,
+  step,
+}: {
+  readonly runDescription: RunDescription;
+  readonly step: number;
+}): Markup {
+  const words = useLessonWords().earlierVersion;
+  const localize = useLocalizer();
+  const opened = openedVersionOf(runDescription);
+  const { sawResult = false } = loadLessonProgress(runDescription);
+  const attempts = attemptsShownAt(runDescription, step);
   const hasChanged = !sawResult && attempts.some((one) => !asksSameQuestions(one, opened));
   const results = attempts.filter(isAttemptFinished).map(buildEarlierResult);
-  if (!hasChanged && results.length === 0) return null;
+  const showsTexts = attempts.length > 0 || step === 0 || step === opened.steps - 1;
+  const texts = showsTexts ? listEarlierTexts(runDescription) : [];
+  if (!hasChanged && results.length === 0 && texts.length === 0) return null;
   return (
     <div className="earlier-version stack">
       {hasChanged && <p>{runDescription.lesson?.test ? words.testChanged : words.lessonChanged}</p>}
+      {texts.length > 0 && (
+        <details className="earlier-texts">
+          <summary>{words.texts}</summary>
+          {texts.map(({ question, text }) => (
+            <figure key={text}>
+              {question !== null && <figcaption>{localize(question)}</figcaption>}
+              <blockquote translate="no">{text}</blockquote>
+            </figure>
+          ))}
+        </details>
+      )}
       {results.map((result) => {
         const version = versionLabelOf(result.about, result.version) ?? '';
-        return <SubmitResultForm key={version} result={result} title={words.result(version)} />;
+        return (
+          <SubmitResultForm
+            key={version}
+            result={{ ...result, run: null }}
+            title={words.result(version)}
+          />
+        );
       })}
     </div>
   );

@@ -1,9 +1,6 @@
 import { type ReactNode } from 'react';
 import type { BugName } from '../../../../core/edits/bugs.js';
-import {
-  capabilitiesNeededByEdits,
-  type LineEdits,
-} from '../../../../core/edits/editable-lines.js';
+import { type LineEdits } from '../../../../core/edits/editable-lines.js';
 import { activeBugsAt } from '../../../../core/history/corrected-rerun.js';
 import type { SimulationCommand } from '../../../../core/simulation/command.js';
 import { commandToAddCapabilities } from '../../../../teaching/bug-lab/add-required-capabilities.js';
@@ -14,6 +11,7 @@ import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { openRerunWithoutBug } from '../../panels/violations/rerun-without-bug.js';
 import { useBugLabWords, useViolationProofWords } from '../../panels/violations/words.js';
 import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
+import { capabilitiesNeededByEdits } from '../../../../core/edits/edit-requirements.js';
 
 interface Props {
   readonly edits: LineEdits;

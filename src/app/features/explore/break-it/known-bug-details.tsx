@@ -1,5 +1,4 @@
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
-import { capabilitiesNeededByEdits } from '../../../../core/edits/editable-lines.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import type { RunMetrics } from '../../../../teaching/bug-lab/measure-run.js';
 import { REAL_WORLD_BUG_REPORTS } from '../../../../teaching/bug-lab/real-world-reports.js';
@@ -9,6 +8,7 @@ import { useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { useBugLabWords } from '../../panels/violations/words.js';
 import { BugMetricsTable } from './bug-metrics-table.js';
+import { capabilitiesNeededByEdits } from '../../../../core/edits/edit-requirements.js';
 
 interface Props {
   readonly bug: BugName;

@@ -2,11 +2,7 @@ import { ArrowLeft } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
-import {
-  capabilitiesNeededByEdits,
-  type EditableLineName,
-  type LineEdits,
-} from '../../../../core/edits/editable-lines.js';
+import { type EditableLineName, type LineEdits } from '../../../../core/edits/editable-lines.js';
 import { mergeCompatibleCapabilities } from '../../../../teaching/bug-lab/add-required-capabilities.js';
 import {
   defaultClusterSizesIncluding,
@@ -25,6 +21,7 @@ import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
 import { canReuseSearchFor, searchControllerFor } from './counterexample-controller.js';
 import { RuleEditVerdict } from './rule-edit-verdict.js';
+import { capabilitiesNeededByEdits } from '../../../../core/edits/edit-requirements.js';
 
 interface Props {
   readonly rulesOfRun: RuleDraft;

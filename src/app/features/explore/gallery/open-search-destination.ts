@@ -6,7 +6,7 @@ import {
   type QuestionName,
   type ScenarioStopRef,
 } from '../../../../teaching/scenarios/learner-questions.js';
-import type { LessonName } from '../../../../teaching/scenarios/lesson-loaders.js';
+import type { LessonName } from '../../../../teaching/scenarios/lesson-names.js';
 import { questionAnsweredByRun } from '../../../store/modes/mode-stack.js';
 import { activeStops } from '../../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../store/store.js';

@@ -15,7 +15,7 @@ import {
   SCENARIO_STOP_BY_QUESTION,
   QUESTION_NAMES,
 } from '../../../../teaching/scenarios/learner-questions.js';
-import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-names.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { loadScenario } from '../../../../teaching/scenarios/load-scenario.js';
 import {

@@ -1,16 +1,17 @@
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import type { ExchangeStatus } from '../../../../teaching/explain/exchange-status.js';
 import { findRpcDecision } from '../../../../teaching/explain/rpc-rule-checks.js';
 import type { MessageDetailsWords } from '../../../../i18n/en/message-details.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { toMessageRef } from '../../../../core/simulation/world-draft.js';
-import { useWordsWithoutBrokenRules } from '../../../ui/use-run-words.js';
 import { messageVerbPhrase } from '../../../diagrams/message-text/message-descriptions.js';
 import {
   senderAndReceiver,
   messageLabelOf,
 } from '../../../diagrams/message-text/message-labels.js';
+import { useWords } from '../../../ui/app-context.js';
+import { useFactReason } from '../../../ui/fact-headline.js';
 import { CopyAsCurlButton } from './copy-as-curl-button.js';
 import { describeRequestChanges } from './request-changes.js';
 import { useMessageInspectorWords } from './use-exchange-status.js';
@@ -60,15 +61,15 @@ interface ProgressProps {
 function Decision({ progress }: ProgressProps) {
   const { status, received } = progress;
   const exchange = shownExchangeOf(progress.exchange, useInitialDisks());
-  const words = useWordsWithoutBrokenRules();
+  const words = useWords();
   const whyWords = useMessageInspectorWords();
   const decision = received === null ? comingLossOf(progress) : findRpcDecision(received.facts);
+  const why = useFactReason(decision);
   if (decision !== null) {
-    const { title, why } = formatFactHeadline(words.facts, decision);
+    const title = formatFactTitle(words.facts, decision);
     return (
       <p>
-        {withNonBreakingPhrases(title)}{' '}
-        <span className="muted">{withNonBreakingPhrases(why ?? '')}</span>
+        {withNonBreakingPhrases(title)} <span className="muted">{withNonBreakingPhrases(why)}</span>
       </p>
     );
   }

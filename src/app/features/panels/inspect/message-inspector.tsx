@@ -1,9 +1,9 @@
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { toMessageRef } from '../../../../core/simulation/world-draft.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import type { ExchangeStatus } from '../../../../teaching/explain/exchange-status.js';
+import { useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { useWordsWithoutBrokenRules } from '../../../ui/use-run-words.js';
 import { DetailsToggle, useShowsDetails } from './details-toggle.js';
 import { describeMissingReply, MessageDetails } from './message-details.js';
 import { MessageFields } from './message-fields.js';
@@ -61,12 +61,12 @@ const isUnsent = ({ status, received, heard }: ExchangeStatus): boolean =>
 /** Says why there is no reply, or why it will not arrive. */
 function DeliveryNote({ progress }: { readonly progress: ExchangeStatus }): Markup {
   const words = useMessageInspectorWords();
-  const { facts } = useWordsWithoutBrokenRules();
+  const { facts } = useWords();
   const { exchange, status, received } = progress;
   if (isUnsent(progress)) return <p>{words.notSent}</p>;
   if (exchange.lost !== null) {
     const loss = { kind: 'message-lost', loss: exchange.lost, ...toMessageRef(exchange) } as const;
-    return <p>{formatFactHeadline(facts, loss).title}</p>;
+    return <p>{formatFactTitle(facts, loss)}</p>;
   }
   if (exchange.reply?.body != null) return null;
   const isUnderWay = received === null && status === 'open' && exchange.phase === 'request';

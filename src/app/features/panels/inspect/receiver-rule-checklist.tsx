@@ -1,4 +1,5 @@
 import { Check as Tick, X } from 'lucide-react';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import type { ExchangeStatus } from '../../../../teaching/explain/exchange-status.js';
 import {
   reactionsToReply,
@@ -8,7 +9,6 @@ import {
   listRpcRuleChecks,
   type RpcRuleCheck,
 } from '../../../../teaching/explain/rpc-rule-checks.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
 import { RPC_NAMES } from '../../../../i18n/rpc-names.js';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
 import { useWords } from '../../../ui/app-context.js';
@@ -64,9 +64,7 @@ export function SenderReplyHandling({ progress }: { readonly progress: ExchangeS
   const { from, to, reply } = exchange;
   if (received === null) return null;
   if (heard !== null) {
-    const sentences = reactionsToReply(heard.facts).map(
-      (fact) => formatFactHeadline(facts, fact).title,
-    );
+    const sentences = reactionsToReply(heard.facts).map((fact) => formatFactTitle(facts, fact));
     return (
       <LabelledLine label={words.after}>
         {sentences.length === 0 ? words.nothing(from) : words.sentences(sentences)}

@@ -18,6 +18,7 @@ import {
   useWords,
 } from '../../../ui/app-context.js';
 import { RoleIcon } from '../../../ui/icons.js';
+import { useNodePerspective } from '../../../ui/use-node-view.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useHighlightOnHoverProps, type PointedName } from '../../../ui/use-pointed-name.js';
 import { FieldName } from './field-name.js';
@@ -26,7 +27,7 @@ import { TimerRow } from './timer-row.js';
 /** With more servers, a column has no room for the icon of a role. */
 const MAX_SERVERS_WITH_ICONS = 7;
 
-/** All servers' variables, with the differences between two worlds as old → new. One server's view hides the others' values. */
+/** All servers' variables, with the differences between two worlds as old → new. One server's view shows what it has learned about the others. */
 export function VariableTable({
   before,
   after,
@@ -35,7 +36,7 @@ export function VariableTable({
   readonly after: World;
 }): Markup {
   const words = useLocalizedCatalog(nodeInspectorWords);
-  const viewer = useAppState(({ viewpoint }) => viewpoint?.node);
+  const viewer = useNodePerspective()?.knowledge;
   const rows = variableRowsOf(before, after, useUnrecordedFields(), viewer);
   const { servers } = after;
   const hasDisk = after.preset !== 'memory-only';
@@ -59,7 +60,7 @@ export function VariableTable({
               <ServerHeading
                 key={server.id}
                 server={server}
-                showsRole={viewer === undefined || server.id === viewer}
+                showsRole={viewer === undefined || server.id === viewer.node}
                 hasIcon={servers.length <= MAX_SERVERS_WITH_ICONS}
               />
             ))}

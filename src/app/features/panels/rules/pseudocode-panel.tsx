@@ -1,9 +1,9 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { proceduresForCapabilities } from '../../../../teaching/explain/pseudocode/pseudocode-procedures.js';
 import { lineExecutionForFacts } from '../../../../teaching/explain/pseudocode/pseudocode-line.js';
 import { lineExecutionForPanic } from '../../../../teaching/explain/pseudocode/panic-marks.js';
 import { BUG_EDITS } from '../../../../core/edits/bugs.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import { pseudocodeWords } from '../../../../i18n/catalogs/pseudocode.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import {
@@ -44,26 +44,26 @@ export function PseudocodePanel() {
   const bug = useAppState(({ moment }) => panic && moment.world.oddities.mistakes[panic.node]);
   const edits = { ...runEdits, ...(bug && BUG_EDITS[bug]) };
   const panel = useRef<HTMLDivElement>(null);
-  const hasScrolled = useRef(false);
   const playing = useAppState((state) => state.playing);
   // Announce the status only while paused, because playback changes it faster than a screen reader can speak.
   const statusRef = useAnnouncedRef<HTMLParagraphElement>(useAppState((state) => !state.playing));
 
-  // During playback, scroll at most once, so that the text stays still for reading.
-  useEffect(() => {
-    if (playing && hasScrolled.current) return;
-    hasScrolled.current = true;
-    const section = event.facts.length === 0 ? null : panel.current?.querySelector('section.ran');
+  const isBrowsing = useScrolledDuringPlayback(panel, playing);
+
+  useLayoutEffect(() => {
+    const section =
+      isBrowsing || event.facts.length === 0 ? null : panel.current?.querySelector('section.ran');
     if (section instanceof HTMLElement) scrollToProcedure(section);
-  }, [playing, event]);
+  }, [isBrowsing, event]);
 
   const node = event.facts.find((fact) => 'rule' in fact)?.node;
   const names = executed.map(({ procedure }) => words.procedures[procedure.id].name);
   const status = node === undefined ? words.nothing : words.at(node, names);
+  const heading = panic ? formatFactTitle(factWords, panic) : status;
   return (
     <div className="code" ref={panel}>
       <div className="code-now spread">
-        <p ref={statusRef}>{panic ? formatFactHeadline(factWords, panic).title : status}</p>
+        <p ref={statusRef}>{isBrowsing ? '' : heading}</p>
         {!isLive && (
           <button
             className="compact"
@@ -85,6 +85,29 @@ export function PseudocodePanel() {
 }
 
 /**
+ * Returns true once the user has scrolled the panel of a playing run, until it pauses. The text then stays still for
+ * reading, and the heading names no procedure.
+ */
+function useScrolledDuringPlayback(
+  panel: RefObject<HTMLElement | null>,
+  playing: boolean,
+): boolean {
+  const [hasScrolled, setScrolled] = useState(false);
+  useEffect(() => {
+    const scroller = playing ? panel.current?.closest('.panel') : null;
+    const listening = new AbortController();
+    const options = { passive: true, signal: listening.signal };
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      scroller?.addEventListener(type, () => setScrolled(true), options);
+    return () => {
+      listening.abort();
+      setScrolled(false);
+    };
+  }, [panel, playing]);
+  return hasScrolled;
+}
+
+/**
  * Scrolls the panel to a procedure, without scrolling the page. If the first highlighted line is far down in the
  * procedure, it scrolls to that line instead.
  */
@@ -96,8 +119,7 @@ function scrollToProcedure(section: HTMLElement): void {
   // Exclude the status line from the visible area, because it stays fixed at the top of the panel.
   const start = outer.top + (scroller.querySelector('.code-now')?.clientHeight ?? 0);
   const height = outer.bottom - start;
-  const { top, bottom } = section.getBoundingClientRect();
-  if (top >= start && bottom <= outer.bottom) return;
+  const { top } = section.getBoundingClientRect();
   const fits = line.getBoundingClientRect().bottom - top < height * (2 / 3);
   // Scroll to the start of a line, so that the status line does not cover half of it.
   const first = fits ? section : (line.previousElementSibling ?? line);

@@ -45,11 +45,7 @@ export function NodeViewLogRow({
         describeKnownPeerState(known, view, words, pageWords) || words.never,
       )}
     >
-      <RowHeading
-        server={knownServer}
-        isTermKnown={knownServer.node.currentTerm > 0}
-        isVoteKnown={false}
-      />
+      <RowHeading server={knownServer} isTermKnown={known.term !== null} isVoteKnown={false} />
       <div className="log-cells">
         <LogEntries
           {...{ server, columns, maxLines, onOpenFold }}

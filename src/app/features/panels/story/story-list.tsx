@@ -1,16 +1,23 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
-import { withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
-import { useAppState, useWords } from '../../../ui/app-context.js';
+import { isAnnounced, withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import {
   hidesFutureStoryItems,
   useMainEvents,
   useScenarioStops,
 } from '../../../ui/use-story-items.js';
 import { FactRow, StoryItemRow, rowPlayheadPosition } from './story-row.js';
-import { useReachedItemCount, type RowItem } from './use-reached-item-count.js';
+import { useReachedItemCount, type RowItem } from './row-items.js';
 import './story.css';
+import { type SummaryRow, withSummaryRows, listSummaryRows } from './summary-rows.js';
+import { historyOfBranch } from '../../../store/state/playhead.js';
+import type { AppState } from '../../../store/state/app-state.js';
+import type { Moment } from '../../../../core/history/moment.js';
+import type { RunOutcome } from '../../../../core/history/outcomes/outcome-types.js';
+import { activeStops, isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
+import { shallow } from 'zustand/vanilla/shallow';
 
 const ROWS_PER_PAGE = 60;
 /** The most facts that are scanned for one page of rows. A long run has too many to scan during playback. */
@@ -33,12 +40,50 @@ function Stops({ follows }: Props) {
   return <Items items={useScenarioStops()} follows={follows} />;
 }
 
+const listedMomentOf = (state: AppState): Moment =>
+  hidesFutureStoryItems(state) ? state.moment : state.branch.tip;
+
+/** Lists the failed elections whose replies are still under way. They are among the latest outcomes. */
+function listUnannounced(moment: Moment): readonly RunOutcome[] {
+  const { outcomes, world } = moment;
+  return outcomes.list
+    .slice(Math.max(1, outcomes.list.length - 2 * world.servers.length))
+    .filter((outcome) => !isAnnounced(outcome, moment));
+}
+
+/** The conclusions and cycles that the branch has reached. Scenarios and lessons have their own, and live servers no future. */
+function useSummaryRows(): readonly SummaryRow[] {
+  const { raftarium } = useApp();
+  const branch = useAppState(
+    (state) =>
+      state.liveSource !== null || hidesFutureStoryItems(state) || hasWrittenStops(state)
+        ? null
+        : state.branch,
+    (a, b) => a?.id === b?.id && a?.tip.activity.periods === b?.tip.activity.periods,
+  );
+  const rows = useMemo(
+    () => (branch ? listSummaryRows(branch, historyOfBranch(raftarium.run(), branch.id)) : []),
+    [branch, raftarium],
+  );
+  return useAppState(
+    (state) => rows.filter(({ event }) => event <= state.branch.tip.world.events),
+    shallow,
+  );
+}
+
+const hasWrittenStops = (state: AppState): boolean =>
+  isFollowingScenarioStops(state) && activeStops(state).every(({ explains }) => !explains);
+
 function MainEvents({ follows }: Props) {
   const events = useMainEvents();
-  const outcomes = useAppState(
-    (state) => (hidesFutureStoryItems(state) ? state.moment : state.branch.tip).outcomes.list,
-  );
-  const rows = useMemo(() => withOutcomeRows(events, outcomes), [events, outcomes]);
+  const outcomes = useAppState((state) => listedMomentOf(state).outcomes.list);
+  const unannounced = useAppState((state) => listUnannounced(listedMomentOf(state)), shallow);
+  const summaries = useSummaryRows();
+  const rows = useMemo(() => {
+    const told = [...outcomes].filter((outcome) => !unannounced.includes(outcome));
+    const main = withOutcomeRows(events, told);
+    return main.length === 0 ? main : withSummaryRows(main, summaries);
+  }, [events, outcomes, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.
   if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;
   return <Items items={rows} follows={follows} />;

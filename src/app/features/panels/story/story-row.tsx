@@ -3,18 +3,22 @@ import { memo, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
 import type { TimedFact } from '../../../../core/history/moment.js';
 import { ruleNameWords } from '../../../../i18n/catalogs/rule-names.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../../i18n/format-story-event.js';
 import { formatStoryOutcome } from '../../../../i18n/format-story-outcome.js';
+import {
+  mayMiscountCopies,
+  mayMiscountVotes,
+} from '../../../../teaching/explain/counting-lines.js';
 import { storyEventOf } from '../../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { StopSymbol } from '../../../ui/stop-symbol.js';
 import { stopMarkerLabel } from '../../controls/playback/timeline-marker-labels.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
-import { goToStoryItem } from '../../../ui/use-story-items.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
-import { isOutcome, type RowItem } from './use-reached-item-count.js';
+import { goToRow, isOutcome, type RowItem } from './row-items.js';
+import { formatSubject } from '../../../diagrams/headline/headline-content.js';
 
 /** Higher counts are shown as "> 99", because the scan may end before it has found all repetitions. */
 const MAX_REPEAT_COUNT = 99;
@@ -46,16 +50,23 @@ export const StoryItemRow = memo(function StoryItemRow({
 });
 
 function StoryItemText({ item }: { readonly item: RowItem }) {
-  const { facts, playback, story: words } = useWords();
+  const pageWords = useWords();
+  const { facts, playback, story: words } = pageWords;
   const language = useAppState((state) => state.preferences.language);
   const editedLines = useDeepEqualSlice((state) => state.branch.tip.deviations.lines);
+  if (item.kind === 'summary' && item.repair) return <StoryItemText item={item.repair} />;
+  if (item.kind === 'summary')
+    return <>{withNonBreakingPhrases(withoutFullStop(formatSubject(item, pageWords).title))}</>;
   if (item.kind === 'stop') {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
     return <>{withNonBreakingPhrases(stopMarkerLabel(item, playback.markers, language))}</>;
   }
   const { text, detail } = isOutcome(item)
     ? formatStoryOutcome(item, words, facts)
-    : formatStoryEvent(item, words, facts, editedLines);
+    : formatStoryEvent(item, words, facts, {
+        votes: mayMiscountVotes(editedLines),
+        copies: mayMiscountCopies(editedLines),
+      });
   return (
     <>
       {withNonBreakingPhrases(text)}{' '}
@@ -77,7 +88,7 @@ export const FactRow = memo(function FactRow({
   const { fact } = timedFact;
   return (
     <StoryRow item={storyEventOf(timedFact)} {...place}>
-      {withNonBreakingPhrases(withoutFullStop(formatFactHeadline(facts, fact).title))}{' '}
+      {withNonBreakingPhrases(withoutFullStop(formatFactTitle(facts, fact)))}{' '}
       {times > 1 && (
         <small className="note">
           {times > MAX_REPEAT_COUNT ? `> ${MAX_REPEAT_COUNT}` : times}×{' '}
@@ -106,9 +117,7 @@ function StoryRow({
         type="button"
         className={`story-row list-button is-${position}`}
         aria-current={position === 'current' ? 'step' : undefined}
-        onClick={() =>
-          isOutcome(item) ? raftarium.seekOutcome(item) : goToStoryItem(raftarium, item)
-        }
+        onClick={() => goToRow(raftarium, item)}
       >
         <StoryMarker item={item} />
         <span className="story-text">{children}</span>{' '}

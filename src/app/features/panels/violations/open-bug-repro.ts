@@ -4,11 +4,14 @@ import { BUG_REPROS } from '../../../../teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
 import type { Raftarium } from '../../../store/store.js';
 import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
+import { outlineDemonstration } from './demonstration-outline.js';
 
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
   raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, BUG_EDITS[bug]);
-  raftarium.showCounterexample(runSetupOfRepro(bug, BUG_REPROS[bug]), findDemonstrationEnd(bug));
+  const [origin, end] = [runSetupOfRepro(bug, BUG_REPROS[bug]), findDemonstrationEnd(bug)];
+  const outline = outlineDemonstration(origin, ({ world }) => world.events === end?.event);
+  raftarium.showCounterexample(origin, { outline, end });
   playFromStart(raftarium);
 }
 

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { Suspense, useMemo, type ReactNode } from 'react';
 import { firstRerunDifference } from '../../../../core/history/corrected-rerun.js';
-import { formatFactHeadline } from '../../../../i18n/format-headlines.js';
+import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { useViolationProofWords } from './words.js';
@@ -63,7 +63,7 @@ function FirstDifference({ originalBranch }: { readonly originalBranch: number }
   return (
     <p>
       {isInRerun ? words.instead(time) : words.not(time)}{' '}
-      <q>{formatFactHeadline(facts, timedFact.fact).title}</q>
+      <q>{formatFactTitle(facts, timedFact.fact)}</q>
     </p>
   );
 }

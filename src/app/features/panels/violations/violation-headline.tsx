@@ -8,6 +8,7 @@ import { useHeadlineContent } from '../../../diagrams/headline/use-headline-cont
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
+import { PresentedBugName } from './presented-bug-name.js';
 import { RerunWithoutBugButton } from './rerun-button.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { HarmHeadline } from './harm-headline.js';
@@ -59,6 +60,7 @@ export function ViolationHeadline({ ChallengeGoalButton }: Props) {
         why={text}
         cite={isInFigure3 ? `${section}, Figure 3` : section}
       >
+        <PresentedBugName />
         <WhyButton />
       </HeadlineText>
       <div className="headline-actions">

@@ -1,11 +1,11 @@
 import type { SafetyViolation } from '../../../../core/safety/check-safety.js';
-import { bugPhrase } from '../../../../i18n/describe/deviations.js';
+import { reasonPhrase } from '../../../../i18n/describe/reasons.js';
+import { violationTitle } from '../../../../i18n/describe/violations.js';
 import type { Words } from '../../../../i18n/en/words.js';
-import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
-import { formatPhrase, joinSentences } from '../../../../i18n/phrases.js';
+import { type Headline, type PhraseTemplates, formatHeadline } from '../../../../i18n/phrases.js';
+import { brokenRuleReason } from '../../../../teaching/headline/choose-reason.js';
 import type { Expectation } from '../../../../teaching/scenarios/expectation.js';
 import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
-import { findMode } from '../../../store/modes/mode-stack.js';
 import type { AppState } from '../../../store/state/app-state.js';
 
 /** The violation to show for a run: the one that its scenario or challenge expects, or else the first. */
@@ -30,18 +30,10 @@ export function violationNoticeOf(
   const name = words.safety.violatedAt(words.safety.properties[violation.property]);
   const { why = '' } = current
     ? currentHeadline(state, words)
-    : formatViolationHeadline(words.facts, violation);
-  return { violation, name, text: words.headline.broken(name, withBugName(why, state, words)) };
+    : violationHeadline(words.facts, violation);
+  return { violation, name, text: words.headline.broken(name, why) };
 }
 
-/** In a bug's demonstration, starts an explanation with the name of that bug, unless the explanation has it. */
-export function withBugName(
-  why: string,
-  { modeStack, moment }: AppState,
-  { facts }: Words,
-): string {
-  const [bug] = Object.values(moment.world.oddities.mistakes);
-  if (bug === undefined || findMode(modeStack, 'counterexample') === undefined) return why;
-  const name = formatPhrase(facts, bugPhrase(bug));
-  return why.includes(name) ? why : joinSentences(facts, [name, why]);
-}
+/** Says what happened in a violation, and which rule that breaks. */
+export const violationHeadline = (texts: PhraseTemplates, violation: SafetyViolation): Headline =>
+  formatHeadline(texts, [violationTitle(violation), reasonPhrase(brokenRuleReason(violation))]);

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { findOriginalOfRerun } from '../../../../core/history/corrected-rerun.js';
-import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
 import { useCausalChain } from '../../../ui/use-causal-chain.js';
 import { useApp, useWords, useAppState, useIsLive } from '../../../ui/app-context.js';
 import { revealedViolations } from '../../../ui/use-story-items.js';
@@ -8,6 +7,7 @@ import { formatMs } from '../../../ui/formatting.js';
 import { usePrimaryViolation } from './use-primary-violation.js';
 import { ViolationEvidencePanel } from './violation-evidence.js';
 import { RerunWithoutBugResult } from './rerun-result.js';
+import { violationHeadline } from './violation-notice.js';
 import './violation-panel.css';
 
 /**
@@ -43,7 +43,7 @@ export function ViolationPanel({
       <p className="violated">
         {name} <span>{words.safety.at(formatMs(violation.at))}</span>
       </p>
-      <h2 className="section-title">{formatViolationHeadline(words.facts, violation).title}</h2>
+      <h2 className="section-title">{violationHeadline(words.facts, violation).title}</h2>
       <ViolationEvidencePanel key={`${branch} ${violation.event}`} violation={violation} />
     </section>
   );

@@ -11,9 +11,11 @@ import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-d
 import { scenarioStartOf } from '../../../../teaching/scenarios/scenario-start.js';
 import { MAX_STOPS } from '../../../../teaching/scenarios/scenario-stops.js';
 import type { ScenarioOutline } from '../../../../teaching/scenarios/story-items.js';
-import type { RunEvent } from '../../../../teaching/annotations/annotation-types.js';
-import { trailNoteOf } from '../../../../teaching/story/server-notes.js';
-import { chooseSteps, type LectureStep } from '../../../../teaching/story/choose-steps.js';
+import {
+  chooseSteps,
+  endsTrail,
+  type LectureStep,
+} from '../../../../teaching/story/choose-steps.js';
 import {
   namingEventAt,
   numberStops,
@@ -28,10 +30,15 @@ import {
   summarizeStep,
   type BranchHistoryWithStops,
 } from '../../../store/playback/step-targets.js';
-import { peekAtEvent, type Playhead } from '../../../store/state/playhead.js';
+import {
+  advancePlayheadTo,
+  historyOfBranch,
+  type Playhead,
+} from '../../../store/state/playhead.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
+import { findSummaryStep, summaryKindOf } from '../../../store/playback/summary-steps.js';
 
 /** A run with random faults can have thousands of outcomes. The draft leaves room for the lecturer's own stops. */
 const MAX_DRAFTED_STOPS = MAX_STOPS - 10;
@@ -56,11 +63,11 @@ export function* draftStops(
   // A delayed message changes no log, but its receiver's decision can be the point of the run.
   const arrivals = saved.world.exchanges.filter(isInFlight).map(arrivalTimeOf);
   const lastAt = Math.max(settledAt + heartbeatInterval, ...arrivals) + latency[1];
-  const end = { at: Math.min(lastAt, SCENARIO_LIMITS.time) };
+  const end = { at: Math.min(endWithSummary(run, id, saved, lastAt), SCENARIO_LIMITS.time) };
   const steps = yield* listSteps(run, id, document, start, end);
-  const stops = pickEvenly(chooseSteps(steps), MAX_DRAFTED_STOPS).map(({ moment }) => ({
+  const stops = pickEvenly(chooseSteps(steps), MAX_DRAFTED_STOPS).map(({ moment, summary }) => ({
     ...pointOf(moment),
-    explains: 'step' as const,
+    explains: summary === 'cycle' ? ('result' as const) : ('step' as const),
     ...namingEventAt(moment),
   }));
   const last = stops.pop() ?? { ...end, explains: 'result' };
@@ -69,9 +76,13 @@ export function* draftStops(
 
 const pointOf = ({ world }: Moment): RunPoint => ({ at: world.time, events: world.events });
 
-/** True if a follower accepts entries after its leader has searched for a match. Replication draws that search. */
-const endsTrail = ({ after, moment }: RunEvent): boolean =>
-  after.event.facts.some((fact) => trailNoteOf(fact, moment) !== null);
+/** Returns a time in ms, or the later time of the step that sums up the news until then. */
+function endWithSummary(run: Run, id: number, from: Moment, time: number): number {
+  const history = historyOfBranch(run, id);
+  const moments = { nextAt: (moment: Moment) => run.nextAt(id, moment), next: history.peek };
+  const { moment } = advancePlayheadTo({ moment: from, time: from.world.time }, time, moments);
+  return Math.max(time, findSummaryStep(moment, history)?.moment.world.time ?? 0);
+}
 
 /** Steps by rounds from one point of a branch to another. Yields its progress from 0 to 1. */
 function* listSteps(
@@ -80,22 +91,20 @@ function* listSteps(
   { says, view, picture }: ScenarioDocument,
   start: RunPoint,
   end: RunPoint,
-): Generator<number, readonly (LectureStep & { readonly moment: Moment })[]> {
+): Generator<number, readonly LectureStep[]> {
   // The link's note is shown only at the linked moment, so a step must end there.
   const noted = says === undefined ? [] : [pointOf(run.at(id, view.events))];
-  const peek = (moment: Moment): Moment => run.peek(id, moment);
   const branch: BranchHistoryWithStops = {
-    first: () => run.at(id, 0),
-    at: (events) => peekAtEvent(run, id, events, peek),
-    atTime: (time) => run.atTime(id, time),
-    peek,
-    stops: [start, ...noted, end].toSorted(compareRunPoints),
+    ...historyOfBranch(run, id),
+    stops: [start, ...noted, end]
+      .toSorted(compareRunPoints)
+      .map((point) => ({ ...point, explains: 'step' })),
     folds: [],
     tip: run.branch(id).tip,
     stepSize: 'round',
     showsRecords: picture?.view === 'replication',
   };
-  const steps: (LectureStep & { readonly moment: Moment })[] = [];
+  const steps: LectureStep[] = [];
   for (let from: Playhead = { moment: momentAtPoint(run, id, start), time: start.at }; ;) {
     const step = findNextStep(from, branch);
     const { moment } = step;
@@ -108,7 +117,7 @@ function* listSteps(
         isNoted ||
         isAtDelayedMessage(moment) ||
         (branch.showsRecords && span.events.some(endsTrail));
-      steps.push({ moment, span, isRequired });
+      steps.push({ moment, span, isRequired, summary: summaryKindOf(span.events.at(-1), branch) });
     }
     from = step;
     yield step.time / end.at;

@@ -2,7 +2,7 @@ import { use } from 'react';
 import type { ClassItem } from '../../../../formats/class-document.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { scenarioTitle } from '../../../../i18n/catalogs/scenarios.js';
-import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-names.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { loadBuiltInLessons } from '../../course/progress/syllabus.js';

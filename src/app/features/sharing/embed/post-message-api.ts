@@ -1,10 +1,10 @@
 import { loadedWords } from '../../../../i18n/languages.js';
 import { findLeader } from '../../../../core/simulation/world.js';
+import type { HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import type { ConsoleApi } from '../../../store/console-api.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
 import { describeVerdict } from '../../../diagrams/headline/describe-verdict.js';
-import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
 import { decodeIfEncoded } from '../../../../formats/decode-if-encoded.js';
 import { createRunEventCounter, type RunEventCounts } from './run-event-counts.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';

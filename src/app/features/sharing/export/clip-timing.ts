@@ -4,6 +4,8 @@ import type { AppState } from '../../../store/state/app-state.js';
 import { pausesForAnimations } from '../../../store/playback/visible-highlight.js';
 import { HighlightFinder } from '../../../store/playback/highlight-finder.js';
 import { HeadlineTimer } from '../../../store/playback/headline-timer.js';
+import { StandstillLimit } from '../../../store/playback/standstill-limit.js';
+import { headlineInPageLanguage } from '../../../diagrams/headline/page-headline.js';
 import { PlaybackPacer } from '../../../store/playback/playback-pacer.js';
 import {
   advancePlayhead,
@@ -45,6 +47,9 @@ export const MAX_CLIP_SECONDS = 180;
 /** A clip that ends at an event chosen by hand shows the result for this long. */
 const LAST_EVENT_MS = 1000;
 
+/** The stops of a bug's demonstration are not saved, so its clip plays as a plain run. */
+const withoutDemonstration = (state: AppState): AppState => ({ ...state, modeStack: [] });
+
 /**
  * Lists the frames of a clip, as the page would play them at its speed. During the pause at a scenario stop, one frame
  * repeats.
@@ -57,7 +62,7 @@ export function clipFrames(
 ): readonly ClipFrame[] {
   const { from, to, speed } = range;
   const frameMs = 1000 / framesPerSecond;
-  const page = raftarium.store.getState();
+  const page = withoutDemonstration(raftarium.store.getState());
   // Pause at stops and speed up between messages only if the clip includes the headline, which explains both.
   const hasStops = view === 'all' && isFollowingScenarioStops({ ...page, tool: null });
   const skipQuiet = hasStops && page.preferences.skipQuiet;
@@ -76,7 +81,7 @@ export function clipFrames(
     return Array.from({ length }, (_, i) => ({ time: from + i * frameMs * speed, speed }));
   }
   const frames: ClipFrame[] = [];
-  for (const frame of playFrames(raftarium, state, folds, range, frameMs)) {
+  for (const frame of playFrames(raftarium, state, folds, range, frameMs, view === 'all')) {
     frames.push(frame);
     if (frames.length > MAX_CLIP_SECONDS * framesPerSecond) break;
   }
@@ -89,6 +94,7 @@ function* playFrames(
   folds: readonly Fold[],
   { from, to, speed }: ClipTimeRange,
   frameMs: number,
+  showsHeadline: boolean,
 ): Generator<ClipFrame> {
   const [run, { id }] = [raftarium.run(), raftarium.branch()];
   const peek = (moment: Moment) => run.peek(id, moment);
@@ -101,12 +107,14 @@ function* playFrames(
   };
   const highlightFinder = new HighlightFinder(past);
   const pacer = new PlaybackPacer({ ...past, nextAt }, highlightFinder, nextStop, () => folds);
-  const headlineTimer = new HeadlineTimer(
-    peek,
-    () => raftarium.store.getState().preferences.language,
-  );
+  // Only the page's own language is sure to be loaded.
+  const { preferences } = raftarium.store.getState();
+  const headlineTimer = new HeadlineTimer(peek, headlineInPageLanguage);
+  const standstill = new StandstillLimit();
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
+    moment: at.moment,
+    isAnimatingHighlight: at.highlightProgress !== undefined,
     ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
     ...highlightFinder.highlightStateAt(at, undefined, initial),
   });
@@ -137,18 +145,21 @@ function* playFrames(
     yield frameAt(playhead, speed, axis);
     const stop = nextStop(state);
     const stopAt = stop?.at ?? Infinity;
-    headlineTimer.count(state, playhead, frameMs);
+    const reader = { ...state, preferences };
+    if (showsHeadline) headlineTimer.count(reader, playhead.moment, frameMs);
     const stopsAfter = (moment: Moment): boolean =>
       (stop !== null && isNextEventPast(stop, moment.world, nextAt(moment))) ||
-      headlineTimer.holdsAfter(state, moment);
+      (showsHeadline &&
+        headlineTimer.holdsAfter(reader, moment) &&
+        standstill.allowsReading(headlineTimer.isEssentialTitleUnread));
     const playEvent = (before: Moment): PlayedEvent => {
       if (stopsAfter(before)) return { moment: before, interruptedBy: 'scenario-stop' };
       const moment = peek(before);
       highlightFinder.addEvent(before, moment);
       return { moment };
     };
-    const speeds = pacer.speedsAt(state, playhead.time);
-    playhead = advancePlayhead(
+    const speeds = standstill.limitHighlights(state, pacer.speedsAt(state, playhead.time));
+    const next = advancePlayhead(
       playhead,
       frameMs,
       speeds,
@@ -156,7 +167,8 @@ function* playFrames(
       playEvent,
       stopsAfter,
     );
-    if (playhead.time > stopAt) playhead = { moment: playhead.moment, time: stopAt };
+    standstill.count(state, playhead, next, frameMs);
+    playhead = next.time > stopAt ? { moment: next.moment, time: stopAt } : next;
   }
   if (!endsByHand) return;
   const result = frameAt(playheadAt(to), speed, axis);
@@ -182,7 +194,7 @@ export function rangeBetweenStops(
   state: AppState,
   position: number,
 ): readonly [number, number] | null {
-  const stops = isFollowingScenarioStops(state) ? activeStops(state) : [];
+  const stops = isFollowingScenarioStops(withoutDemonstration(state)) ? activeStops(state) : [];
   const positions = stops.map((stop) => storyItemPosition(stop, axisOf(state.branch)));
   const [from, to] = [
     positions.findLast((at) => at < position),

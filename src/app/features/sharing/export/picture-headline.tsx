@@ -1,10 +1,9 @@
-import { formatViolationHeadline } from '../../../../i18n/format-headlines.js';
-import type { HeadlineContent } from '../../../diagrams/headline/episode-headline.js';
-import { citationOf } from '../../../diagrams/headline/headline-content.js';
+import { citationOf, type HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { useWords, useAppState } from '../../../ui/app-context.js';
 import { useShownHeadline } from '../../course/scenarios/stop-headline.js';
+import { violationHeadline } from '../../panels/violations/violation-notice.js';
 
 export function PictureHeadline() {
   const words = useWords();
@@ -16,7 +15,7 @@ export function PictureHeadline() {
       : undefined,
   );
   const headline: HeadlineContent =
-    violation === undefined ? shown : formatViolationHeadline(words.facts, violation);
+    violation === undefined ? shown : violationHeadline(words.facts, violation);
   return (
     <HeadlineText title={headline.title} why={headline.why} cite={citationOf(headline, words)} />
   );

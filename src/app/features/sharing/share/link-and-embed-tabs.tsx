@@ -21,7 +21,7 @@ import { checkboxDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import '../../../ui/check.css';
 import { formatIframeCode } from '../../../urls/iframe-code.js';
-import { useShareLink } from '../../../urls/use-share-link.js';
+import { useOfferedLink } from './use-offered-link.js';
 
 export function ShareLinkTab({
   note,
@@ -43,7 +43,7 @@ export function ShareLinkTab({
     return state.comparison && words.comparison;
   });
   const isLive = useIsLive() && ofOverlay === null;
-  const { link, omitsNote, latestLink } = useShareLink(note);
+  const { link, warning, latestLink } = useOfferedLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   const explanations = ofOverlay ?? ofRun;
   if (link === undefined) return null;
@@ -68,7 +68,7 @@ export function ShareLinkTab({
         {isLive ? liveWords.note : copyNote}
       </p>
       {noteField}
-      {omitsNote && <OmittedNoteWarning />}
+      {warning !== null && <LinkWarning text={warning} />}
       <CopyableTextField
         label={isLive ? liveWords.link : (ofOverlay ?? words).link}
         value={link}
@@ -105,7 +105,7 @@ function NoteField({
       placeholder={words.yourNote}
       onChange={(event) => {
         // Pause, so that the link points to the moment that the note is about.
-        raftarium.pause();
+        raftarium.interrupt();
         onNote(event.target.value);
       }}
     />
@@ -118,7 +118,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
   const { title } = useWords();
   const preferences = useAppState((state) => state.preferences);
   const [isForSlide = false, setForSlide] = usePersistedDraft(checkboxDraftKey('share.slide'));
-  const { link, omitsNote, latestLink } = useShareLink(note);
+  const { link, warning, latestLink } = useOfferedLink(note);
   const [copied, setCopied] = useState<string | null>(null);
   if (link === undefined) return null;
   if (link === null) return <NoLinkNote />;
@@ -134,7 +134,7 @@ export function EmbedTab({ note }: { readonly note: string }) {
       <p className="note" role="status">
         {copied === codeFor(link) ? words.copiedFrame : frameNote}
       </p>
-      {omitsNote && <OmittedNoteWarning />}
+      {warning !== null && <LinkWarning text={warning} />}
       <label className="check">
         <input
           type="checkbox"
@@ -163,10 +163,10 @@ function NoLinkNote() {
   return <p className="note">{useIsRecorded() ? words.ofFile : tooLong}</p>;
 }
 
-function OmittedNoteWarning() {
+function LinkWarning({ text }: { readonly text: string }): Markup {
   return (
     <p className="note" role="alert">
-      {useLocalizedCatalog(shareWords).noteOmitted}
+      {text}
     </p>
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, useId, useState } from 'react';
+import { Suspense, useEffect, useId, useState } from 'react';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { visibleQuestion, visibleSenderNote } from '../../../store/actions/view-actions.js';
 import {
@@ -39,6 +39,8 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
   const { title } = useWords().share;
   const { raftarium } = useApp();
   const id = useId();
+  // A picture or a note pauses the run, but only while Share is open.
+  useEffect(() => (raftarium.store.getState().playing ? raftarium.resume : undefined), [raftarium]);
   const isLive = useIsLive();
   const hasOnlyLink = useAppState((state) => (state.comparison ?? visibleQuestion(state)) !== null);
   const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
@@ -70,9 +72,8 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
       (!isEditingClass && tabsOfView.includes(name)),
   );
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
-  const presenting = useAppState((state) => state.presenting);
   const offersClass =
-    (isAskingAboutLogs || (acceptsNote && !isLesson)) && !presenting && !isEmbedded();
+    (isAskingAboutLogs || (acceptsNote && !isLesson)) && sharedClass === null && !isEmbedded();
   function renderTab(): Markup {
     if (tab === 'picture' || tab === 'clip')
       return <PictureExportForm kind={tab} note={note.trim()} />;
@@ -99,7 +100,7 @@ export function ShareForm({ onClose }: { readonly onClose: () => void }) {
         selected={tab}
         onSelect={(name) => {
           // Pause for the Picture tab, so that the moment does not change before the picture is saved.
-          if (name === 'picture' && !isLive) raftarium.pause();
+          if (name === 'picture' && !isLive) raftarium.interrupt();
           setTab(name);
         }}
       />
@@ -128,6 +129,8 @@ function AddToClassButton({
     onClick();
     if (raftarium.store.getState().sheet === 'logs') raftarium.drafts.write(ADDS_TYPED_LOGS, true);
     else raftarium.drafts.write(ADDS_CURRENT_RUN, note);
+    // The editor has no room for presenter mode's large text.
+    raftarium.setPresenting(false);
     raftarium.toggleSheet('class');
   }
   return (

@@ -11,7 +11,7 @@ import {
   type BuiltInItem,
 } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
-import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../teaching/scenarios/lesson-names.js';
 import {
   SCENARIOS_BY_TOPIC,
   type ScenarioTopic,

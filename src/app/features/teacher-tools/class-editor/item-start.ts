@@ -1,4 +1,7 @@
-/* Decides where a run starts when it is added to a class. */
+/*
+ * Decides where a run starts when it is added to a class. For example, a lecturer adds a run with an election and a write,
+ * crashes the leader, and adds the run again. The second item starts at the crash, because the first has shown the rest.
+ */
 import type { Moment } from '../../../../core/history/moment.js';
 import { compareRunPoints } from '../../../../core/history/run-point.js';
 import { contentOfItem, runItemOf } from '../../../../formats/class-document.js';

@@ -9,7 +9,10 @@ import {
 } from '../../../../formats/class-document.js';
 import { localizeText } from '../../../../i18n/localized-text.js';
 import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
-import { STOP_TEXT_LIMITS } from '../../../../teaching/scenarios/scenario-stops.js';
+import {
+  type StopExplanation,
+  STOP_TEXT_LIMITS,
+} from '../../../../teaching/scenarios/scenario-stops.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../store/runs/default-run.js';
 import type { AppState, SenderNote } from '../../../store/state/app-state.js';
@@ -85,6 +88,14 @@ function giveStopsTheirStyles(scratch: Raftarium): void {
   scratch.store.setState({ chosenView: null, chosenEntries: null });
 }
 
+function explanationAt(
+  { namesCycle, moment, preferences }: AppState,
+  { events = moment.world.events }: RunPoint,
+): StopExplanation {
+  if (namesCycle && events === moment.world.events) return 'result';
+  return preferences.stepSize === 'round' ? 'step' : 'event';
+}
+
 /** Returns a new stop in the style that a store shows. The page generates its text. */
 export const newStopAt = ({ store }: Raftarium, point: RunPoint): StoryStop =>
   withStyle(
@@ -93,7 +104,7 @@ export const newStopAt = ({ store }: Raftarium, point: RunPoint): StoryStop =>
       kind: 'stop',
       place: 'between',
       number: 0,
-      explains: store.getState().preferences.stepSize === 'round' ? 'step' : 'event',
+      explains: explanationAt(store.getState(), point),
     },
     shownStyleOf(store.getState()),
   );

@@ -5,6 +5,7 @@ import type { LocalizedText } from '../../../../teaching/scenarios/localized-tex
 import { listLessonQuestions } from '../../../../teaching/scenarios/lesson-questions.js';
 import { lessonVersionKey } from '../../../../teaching/scenarios/lesson-versions.js';
 import { versionForMarking } from '../../../../teaching/scenarios/earlier-versions.js';
+import { CHANGED_QUESTIONS } from '../../../../teaching/scenarios/changed-questions.js';
 import earlierQuestions from '../../../../teaching/scenarios/earlier-questions.json';
 import type { LessonResult } from '../../../../formats/lesson-result.js';
 import type { ReplayedChallengeSolution } from '../../../../formats/challenge-solution.js';
@@ -145,6 +146,25 @@ const EARLIER_QUESTIONS = new Map<string, readonly QuestionTexts[]>(
   Object.entries(earlierQuestions),
 );
 
+/** Returns the questions of a version of a lesson, in a form that all of its students have seen. */
+function questionsOfVersion(
+  key: string,
+  runDescription: RunDescription | undefined,
+): readonly QuestionTexts[] {
+  const questions: readonly QuestionTexts[] =
+    EARLIER_QUESTIONS.get(key) ??
+    (runDescription?.lesson === undefined ? [] : listLessonQuestions(runDescription.lesson));
+  return questions.map((question) => {
+    const common = CHANGED_QUESTIONS.get(key)?.[question.id];
+    if (common === undefined) return question;
+    return {
+      id: question.id,
+      ask: common.ask ?? question.ask,
+      answers: question.answers.map(({ id, say }) => ({ id, say: common.answers?.[id] ?? say })),
+    };
+  });
+}
+
 /** All questions of a result with their answers. For custom lessons, the texts come from the result line. */
 export function describeAnswers(
   result: LessonResult,
@@ -154,9 +174,7 @@ export function describeAnswers(
 ): readonly QuestionAndAnswerText[] {
   const { firstAnswers, correctAnswers, answerTexts, wrote = [] } = result;
   const [about, version] = assignmentOf(result);
-  const questions: readonly QuestionTexts[] =
-    EARLIER_QUESTIONS.get(lessonVersionKey(about, version)) ??
-    (runDescription?.lesson === undefined ? [] : listLessonQuestions(runDescription.lesson));
+  const questions = questionsOfVersion(lessonVersionKey(about, version), runDescription);
   const choices = correctAnswers.flatMap((correct, id) => {
     const given = firstAnswers[id] ?? null;
     if (correct === null && given === null) return [];

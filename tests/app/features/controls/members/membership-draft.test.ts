@@ -56,6 +56,14 @@ async function finishChange(raftarium: Raftarium) {
 }
 
 describe('A membership draft', () => {
+  it('adds a learner to a cluster that has learners, but cannot change its voters', async () => {
+    const raftarium = ledCluster('learners');
+    startAddServerDraft(raftarium);
+    expect(summaryOf(raftarium).button).toBe(text.start);
+    expect((await finishChange(raftarium)).learners).toEqual(['S4']);
+    expect(worldOf(raftarium).capabilities).toEqual(['learners']);
+  });
+
   it('hides the highlight of the last event until it ends', () => {
     const raftarium = ledCluster('no-op', 'joint-consensus');
     const highlighted = () => raftarium.store.getState().highlight?.highlightedServers ?? [];

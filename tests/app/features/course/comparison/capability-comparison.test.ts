@@ -28,6 +28,16 @@ import {
 } from '../../../../../src/app/features/course/comparison/paired-runs.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 
+it('Learners are switched on and off with a way to make them voters', () => {
+  const learners = withCapabilityToggled([], 'learners');
+  expect(learners).toEqual(['no-op', 'learners', 'single-server']);
+  const joint = withCapabilityToggled(learners, 'joint-consensus');
+  expect(joint).toEqual(['no-op', 'learners', 'joint-consensus']);
+  expect(withCapabilityToggled(['no-op', 'joint-consensus'], 'learners')).toEqual(joint);
+  expect(withCapabilityToggled(joint, 'joint-consensus')).toEqual(['no-op']);
+  expect(withCapabilityToggled(['pre-vote', 'learners'], 'pre-vote')).toEqual(['learners']);
+});
+
 it('Toggling a capability also updates its requirements, its dependents and the capabilities it excludes', () => {
   const leases = withCapabilityToggled([], 'lease-reads');
   expect(leases).toEqual(['no-op', 'check-quorum', 'read-index', 'lease-reads']);

@@ -143,8 +143,8 @@ it('Your turn stays the main button of a lesson that is revision', () => {
 });
 
 it('A lesson says that it is finished before its goal only if it has an ending', () => {
-  expect(htmlOf(openEnd(course[5]!))).not.toContain(enLessonUi.finished);
-  expect(htmlOf(openEnd(course[6]!))).toContain(enLessonUi.finished);
+  expect(htmlOf(openEnd(course[4]!))).not.toContain(enLessonUi.finished);
+  expect(htmlOf(openEnd(course[5]!))).toContain(enLessonUi.finished);
 });
 
 it.each([7, 8, 9, 10])(
@@ -207,7 +207,7 @@ it('The home page offers a lesson only between the introduction and the end of t
 it.each([
   ['the introduction', introduction, enLessonUi.introduction.toNext],
   ['lesson 9', course[8]!, 'Next lesson'],
-  ['lesson 10', course[9]!, 'See the full course'],
+  ['lesson 10', course[9]!, 'Take a test'],
   ['the last optional lesson', course.at(-1)!, 'All lessons'],
   ['a changed introduction', { ...introduction, title: 'Mine' }, 'See the full course'],
   ['a changed lesson 5', { ...course[4]!, title: 'Mine' }, ''],

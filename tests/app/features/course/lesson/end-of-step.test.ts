@@ -79,6 +79,31 @@ describe('While the last event of a step is animated', () => {
   });
 });
 
+it('A step of a teacher’s lesson plays past a safety violation to its own end', () => {
+  const { runDescription } = documentOf(
+    parseScenario({
+      raftarium: 14,
+      title: 'Two votes',
+      seed: 1,
+      cluster: { settings: { latency: [10, 10] } },
+      agenda: [
+        { at: 0, do: 'cut', from: 'S1', to: 'S2', both: true },
+        { at: 0, do: 'mistake', mistake: 'vote-forgotten', node: 'S3' },
+        { at: 1, do: 'time-out', node: 'S1' },
+        { at: 22, do: 'kill', node: 'S3' },
+        { at: 23, do: 'restart', node: 'S3' },
+        { at: 24, do: 'time-out', node: 'S2' },
+      ],
+      steps: [{ ...question, until: { at: 70 } }],
+    }),
+  );
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  openLessonStep(page, runDescription!, 0);
+  const { events, range } = stepOf(playToLastEvent(page));
+  expect(page.playhead().moment.safety.violations[0]!.event).toBeLessThan(range.ends);
+  expect(events).toBe(range.ends);
+});
+
 it('A step that plays nothing is complete as soon as it is answered, even during playback', () => {
   const page = openAt(1);
   answerLessonQuestion(page, 0);

@@ -16,7 +16,7 @@ import {
   isLessonFinished,
   loadLessonFile,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { updateStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { describeAnswers } from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { toRunDocument } from '../../../../../src/app/store/runs/run-document.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { splitLessonText } from '../../../../../src/app/features/course/lesson/lesson-names.js';
 import { awaitedLessonAction } from '../../../../../src/app/store/modes/lesson-view.js';
-import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import { textInFirstLanguage } from '../../../../../src/teaching/scenarios/localized-text.js';
 import { savedAnswerIndex } from '../../../../../src/app/features/course/progress/progress-storage.js';
 import {

@@ -9,7 +9,7 @@ import { visibleClientRequests } from '../../../../../src/core/history/tracked-c
 import { localizeText } from '../../../../../src/i18n/localized-text.js';
 import { splitSentences } from '../../../../../src/app/diagrams/headline/headline-text.js';
 import { validateLessonStep } from '../../../../../src/teaching/scenarios/validate-lesson.js';
-import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import { isNarratedByLesson } from '../../../../../src/app/store/modes/lesson-view.js';
 import { toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { parseRunFile, formatRunFile } from '../../../../../src/formats/run-file.js';
@@ -44,6 +44,7 @@ import {
   performLessonAction,
   answerLessonQuestion,
   activeLessonStep,
+  goToNextStep,
   openLessonStep,
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
@@ -81,7 +82,7 @@ const worldOf = (raftarium: Raftarium) => raftarium.store.getState().moment.worl
 
 describe('A lesson', () => {
   it.each(LESSON_NAMES)(
-    'can be completed with only answers and actions, and never plays for 16 seconds without stopping: %s',
+    'plays each step to its end without skipping, and never for 16 seconds without stopping: %s',
     { tags: 'slow' },
     (name) => {
       const { raftarium, runDescription } = startLesson(name);
@@ -95,9 +96,16 @@ describe('A lesson', () => {
         }
         if (phase === 'awaiting-answer') answerLessonQuestion(raftarium, 0);
         else if (phase === 'awaiting-action') performLessonAction(raftarium);
-        // A violation stops the run. Play then continues, as it does between steps.
-        else raftarium.play();
+        else goToNextStep(raftarium, runDescription);
         expect(playUntilStopped(raftarium)).toBeLessThan(16_000);
+        const stopped = activeStep(raftarium);
+        const isBeforeAction =
+          stopped.phase === 'awaiting-action' && stopped.events + 1 !== stopped.range.acts;
+        const hasStalled = stopped.phase === 'running' || isBeforeAction;
+        expect({ step: stopped.progress.step, hasStalled }).toEqual({
+          step: stopped.progress.step,
+          hasStalled: false,
+        });
       }
       expect(taken).toEqual(Array.from({ length: steps }, (_, i) => i));
     },
@@ -139,7 +147,7 @@ describe('A lesson', () => {
     },
   );
 
-  it('steps on to the next lesson, back to the previous one, and from the last one to the list', async () => {
+  it('steps on to the next lesson, back to the previous one, and from the last one to a test', async () => {
     const titleNow = () => raftarium.store.getState().runDescription?.title;
     await loadCourseLessons();
     const [first, second, last] = ['one-two', 'majority', 'figure-2'].map(readLesson);
@@ -154,7 +162,7 @@ describe('A lesson', () => {
     expect(activeStep(raftarium).progress.step).toBe(countLessonSteps(first!.lesson!) - 1);
     openLessonStep(raftarium, last!, countLessonSteps(last!.lesson!) - 1);
     raftarium.stepOver(1);
-    await expect.poll(() => raftarium.store.getState().sheet).toBe('lessons');
+    await expect.poll(() => activeStep(raftarium).lesson.name).toBe('test-a');
   });
 
   it('starts a detour when the learner does something else, and returns to the same moment', () => {

@@ -20,7 +20,7 @@ import { createRaftarium, type Raftarium } from '../../../../../src/app/store/st
 import { enAnnouncements } from '../../../../../src/i18n/en/screen-reader-announcements.js';
 import { en } from '../../../../../src/i18n/en/words.js';
 import { loadLanguage } from '../../../../../src/i18n/languages.js';
-import type { LessonName } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
+import type { LessonName } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';
 import { renderWithRoom } from '../../../../support/render-with-room.js';

@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { saveLessonAnswer } from '../../../../../src/app/features/course/progress/progress-storage.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { WrongAnswersReview } from '../../../../../src/app/features/course/lesson/wrong-answers-review.js';
 import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { AppProvider, type AppContextValue } from '../../../../../src/app/ui/app-context.js';

@@ -19,7 +19,7 @@ import {
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
 import { isSameWording } from '../../../../../src/app/features/course/progress/same-wording.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { findLeader } from '../../../../../src/core/simulation/world.js';
 import { scoreLessonResult } from '../../../../../src/formats/lesson-result.js';

@@ -21,14 +21,13 @@ import {
   loadCourseLessons,
   loadCourseTests,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
-import {
-  buildLessonResult,
-  SubmitResultForm,
-} from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { SubmitResultForm } from '../../../../../src/app/features/course/submit-result/submit-result.js';
 import {
   assignmentKeyOf,
   findLessonOfResult,
 } from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
+import { builtInAddressOf } from '../../../../../src/app/features/sharing/share/use-offered-link.js';
 import { createRunLink } from '../../../../../src/app/urls/create-run-link.js';
 import { scoreLessonResult, type LessonResult } from '../../../../../src/formats/lesson-result.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
@@ -142,6 +141,7 @@ it('The introduction that a release saved in a tab is still the built-in lesson'
   const [, file] = JSON.parse(sessionStorage['raftarium.run']!) as [boolean, string];
   const { runDescription } = documentOf(parseScenario(JSON.parse(file)));
   expect(builtInLessonOf(runDescription!)).toBe('30-minutes');
+  expect(builtInAddressOf(runDescription!)).toBe('https://raftarium.example/#lesson=30-minutes');
 });
 
 const copyWithNewQuestion = () =>
@@ -163,6 +163,10 @@ describe('The link to the introduction', () => {
 
   it.each([...CHANGED_QUESTIONS, ...OTHER_CHANGES])('is too long with %s', async (_, change) => {
     expect(await createRunLink(copyOf(INTRODUCTION, change))).toBeNull();
+  });
+
+  it.each(CHANGED_QUESTIONS)('is not replaced by its address in Share with %s', (_, change) => {
+    expect(builtInAddressOf(lessonOf(INTRODUCTION, change))).toBeNull();
   });
 
   it('is not its address if the sender adds a note, which would be lost', async () => {

@@ -3,10 +3,8 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { questionChecksumOf } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
-import {
-  LESSON_NAMES,
-  COURSE_EXAM_LOADERS,
-} from '../../../../../src/teaching/scenarios/lesson-loaders.js';
+import { COURSE_EXAM_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
+import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import earlierQuestions from '../../../../../src/teaching/scenarios/earlier-questions.json';
 import { listLessonQuestions } from '../../../../../src/teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../../src/teaching/scenarios/localized-text.js';
@@ -292,7 +290,7 @@ describe('A built-in lesson that was rewritten', () => {
       const question = listLessonQuestions(runDescription.lesson!)[0]!;
       page.saveLessonAnswer(runDescription, question.step, 0);
       const { buildLessonResult } =
-        await import('../../../../../src/app/features/course/submit-result/submit-result.js');
+        await import('../../../../../src/app/features/course/submit-result/build-result.js');
       const result = {
         ...buildLessonResult(runDescription, english),
         studentName: 'Ada',
@@ -310,7 +308,7 @@ describe('A class with results of both versions of test B', { tags: 'slow' }, ()
   it('has each result marked and described by its own version', async () => {
     const page = await loadPageWith('{}');
     const { buildLessonResult } =
-      await import('../../../../../src/app/features/course/submit-result/submit-result.js');
+      await import('../../../../../src/app/features/course/submit-result/build-result.js');
     const test = readLesson('tests/test-b');
     const oldKey = [1, 0, 2, 1, 0, 1, 2, 2, 0, 2, 1, 0, 1, 2];
     for (const [step, answer] of oldKey.entries()) page.saveLessonAnswer(test, step, answer);
@@ -443,7 +441,7 @@ describe('A learner who starts over', () => {
     const { step } = listLessonQuestions(runDescription.lesson!)[0]!;
     async function submitted() {
       const { buildLessonResult } =
-        await import('../../../../../src/app/features/course/submit-result/submit-result.js');
+        await import('../../../../../src/app/features/course/submit-result/build-result.js');
       return parseResultLine(
         formatResultLine({
           ...buildLessonResult(runDescription, english),

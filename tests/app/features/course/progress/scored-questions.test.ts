@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findLessonFileNotes } from '../../../../../src/app/features/course/lesson/open-lesson.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { resultChecksum } from '../../../../../src/formats/lesson-result.js';
 import {
   parseScenario,

@@ -56,11 +56,21 @@ const COMMON = [
 describe('The search', () => {
   it.each([
     ['Two candidates were both elected leader', 'question/two-leaders'],
+    ['Describe the disjoint majorities problem', 'question/joint-consensus'],
     ['splitbrain', 'question/two-leaders'],
     ['What if no one is elected?', 'question/tie'],
     ['splitvote', 'scenario/split-after-crash'],
   ])('answers “%s” with %s', (query, answer) => {
     expect(runDescriptions(query)).toContain(answer);
+  });
+
+  it.each([
+    ['leader ignores higher term in AppendEntries reply', 'bug/reply-term-ignored'],
+    ['Describe the disjoint majorities problem', 'scenario/two-majorities'],
+    ['my leader has learners counted in the majority', 'bug/learner-counted'],
+    ['server log always truncated at prevLogIndex', 'bug/always-truncates'],
+  ])('ranks the close title for “%s” above questions with its common words', (query, title) => {
+    expect(runDescriptions(query, 1)).toEqual([title]);
   });
 
   it.each(['split vote', 'Split Vote', '选票分裂'])(

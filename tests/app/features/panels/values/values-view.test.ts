@@ -4,7 +4,7 @@ import {
   nextMoment,
   type Moment,
 } from '../../../../../src/core/history/moment.js';
-import { enVotesAndLogAnnotations } from '../../../../../src/i18n/en/votes-and-log-annotations.js';
+import { enLogAnnotations } from '../../../../../src/i18n/en/log-annotations.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,
@@ -38,7 +38,7 @@ const server = ({ world }: Pick<Moment, 'world'>, id: string) =>
   findServer(world, id) as RaftServer;
 const cellLooks = (moment: Moment, id: string) =>
   [...server(moment, id).node.log].map((_, i) =>
-    createEntryAppearanceLookup(server(moment, id), moment, enVotesAndLogAnnotations)(i + 1),
+    createEntryAppearanceLookup(server(moment, id), moment, enLogAnnotations)(i + 1),
   );
 
 it.each(['DEL p/ and more', 'transaction', 'lease ends'])(

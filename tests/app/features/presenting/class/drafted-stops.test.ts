@@ -58,10 +58,10 @@ describe('The drafted stops of a run', () => {
     [
       'the causes of only the first write',
       [...ELECT, write(1), 150, write(2)],
-      /stores x = 1.*\n.*store entry 1.*\n.*commits entry 1.\n.*learn.*\n.*stores x = 2.*\n.*commits entry 2.$/,
+      /stores x = 1.*\n.*store entry 1.*\n.*commits entry 1.\n.*learn.*\n.*commits entry 2.$/,
     ],
     ['a forwarded write on its way', [...ELECT, write(1, 'S2')], /forwards.*\nS1 stores x = 1/],
-    ['each action', [...ELECT, crash('S2'), crash('S3')], /\nS2 crashes.\nS3 crashes/],
+    ['each action', [...ELECT, crash('S2'), 5, crash('S3')], /\nS2 crashes.\nS3 crashes/],
     ['a rival’s timeout', [160, timeOut('S1')], /^S1 starts.*\nS3 starts/],
     [
       'an election after long timers',
@@ -69,14 +69,14 @@ describe('The drafted stops of a run', () => {
       /S2 .*leads/,
     ],
     [
-      'a split vote, and the whole election that ends it',
+      'a split vote, and the timeout that ends it',
       [...ELECT, timeOut('S1'), crash('S1'), timeOut('S2'), timeOut('S3')],
-      /\nSplit vote.*\n.*starts an election.*\n.*votes? for.*\n.*leads/,
+      /\nSplit vote.*\n.*starts an election.*\n.*took over/,
     ],
     [
       'only the first defeat of a candidate without a majority',
       [...ELECT, isolate('S3'), 900, write(1)],
-      /^(?!.*cannot win.*cannot win).*\nS3 cannot win/s,
+      /^(?!.*cannot win term.*cannot win term).*\nS3 cannot win term/s,
     ],
     [
       'a refused candidate, and the rejection that begins its repair',
@@ -87,7 +87,7 @@ describe('The drafted stops of a run', () => {
     [
       'the answer to a read',
       [...ELECT, write(1), 50, { do: 'request', to: 'S1', command: 'GET x' }, 200, crash('S2')],
-      /GET x.*\nS1 commits entry 2.*\nS2 crashes/s,
+      /stores GET x.*\nGET x returned 1.\nS2 crashes/s,
     ],
     [
       'refusals and a change of role by hand',
@@ -104,11 +104,16 @@ describe('The drafted stops of a run', () => {
       [...ELECT, isolate('S1'), write(1), crash('S1'), heal, restart('S1'), timeOut('S1')],
       /S1 does not mark x = 1 as committed/,
     ],
-    ['no heartbeat at the end', [...ELECT, crash('S1')], /leads term 2.*$/],
+    ['no heartbeat at the end', [...ELECT, crash('S1')], /took over in term 2.$/],
     [
       'the reset of timers that were set',
       [...ELECT, setTimer('S2', 100), setTimer('S3', 120), 200],
-      /leads.*\n.*is set to 120 ms.\n.*heartbeat resets/,
+      /leads.*\n.*timers of S2 and S3 are set.\n.*heartbeat resets/,
+    ],
+    [
+      'only the last value of a setting',
+      [setTimer('S1', 90), { do: 'set-latency', from: 'S1', to: 'S2', ms: 30 }, setTimer('S1', 50)],
+      /^S1’s election timer is set to 50 ms.*\nS1 starts an election/,
     ],
   ])('show %s', async (_, moves, pattern) => {
     expect(await titlesOf(moves)).toMatch(pattern);
@@ -126,17 +131,12 @@ describe('The drafted stops of a run', () => {
     [
       'a returning candidate’s term',
       [...ELECT, isolate('S3'), 800, heal],
-      /from 1 to 4. All links/,
+      /S3’s 3 timeouts.*from 1 to 4/,
     ],
     [
       'an election that has no page',
       [...ELECT, crash('S1')],
-      /S3 timed out and started an election/,
-    ],
-    [
-      'only the last value of each setting',
-      [setTimer('S1', 90), { do: 'set-latency', from: 'S1', to: 'S2', ms: 30 }, setTimer('S1', 50)],
-      /^Messages between S1 and S2 now take 30 ms. S1’s election timer is set to 50 ms.\n/,
+      /S1’s heartbeats stop.*starts an election/,
     ],
   ])('explain %s', async (_, moves, pattern) => {
     expect(
@@ -147,13 +147,13 @@ describe('The drafted stops of a run', () => {
   });
 
   it.each<[string, readonly StagedMove[], RegExp]>([
-    ['quick requests', [...ELECT, write(1), 5, write(2)], /requests are x = 1 and x = 2/],
+    ['quick requests', [...ELECT, write(1), 5, write(2)], /2 client requests came in/],
     [
       'quick cuts',
       [...ELECT, { do: 'cut', from: 'S1', to: 'S2' }, { do: 'cut', from: 'S1', to: 'S3' }],
-      /link S1.*S2.*link S1.*S3/,
+      /link S1.*S2.*2 links are cut/,
     ],
-  ])('list %s if they were saved as results', async (_, moves, pattern) => {
+  ])('count %s if they were saved as results', async (_, moves, pattern) => {
     const page = await openAsSavedEarlier(await openMovesAsItem(moves));
     expect(JSON.stringify(textsOf(page))).toMatch(pattern);
   });
@@ -176,7 +176,7 @@ describe('The drafted stops of a run', () => {
     const states = statesAtStops(await openMovesAsItem(TIMER_RACE, { nodes: 5 })).slice(4);
     expect(subjectOf(states[0]!).hasCountdowns).toBe(true);
     expect(states.map((state) => textAtStop(state).title).join('\n')).toMatch(
-      /^S5’s election timer is set.*\nS3 starts an election/,
+      /^.*timers of S2, S3, S4 and S5 are set.\nS3 starts an election/,
     );
   });
 
@@ -188,7 +188,7 @@ describe('The drafted stops of a run', () => {
       textsOf(page)
         .map(({ why }) => why)
         .join(),
-    ).toMatch(/S2 stores entry 4.*for S3 from 5 to 2/);
+    ).toMatch(/S3 already had entry 3, but it was missing.*for S3 from 5 to 2/);
   });
 
   it('begin at the start of a run that was linked at its end', async () => {

@@ -131,8 +131,8 @@ const DEMONSTRATIONS: Readonly<Record<string, (lecturer: Lecturer) => void>> = {
 /** What the stops must explain, for the demonstrations that are about more than a win. */
 const REASONS: Readonly<Record<string, RegExp>> = {
   majority: /No majority is left.*stores x = 2.*cannot reach a majority.*commits entry 2/,
-  repair: /had a majority.*are lost: a later leader/,
-  partition: /had a majority.*cannot reach a majority.*is lost: a later leader/,
+  repair: /That is a majority.*are lost: a later leader/,
+  partition: /cannot reach a majority.*can commit new writes.*x = 2 is lost/,
 };
 
 async function linkOf(demonstrate: (lecturer: Lecturer) => void, seed: number): Promise<string> {
@@ -188,9 +188,7 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
         const headlines = clickThrough(page);
         expect(headlines.at(-1)?.split('|')[0]).not.toContain('?');
         const text = headlines.join().replaceAll(/\s/g, ' ');
-        expect(text).toMatch(
-          REASONS[name] ?? /had a majority as soon as it counted the votes of S\d/,
-        );
+        expect(text).toMatch(REASONS[name] ?? /That is a majority/);
         expect(text.split('can commit new writes').length).toBeLessThanOrEqual(2);
         page.stepByStop(1);
       }

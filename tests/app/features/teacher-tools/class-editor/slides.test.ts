@@ -141,6 +141,6 @@ it('draws no message on a title page that comes before an action in the same mil
 it('says that a timeout was staged only if it was', async () => {
   for (const staged of [[], [{ do: 'time-out', node: 'S1' }]] as const) {
     const [first] = statesAtStops(await openMovesAsItem([...staged, 400]));
-    expect(textAtStop(first!).why.includes('is forced to expire')).toBe(staged.length > 0);
+    expect(textAtStop(first!).why.includes('was forced to run out')).toBe(staged.length > 0);
   }
 });

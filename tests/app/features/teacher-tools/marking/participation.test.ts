@@ -5,7 +5,7 @@ import {
   saveFreeTextAnswer,
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
-import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/submit-result.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { describeAnswers } from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { AssignmentResults } from '../../../../../src/app/features/teacher-tools/marking/assignment-results.js';
 import { formatCsv } from '../../../../../src/app/features/teacher-tools/marking/csv.js';

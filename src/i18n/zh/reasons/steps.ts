@@ -1,0 +1,63 @@
+/** The reasons about a whole step or page, as opposed to one of its facts. */
+export const zhStepReasons = {
+  'may-still-win': '{candidate} 又能联系上 {regained} 了，因此仍有可能在任期 {term} 当选。',
+  'own-term-ended':
+    '请求的任期 {to} 高于 {node} 的任期 {from}，所以 {node} 转为跟随者，可以重新投票。',
+  'appends-no-op': '{node} 在任期开始时追加一个空操作条目。提交它，之前的条目就随之提交。',
+  'majority-is-unique': '得票已过半数，而每台服务器只有一票，所以任期 {term} 不会再有别人当选。',
+  'resends-until-confirmed': '跟随者确认之前，领导者会一直重发条目。',
+  'followers-learn-rule': '跟随者从领导者的消息中得知哪些条目已提交。',
+  'needs-snapshot': '{leader} 已用快照取代了这个条目，所以 {node} 需要这份快照。',
+  'copy-after-commit': '{node} 此前已把这个条目标记为已提交。',
+  'waits-for-majority': '领导者要等多数派确认之后才提交条目。',
+  'committed-already':
+    '条目 {index} 属于旧任期，所以 {node} 要提交一个本任期的条目，才能确定它不会丢失。',
+  'commits-and-answers': '这个条目属于 {node} 自己的任期，{share}已确认。{node} 应答客户端。',
+  'clock-skips': '计时器每提前到期一次，{node} 自己的时钟就向前跳一段，这段时间也算作等待。',
+  'cannot-forward': '{node} 不是领导者，也不知道该把请求转发给谁。',
+  'timer-was-forced': '{node} 的选举计时器被强制到期。{node} 投给自己，并请求其他服务器投票。',
+  'set-time-ran-out': '{node} 的选举计时器之前设为 {ms} 毫秒，现在到期了。',
+  'write-removes-surplus':
+    '没有冲突，所以 {node} 保留多出的 {range}。心跳不会删除多出的条目，{leader} 的下一次写入才会。',
+  'keeps-surplus': '消息中没有冲突的条目，所以 {node} 保留多出的{range}。',
+  'knows-leader-now': '{node} 由此得知 {leader} 是任期 {term} 的领导者。',
+  'timer-reset': '{node} 随即重置选举计时器。',
+  'awaits-copies': '{leader} 还没有提交条目 {from}，因为它必须先得知多数派存有这个条目。',
+  'overwrites-uncommitted':
+    '{command} 从未提交。领导者在索引 {index} 处有另一个条目，以领导者的日志为准。',
+  'returns-wiped': '{node} 的磁盘已被清空，所以它作为跟随者启动时没有任期、投票和日志。',
+  'was-lost': '{node} 的{parts}在宕机时丢失了。它作为跟随者启动。',
+  'returns-in-term': '{node} 在任期 {term} 作为跟随者启动。',
+  'returns-without-vote': '{node} 从磁盘读出任期 {term} 和日志，作为跟随者启动。',
+  'returns-with-vote': '{node} 从磁盘读出任期 {term}、投给 {whom} 的记录和日志，作为跟随者启动。',
+  'leader-lost': '{node} 不再发送心跳。跟随者收不到心跳，计时器到期后就会发起选举。',
+  'proves-no-match':
+    '领导者已提交到条目 {leaderCommit}，但这条消息不能证明 {node} 的任何条目是匹配的。',
+  'proves-match-up-to':
+    '领导者已提交到条目 {leaderCommit}，但这条消息只能证明 {node} 的日志到条目 {end} 为止是匹配的。',
+  'keeps-later-entries': '请求比日志短，但其中没有冲突，所以 {node} 保留{range}。',
+  'commit-index-stays': '{node} 仍然提交到条目 {commitIndex}，因为请求不会撤销提交。',
+  'reply-confirms-less': '这条应答已过期，因为 {node} 已记录 {follower} 存有条目 {matchIndex}。',
+  'copies-of-older-term':
+    '条目 {index} 来自任期 {term}，不是任期 {currentTerm}，所以不能靠数副本来提交。',
+  'vote-rule': '这些服务器都已经投过票，而每个任期只能投一票。',
+  'voters-rule': '服务器在一个任期内只投一票，而且只投给日志至少和自己一样新的候选人。',
+  'pre-vote-rule': '只有最近没收到领导者的消息，且候选人的日志够新，服务器才可以同意。',
+  'follow-rule': '只有领导者才会发送 AppendEntries，所以服务器会跟随发送者。',
+  'followers-store-rule': '只有前一个条目与领导者的一致，跟随者才会存下新条目。',
+  'retry-rule': '每被拒绝一次，领导者就往前回退，直到双方的日志匹配。',
+  'send-snapshot-rule': '接下来该发的条目已被丢弃时，领导者改发快照。',
+  'lost-too-few-votes': '{candidate} 没有及时收到足够的选票。',
+  'only-timers-reset': '{nodes} 只是重置了选举计时器。',
+  'some-undelivered': '其中 {count} 条消息没有到达运行中的服务器。',
+  'nothing-changes': '各服务器的任期、投票和日志都没有改变。',
+  'crashed-too': '{others} 也宕机了。{leader} 仍能联系上多数派：连同自己，{nodes} 台中有 {up} 台。',
+  'restarted-too': '{others} 也重启了。{node} 从磁盘读出任期、投票和日志，作为跟随者启动。',
+  'have-rejoined': '{nodes} 收到了 {leader} 的消息，在任期 {term} 跟随它。',
+  'has-rivals': '{others} 也在任期 {term} 发起了选举，所以选票可能分裂。',
+  'won-unseen-election': '{node} 发起了选举，{others} 投票给它。加上自己的一票，得票已过半数。',
+  'commits-unseen-write': '客户端发来了 {command}，{share}已确认。{node} 应答客户端。',
+  'search-ended':
+    '{leader} 把 {follower} 的 nextIndex 从 {from} 回退到 {to}，{follower} 才接受了它的 AppendEntries。',
+  'timed-out-repeatedly': '{node} 已连续超时 {count} 次，任期从 {from} 升到了 {to}。',
+} as const;

@@ -1,0 +1,106 @@
+/*
+ * Finds out why one leader replaced another, from what happened to these two servers. For example, if S3 crashes, the user
+ * times out S1, and S1 loses to S4, then the cause of S4's takeover is the crash.
+ */
+import { factTrait } from '../../core/history/fact-traits.js';
+import { crashedNodeOf } from '../../core/history/fault-facts.js';
+import type { MissedHeartbeat } from '../../core/history/missed-heartbeat.js';
+import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
+
+/** `leader` is the old leader. `node` is the winner, or for a refused or failed election the candidate that deposed the old leader. */
+export type TakeoverCause =
+  | {
+      readonly kind:
+        | 'handover'
+        | 'forced-timeout'
+        | 'crash'
+        | 'freeze'
+        | 'removal'
+        | 'lost-contact'
+        | 'refused-election'
+        | 'failed-election';
+      readonly node: NodeId;
+      readonly leader: NodeId;
+    }
+  | { readonly kind: 'missed-heartbeat'; readonly missed: MissedHeartbeat };
+
+interface Leadership {
+  readonly node: NodeId;
+  readonly term: number;
+}
+
+/** Returns null if the recent facts do not show the cause. */
+export function findTakeoverCause(
+  moment: Moment,
+  old: Leadership,
+  winner: Leadership,
+): TakeoverCause | null {
+  const facts: TimedFact[] = [];
+  for (const timed of recentFacts(moment)) {
+    if (timed.fact.kind === 'became-leader' && timed.fact.term <= old.term) break;
+    facts.unshift(timed);
+  }
+  const start = facts.findIndex(
+    ({ fact }) =>
+      fact.kind === 'election-started' && fact.node === winner.node && fact.term === winner.term,
+  );
+  const election = facts[start]?.fact;
+  if (election?.kind !== 'election-started') return null;
+  const servers = { node: winner.node, leader: old.node };
+  if (election.rule === 'transfer') return { kind: 'handover', ...servers };
+  const earlier = facts.slice(0, start + 1);
+  const timeout = findTimeoutOf(earlier);
+  if (
+    earlier.some(({ fact, event }) => fact.kind === 'timed-out-by-hand' && event === timeout.event)
+  )
+    return { kind: 'forced-timeout', ...servers };
+  const end = findEndOfLeadership(earlier, old.node);
+  if (end?.kind === 'stepped-down')
+    return { kind: end.rule === 'members' ? 'removal' : 'lost-contact', ...servers };
+  if (end?.kind === 'frozen') return { kind: 'freeze', ...servers };
+  if (end !== null && end.kind !== 'term-adopted') return { kind: 'crash', ...servers };
+  const missed = earlier.findLast((one) => one.missed?.node === winner.node)?.missed;
+  if (missed?.leader === old.node) return { kind: 'missed-heartbeat', missed };
+  const deposer = earlier.find(
+    ({ fact }) =>
+      fact.kind === 'election-started' && end?.kind === 'term-adopted' && fact.term === end.to,
+  )?.fact;
+  if (deposer?.kind !== 'election-started' || deposer.node === winner.node) return null;
+  const isRefused = earlier.some(
+    ({ fact }) =>
+      fact.kind === 'vote-refused' &&
+      fact.candidate === deposer.node &&
+      fact.term === deposer.term &&
+      fact.reason === 'log-behind',
+  );
+  return {
+    kind: isRefused ? 'refused-election' : 'failed-election',
+    node: deposer.node,
+    leader: old.node,
+  };
+}
+
+/** Returns the timeout that led to the election with which `facts` end. With pre-vote, that is an earlier event. */
+export function findTimeoutOf(facts: readonly TimedFact[]): TimedFact {
+  const start = facts.at(-1)!;
+  const election = start.fact;
+  if (election.kind !== 'election-started' || election.rule !== 'pre-vote') return start;
+  const isOwn = ({ fact }: TimedFact): boolean =>
+    fact.kind === 'pre-vote-started' && fact.node === election.node;
+  return facts.findLast(isOwn) ?? start;
+}
+
+/** Returns the crash or step-down that ended a leader's term, or else a freeze that has not ended. */
+function findEndOfLeadership(facts: readonly TimedFact[], leader: NodeId): Fact | null {
+  const own = facts
+    .map(({ fact }) => fact)
+    .filter((fact) => 'node' in fact && fact.node === leader);
+  const end = own.find(
+    (fact) => crashedNodeOf(fact) !== null || factTrait(fact, 'story') === 'step-down',
+  );
+  const pause = own.findLast(({ kind }) => kind === 'frozen' || kind === 'thawed');
+  return end ?? (pause?.kind === 'frozen' ? pause : null);
+}

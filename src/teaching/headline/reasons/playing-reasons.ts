@@ -1,0 +1,209 @@
+/*
+ * The reasons for the subjects that only a playing run has. A question gets a reason only if something is unusual, because
+ * the picture is about to answer it. For example, "You crashed the leader, S3. Who takes over?" has none, whereas "S1 and S3
+ * keep deposing each other" gets "They cannot hear each other, so each times out while the other leads."
+ */
+import { type NodeId } from '../../../core/raft/node.js';
+import { findLeftoverEntries } from '../../explain/leftover-entries.js';
+import { findServer } from '../../../core/simulation/world.js';
+import type { Moment } from '../../../core/history/moment.js';
+import { findClusterResult } from '../../episodes/cluster-result.js';
+import { findElectionCause } from '../../episodes/election-cause.js';
+import { conclusionOf, type ClosedEpisode } from '../../episodes/episode-types.js';
+import type { FailingElections } from '../../episodes/failing-elections.js';
+import { type LatestAction } from '../../episodes/latest-action.js';
+import type { LeaderCycle } from '../../episodes/leader-cycle.js';
+import type { OpenQuestion } from '../../episodes/open-question.js';
+import { findActiveDeviatingBug } from '../../episodes/recent-deviation.js';
+import { findSideEffects, type News } from '../../episodes/side-effects.js';
+import { findTimerResult } from '../../episodes/timer-result.js';
+import { followsCorrectRules } from '../../explain/entry-status.js';
+import { findRestart } from '../../explain/event-summary.js';
+import { findMinorityOf } from '../../spans/obstacle.js';
+import { because } from '../reason.js';
+import type { SubjectOf } from '../subject.js';
+import {
+  listFailureSettingReasons,
+  listHeldBackReasons,
+  listMissedHeartbeatReasons,
+  listRetryReasons,
+  listLateWinReasons,
+  listRivalLeaderReasons,
+  listTimerReasons,
+} from './cause-reasons.js';
+import {
+  listStepDownReasons,
+  listConclusionReasons,
+  listLatestCommitReasons,
+  listLeftBehindReasons,
+} from './conclusion-reasons.js';
+import { listRestartLossReasons } from './event-reasons.js';
+import { listFactReasons } from './fact-reasons.js';
+import { listLostDiskReasons } from './fault-reasons.js';
+import { listObstacleReasons } from './obstacle-reasons.js';
+
+/** Lists the reasons for a title that names the latest action, with its question or the cluster's state. */
+export function listActionReasons(
+  { action, episode, isBare }: SubjectOf<'action'>,
+  moment: Moment,
+) {
+  const { fact } = action;
+  if (isBare) return listFactReasons(fact);
+  return [
+    ...listLostDiskReasons(fact),
+    ...(fact.kind === 'timed-out-by-hand'
+      ? listObstacleReasons(findMinorityOf(moment.world, fact.node))
+      : []),
+    ...(episode.phase === 'open'
+      ? listQuestionReasons(episode.opening, action, moment)
+      : listStateReasons(episode, action, moment)),
+  ];
+}
+
+/** Explains why a server that is back still has an entry that the leader lacks. */
+function listLeftoverReasons(node: NodeId, moment: Moment) {
+  const leftovers = findLeftoverEntries(moment);
+  return [leftovers?.holders.includes(node) && because('leftovers-stay', leftovers)];
+}
+
+function listStateReasons(episode: ClosedEpisode, action: LatestAction, moment: Moment) {
+  const { fact, request, repeats } = action;
+  const state = conclusionOf(episode);
+  const [taker, count] = [request?.takenBy ?? null, repeats.length];
+  const isStalled = episode.phase === 'waiting' && !episode.canAnyLead;
+  const canRemoveOne = state.kind === 'no-majority' && state.canRemoveOne;
+  const restart = isStalled || count > 1 ? null : findRestart(fact, moment);
+  const preVote = action.since.find(
+    ({ fact: one, event }) => event === action.event && one.kind === 'pre-vote-started',
+  )?.fact;
+  return [
+    state.kind === 'still-leads' &&
+      taker !== null &&
+      taker === state.deposed &&
+      because('went-to-old-leader', { node: taker, leader: state.leader, count }),
+    isStalled &&
+      !canRemoveOne &&
+      request?.isStuck &&
+      taker !== null &&
+      because('stored-without-majority', { leader: taker, count }),
+    isStalled &&
+      moment.world.cuts.length > 0 &&
+      state.kind !== 'no-majority' &&
+      because('waits-for-links'),
+    ...listRestartLossReasons(restart),
+    ...(restart === null ? [] : listLeftoverReasons(restart.node, moment)),
+    restart &&
+      moment.world.preset !== 'memory-only' &&
+      because('restarts-from-disk', { node: restart.node }),
+    preVote?.kind === 'pre-vote-started' && because('stays-in-term', preVote),
+    // The title of a request that no leader has taken does not give the cluster's state.
+    ...(request !== null && taker === null && !isStalled
+      ? []
+      : listConclusionReasons(episode, moment)),
+  ];
+}
+
+export function listQuestionReasons(
+  question: OpenQuestion,
+  action: LatestAction | null,
+  moment: Moment,
+) {
+  switch (question.kind) {
+    case 'leader-cycle':
+      return listLeaderCycleReasons(question, moment);
+    case 'failing-elections':
+      return listFailingElectionReasons(question, moment);
+    case 'outdated-leader':
+      return [because('has-higher-term', question)];
+    case 'election': {
+      const cause = action && findElectionCause(moment, action);
+      return [
+        ...listTimerReasons(findTimerResult(moment)),
+        cause && because('timed-out-first', cause),
+        ...listRetryReasons(moment),
+        ...listMissedHeartbeatReasons(action?.missed, moment),
+      ];
+    }
+    case 'repair': {
+      const search = [...findSideEffects(moment, action)].find(({ kind }) => kind === 'searching');
+      return [search && because('searches-backwards', search)];
+    }
+    default:
+      return [];
+  }
+}
+
+function listCycleBugReasons(moment: Moment) {
+  const bug = findActiveDeviatingBug(moment);
+  return [bug && because('bug-is', { bug })];
+}
+
+function listLeaderCycleReasons({ cause, isMutual }: LeaderCycle, moment: Moment) {
+  const isKnown = cause?.cause === 'cut-link' || followsCorrectRules(moment);
+  const isShared = isKnown && isMutual && cause?.isBothWays;
+  return [
+    ...listCycleBugReasons(moment),
+    isShared && cause.cause === 'cut-link' && because('each-is-cut-off', cause),
+    isShared && cause.cause === 'slow-heartbeat' && because('each-hears-late', cause),
+    isKnown && cause?.cause && because(`again-by-${cause.cause}`, cause),
+    because('elections-raise-term'),
+  ];
+}
+
+const listFailingElectionReasons = ({ unanswered }: FailingElections, moment: Moment) => [
+  ...listCycleBugReasons(moment),
+  ...(unanswered === null ? [] : listHeldBackReasons(unanswered, moment)),
+  ...listFailureSettingReasons(moment),
+  ...listObstacleReasons(unanswered === null ? null : findMinorityOf(moment.world, unanswered)),
+  because('count-rule'),
+];
+
+const STEP_DOWN_REASONS = {
+  'higher-term': 'new-term-rule',
+  'no-contact': 'could-not-commit',
+  removed: 'removed-leader-rule',
+} as const;
+
+/** Lists the reasons for something that has followed the latest action, and is newer than that action's result. */
+export function listNewsReasons(news: News, moment: Moment) {
+  switch (news.kind) {
+    case 'won':
+      return [...listRivalLeaderReasons(moment), ...listLateWinReasons(moment)];
+    case 'committed':
+      return listLatestCommitReasons(moment);
+    case 'stepped-down':
+      return [...listLeftoverReasons(news.node, moment), because(STEP_DOWN_REASONS[news.cause])];
+    case 'deleted': {
+      const { deletions } = news;
+      const count = deletions.reduce((sum, one) => Math.max(sum, one.count), 0);
+      return [
+        deletions.every(({ hadConflict }) => hadConflict) &&
+          because('conflicted-with-leader', { deletions, count }),
+      ];
+    }
+    case 'caught-up': {
+      const result = findClusterResult(moment);
+      return [
+        ...listStepDownReasons(news.nodes, moment),
+        ...(result === null ? [] : listLeftBehindReasons(result)),
+        result && because('leader-resends', result),
+      ];
+    }
+    case 'no-majority': {
+      const { candidacy, currentTerm = 0 } = findServer(moment.world, news.node)?.node ?? {};
+      return [
+        ...listHeldBackReasons(news.node, moment),
+        candidacy &&
+          candidacy.term > currentTerm &&
+          because('only-asks', { node: news.node, currentTerm }),
+        news.isCandidate && because('keeps-campaigning', news),
+      ];
+    }
+  }
+}
+
+export const listNoOpReasons = ({ leader, episode }: SubjectOf<'no-op'>, moment: Moment) => [
+  ...listLatestCommitReasons(moment),
+  ...(conclusionOf(episode).kind === 'took-over' ? listConclusionReasons(episode, moment) : []),
+  because('no-op-settles', { leader }),
+];

@@ -1,0 +1,195 @@
+/*
+ * Chooses the subject of a paused run. For example, if one press delivers S2's request to S1 and S3, and both vote for S2,
+ * the subject is that decision of two servers. If a vote also breaks a safety property, the subject is the violation.
+ */
+import { isRefusal } from '../episodes/latest-action.js';
+import {
+  representativeFact,
+  isTriggerFact,
+  mostImportantFact,
+} from '../../core/history/fact-priority.js';
+import { isAtDuplicatedMessage, isAtViolation, type Moment } from '../../core/history/moment.js';
+import { isUnnamedEntry, shownEntryOf } from '../../core/history/placeholder-command.js';
+import { readResultOf } from '../../core/history/read-results.js';
+import type { Entry } from '../../core/raft/log.js';
+import type { NodeId } from '../../core/raft/node.js';
+import type { DeviationFact, ServerBehaviour } from '../../core/simulation/deviation-fact.js';
+import type { Fact } from '../../core/simulation/facts.js';
+import { findServer } from '../../core/simulation/world.js';
+import { updatesVoteCount } from '../annotations/annotate-event.js';
+import type { RunEvent } from '../annotations/annotation-types.js';
+import { findClosedEpisode, reportEpisode } from '../episodes/episode.js';
+import { isCycle } from '../episodes/open-question.js';
+import { findDeletion } from '../episodes/side-effects.js';
+import { summarizeEvent } from '../explain/event-summary.js';
+import { isClientEntry } from '../explain/leader-log.js';
+import { mainFactOf } from '../explain/main-fact.js';
+import { isAction, isInitialSetupCrash, recentFacts } from '../explain/recent-facts.js';
+import { listRevivedElections } from '../explain/revived-election.js';
+import type { SpanSummary } from '../spans/summarize-span.js';
+import type { HeadlineSubject, Replacement, SubjectOf, SubjectAtMoment } from './subject.js';
+
+export function chooseStepSubject({ events, subject, obstacle }: SpanSummary): SubjectAtMoment {
+  const main = subject?.events.at(-1);
+  const { moment } = events.at(-1)!;
+  if (subject === null || main === undefined) return { subject: noNewsSubject(events), moment };
+  const { failure, changes } = subject;
+  if (failure !== null) return { subject: { kind: 'failed-election', failure, obstacle }, moment };
+  const [first, ...others] = changes;
+  const { facts } = main.after.event;
+  if (first !== undefined) {
+    const own = facts.find(({ kind }) => kind === first.fact.kind) ?? main.fact;
+    const event = summarizeEvent(own, facts, main.moment);
+    const replacement = findReplacement(first.facts, main.moment);
+    return {
+      subject: { kind: 'decision', changes: [first, ...others], event, replacement },
+      moment: main.moment,
+    };
+  }
+  const single = chooseEventSubject(main.moment, facts);
+  if (single.kind !== 'event') return { subject: single, moment: main.moment };
+  const revived = listRevivedElections(main.before, main.moment);
+  const asks = findQuestionOfAction(main.moment);
+  return { subject: { ...single, obstacle, revived, asks }, moment: main.moment };
+}
+
+/** Returns the subject of a moment's event. Without any facts, it is the last outcome or the cluster's situation. */
+export function chooseEventSubject(
+  moment: Moment,
+  facts: readonly Fact[] = notableFactsOf(moment),
+): HeadlineSubject {
+  if (isAtViolation(moment))
+    return { kind: 'violation', violation: moment.safety.violations.at(-1)! };
+  const { current } = moment.deviations;
+  const deviation = current ?? facts.find((fact) => fact.kind === 'deviated');
+  if (deviation !== undefined)
+    return chooseDeviationSubject(deviation, current ? moment.world.event.facts : facts, moment);
+  const mainFact = mainFactOf(facts);
+  if (mainFact === undefined || isInitialSetupCrash(mainFact, moment.world.time))
+    return { kind: 'conclusion', episode: findClosedEpisode(moment) };
+  const result = facts.flatMap((fact) => readResultOf(fact) ?? []).at(-1);
+  if (result !== undefined) return { kind: 'read', result, facts };
+  return eventSubject(mainFact, facts, moment);
+}
+
+/** What a server does in passing, such as adopting a term. If a bug changes only that, the event's main fact stays the subject. */
+const SIDE_EFFECTS: ReadonlySet<ServerBehaviour['does']> = new Set([
+  'lose-term',
+  'adopt-term',
+  'lose',
+  'forget-vote',
+  'delete',
+  'remember-copies',
+  'report-match',
+  'hint',
+  'give-no-hint',
+  'send-entries',
+  'hold-value',
+  'lack-value',
+  'save-value',
+  'omit-value',
+  'save-sessions',
+  'record-no-request',
+  'set-timer',
+  'keep-timer',
+  'set-heartbeat',
+  'date-contact',
+  'track-no-contact',
+  'assume-no-leader',
+] as const);
+
+/** Returns the subject of an event in which a bug or an edited rule has changed what a server does. */
+export function chooseDeviationSubject(
+  deviation: DeviationFact,
+  facts: readonly Fact[],
+  moment: Moment,
+): HeadlineSubject {
+  const { does } = deviation.actual;
+  const find = (kind: Fact['kind']): Fact | undefined => facts.find((fact) => fact.kind === kind);
+  const panic = find('panicked');
+  if (panic !== undefined) return eventSubject(panic, facts, moment);
+  const main = representativeFact(facts.filter((fact) => fact !== deviation));
+  const isInPassing =
+    SIDE_EFFECTS.has(does) && !(does === 'delete' && main?.kind === 'entries-deleted');
+  // A leader checks the commit rule for every new entry, but the entry is the news.
+  const write = does === 'store' || find('committed') ? undefined : find('entry-stored');
+  const commit = does === 'count-copies' ? find('committed') : undefined;
+  const occasion = commit ?? write ?? (isInPassing ? main : undefined);
+  return occasion === undefined
+    ? { kind: 'deviation', deviation, facts }
+    : { ...eventSubject(occasion, facts, moment), deviation };
+}
+
+const nodeOf = (fact: Fact): NodeId | null => ('node' in fact ? fact.node : null);
+
+function eventSubject(mainFact: Fact, facts: readonly Fact[], moment: Moment): SubjectOf<'event'> {
+  const alike = facts.flatMap((fact) => (fact.kind === mainFact.kind ? (nodeOf(fact) ?? []) : []));
+  return {
+    kind: 'event',
+    event: summarizeEvent(mainFact, facts, moment),
+    others: [...new Set(alike)].filter((node) => node !== nodeOf(mainFact)),
+    stepsDown: facts.some(
+      (fact) => fact !== mainFact && fact.kind === 'term-adopted' && fact.role === 'leader',
+    ),
+    replacement: findReplacement([mainFact], moment),
+    deviation: null,
+    obstacle: null,
+    revived: [],
+    asks: null,
+  };
+}
+
+/** Returns the two commands, if all the facts replace one entry of a client with another. */
+function findReplacement(facts: readonly Fact[], moment: Moment): Replacement | null {
+  const [fact] = facts;
+  const isAlike = (one: Fact): boolean =>
+    one.kind === 'entries-deleted' && fact?.kind === one.kind && one.ownTerm === fact.ownTerm;
+  if (fact?.kind !== 'entries-deleted' || fact.from < fact.to || !facts.every(isAlike)) return null;
+  const log = findServer(moment.world, fact.node)?.node.log;
+  const [old, next] = [findDeletion(moment, fact)?.first, log?.has(fact.from) && log.at(fact.from)];
+  const isNamed = (entry: Entry): boolean =>
+    isClientEntry(entry) &&
+    !isUnnamedEntry(shownEntryOf(entry, fact.from, moment.initialDisks), fact.from);
+  return old && next && old.command !== next.command && [old, next].every(isNamed)
+    ? { old: old.command, next: next.command }
+    : null;
+}
+
+/** Returns the question that playback asks at a moment, if the moment's event is an action. */
+function findQuestionOfAction(moment: Moment): SubjectOf<'event'>['asks'] {
+  const { event, events } = moment.world;
+  if (event.kind !== 'command' || ![...recentFacts(moment, events - 1)].some(isAction)) return null;
+  const { episode, action } = reportEpisode(moment);
+  if (episode.phase !== 'open' || action === null) return null;
+  if (isRefusal(action) || action.request?.takenBy === null) return null;
+  const question = episode.opening;
+  return isCycle(question) || question.kind === 'random-faults'
+    ? null
+    : { question, action: { ...action, repeats: action.repeats.slice(-1) } };
+}
+
+function noNewsSubject(events: readonly RunEvent[]): SubjectOf<'no-news'> {
+  const resets = events.flatMap(({ fact, before, after }) => {
+    if (fact.kind !== 'append-accepted') return [];
+    const [was, is] = [before, after].map((one) => findServer(one, fact.node)?.node.electionTimer);
+    return was === is ? [] : fact.node;
+  });
+  const undelivered = events.filter(({ fact }) =>
+    ['message-lost', 'message-held', 'call-refused'].includes(fact.kind),
+  );
+  return {
+    kind: 'no-news',
+    resets: [...new Set(resets)].toSorted(),
+    undelivered: undelivered.length,
+  };
+}
+
+const isNotable = (fact: Fact): boolean => updatesVoteCount(fact) || isTriggerFact(fact);
+
+/** Returns the facts of the last event, or none for a routine heartbeat or a message to a crashed server. */
+function notableFactsOf(moment: Moment): readonly Fact[] {
+  const { facts } = moment.world.event;
+  if (isAtDuplicatedMessage(moment) || facts.some(isNotable)) return facts;
+  const fact = mostImportantFact(facts);
+  return fact === null || fact.kind === 'call-refused' ? [] : facts;
+}
