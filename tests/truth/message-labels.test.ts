@@ -83,6 +83,7 @@ const CLAIMS: { readonly [K in Key]: Holds<K> } = {
   stored: (exchange, scene, { last }) => carries(exchange, last, last) && isStored(exchange, scene),
   'stored-several': (exchange, scene, { first, last }) =>
     carries(exchange, first, last) && isStored(exchange, scene),
+  'reports-match': (exchange, _, { index }) => says(exchange, 'matchIndex', index),
   matches: (exchange, _, { index }) =>
     says(exchange, 'success', true) && appendOf(exchange)?.prevLogIndex === index,
   'no-match'(exchange, scene) {

@@ -95,9 +95,13 @@ function heartbeatPhrase(exchange: AppendExchange, world: World) {
 
 function successPhrase(exchange: AppendExchange, world: World) {
   const { entries, prevLogIndex: index } = exchange.request;
-  if (entries.length > 0)
-    return phrase(entries.length === 1 ? 'stored' : 'stored-several', entryRangeOf(exchange));
-  return isProbe(exchange, world) ? phrase('matches', { index }) : phrase('received');
+  if (entries.length === 0)
+    return isProbe(exchange, world) ? phrase('matches', { index }) : phrase('received');
+  const range = entryRangeOf(exchange);
+  const reported = exchange.reply?.body?.matchIndex ?? range.last;
+  // With a bug, a reply can confirm less than its sender has stored.
+  if (reported < range.last) return phrase('reports-match', { index: reported });
+  return phrase(entries.length === 1 ? 'stored' : 'stored-several', range);
 }
 
 function replyPhrase(exchange: Exchange, world: World) {

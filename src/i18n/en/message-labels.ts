@@ -13,6 +13,7 @@ export const enMessageLabels = defineEnglishTemplates<MessageLabelPhrase>()({
   'store-several': 'store entries {first}–{last}',
   stored: 'I have entry {last}',
   'stored-several': 'I have entries {first}–{last}',
+  'reports-match': 'matchIndex {index}',
   matches: 'my entry {index} matches',
   'no-match': 'no, our logs differ',
   'old-term': 'your term is over',

@@ -80,7 +80,7 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase & { values: { ser
     // Bugs
     'follows-edit': '{servers|follows|follow} an edited rule',
     'marks-it-committed': '{servers|marks|mark} entry {to} as committed',
-    forbidden: 'bug: Raft forbids this',
+    forbidden: 'bug: breaks a rule',
     'forbidden-vote': 'bug: must not vote',
     'forbidden-commit': 'bug: must not commit',
 

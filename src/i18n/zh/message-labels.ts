@@ -12,6 +12,7 @@ export const zhMessageLabels = defineChineseTemplates<MessageLabelPhrase>()({
   'store-several': '请存储条目 {first}–{last}',
   stored: '我已有条目 {last}',
   'stored-several': '我已有条目 {first}–{last}',
+  'reports-match': 'matchIndex 为 {index}',
   matches: '我的条目 {index} 一致',
   'no-match': '拒绝，日志不一致',
   'old-term': '你的任期已过期',
