@@ -60,6 +60,12 @@ function canChangeTally({ from, to, lost, reply }: Exchange, world: World): bool
   return reply === null ? canReplyTo(world, voter, from) : reply.failure === null;
 }
 
+/** True if a voter had not answered when an election failed. It may have refused since. */
+const wasAbsent = (voter: NodeId, failure: SplitElection | LostElection): boolean =>
+  failure.absent.includes(voter) ||
+  (failure.kind === 'lost-election' &&
+    failure.refusals.some((one) => one.voter === voter && one.event > failure.event));
+
 /**
  * True if a candidate's first requests, or others that can change its tally, are still under way in a world. A request
  * that is repeated after the failure counts only if its voter was absent, or the failure would be announced twice.
@@ -78,7 +84,7 @@ function awaitsReplies(
       isInFlight(exchange) &&
       exchange.lost !== 'dropped' &&
       (exchange.sentAt === ballotsFor(moment, exchange.from, term)[0]?.at ||
-        ((exchange.sentAt <= failure.at || failure.absent.includes(exchange.to)) &&
+        ((exchange.sentAt <= failure.at || wasAbsent(exchange.to, failure)) &&
           canChangeTally(exchange, world))),
   );
 }

@@ -5,7 +5,7 @@ import {
   findNewestVoter,
   visibleTallies,
 } from '../../../src/teaching/annotations/server-annotations.js';
-import { playMoves, timeOut } from '../../support/short-runs.js';
+import { heal, isolate, playMoves, timeOut } from '../../support/short-runs.js';
 import { originOfLogs } from '../../support/staged-run.js';
 
 it.each([
@@ -38,6 +38,12 @@ describe('A tally', () => {
       events: [{ annotations }],
     } as unknown as Highlight;
     expect(resultsAt(splitAt(19), highlight)).toEqual(['open', 'open']);
+  });
+
+  it('stays open while a voter that was cut off sends its refusal', () => {
+    const revived = [isolate('S3'), timeOut('S1'), 50, heal];
+    const at = (ms: number) => resultsAt(playMoves([...revived, ms], originOfLogs('1/1,1/1,1')));
+    expect([at(65), at(70)]).toEqual([['open'], ['lost']]);
   });
 
   it('shows a loss, but not in one server’s view', () => {
