@@ -36,10 +36,13 @@ function calmMsOf({ settings, oddities }: World): number {
   return (2 * settings.electionTimeout[1]) / slowest;
 }
 
-/** Returns the cycle that is under way, which needs two deposed leaders in a row since the last action. */
+/** Returns the cycle that is under way, which needs two deposed leaders in a row since the last action or delivery by hand. */
 export function findLeaderCycle(moment: Moment): LeaderCycle | null {
   const { world } = moment;
-  const action = findLastFact(moment, (_, timed) => isAction(timed));
+  const action = findLastFact(
+    moment,
+    (fact, timed) => isAction(timed) || fact.kind === 'message-delivered',
+  );
   const facts = [...recentFacts(moment, action?.event)].toReversed();
   let deposals: MissedHeartbeat[] = [];
   let win: TimedFact | undefined;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Moment } from '../../../src/core/history/moment.js';
+import { momentAfterCommand, type Moment } from '../../../src/core/history/moment.js';
+import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { findLeaderCycle } from '../../../src/teaching/episodes/leader-cycle.js';
 import {
   crash,
@@ -37,6 +38,13 @@ describe('A cycle of leaders', () => {
     const moment = winsOf([...CUT, 900])[2]!;
     const world = { ...moment.world, exchanges: [] };
     expect(findLeaderCycle({ ...moment, world, isObserved: true })?.nodes).toEqual(['S1', 'S2']);
+  });
+
+  it('is counted afresh after a delivery by hand', () => {
+    const moment = winsOf([...CUT, 900])[2]!;
+    const { time, exchanges } = moment.world;
+    const command = { do: 'deliver', exchange: exchanges.find(isInFlight)!.id } as const;
+    expect(findLeaderCycle(momentAfterCommand(moment, { at: time, command }))).toBeNull();
   });
 
   it.each<[string, readonly Move[]]>([
