@@ -54,6 +54,7 @@ export const EXAMPLE_RUNS: Readonly<Record<string, readonly [readonly Move[], Pa
         80,
       ],
     ],
+    'a dropped heartbeat': [[...LED_BY_S1, 75, { do: 'drop', exchange: 5 }, 20]],
     'a slow link to the leader': [[...LED_BY_S1, slowLink('S1', 'S2', 500), 2500], USUAL_TIMEOUTS],
     'a link that is slow in one direction and cut in the other': [
       [

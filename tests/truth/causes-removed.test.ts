@@ -63,7 +63,7 @@ const blamedAt = (moment: Moment) =>
   [chooseEventSubject(moment), choosePlayingSubject(reportEpisode(moment), false)].flatMap(
     (subject) => {
       const reason = chooseReason(subject, moment);
-      const fault = reason?.kind.replace(/^(after|again-by)-/, '') ?? '';
+      const fault = reason?.kind.replace(/^(after|again-by|deposed-by)-/, '') ?? '';
       return reason !== null && fault in FAULTS && 'node' in reason.values
         ? { fault, node: reason.values.node }
         : [];

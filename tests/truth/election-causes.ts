@@ -24,6 +24,9 @@ const timedOut =
       ({ id, before, after }) => id === cause.node && holds(before, after, cause),
     );
 
+const isForced = (_: World, { event }: World) =>
+  event.kind === 'command' && event.command.do === 'time-out';
+
 /** The timer ran out by itself, while the leader was running. */
 const missedHeartbeat = (holds: (before: World, cause: Cause) => boolean) =>
   timedOut((before, { event }, cause) => {
@@ -78,10 +81,15 @@ export const electionCauseClaims: readonly Claim[] = [
     'after-handover',
     timedOut((_, { event }) => event.kind !== 'timer'),
   ),
-  claim(
-    'after-forced-timeout',
-    timedOut((_, { event }) => event.kind === 'command' && event.command.do === 'time-out'),
-  ),
+  claim('after-forced-timeout', timedOut(isForced)),
+  claim('deposed-by-forced-timeout', (scene, cause) => {
+    const { currentTerm } = scene.is(cause.node);
+    const earlier = Array.from({ length: currentTerm }, (_, i) => i);
+    const terms = earlier.map((led) => scene.history.termThatDeposed(cause.leader, led));
+    // The history does not include the scene's own event.
+    if (scene.was(cause.leader).leadership !== null) terms.push(scene.is(cause.leader).currentTerm);
+    return timedOut(isForced)(scene, cause) && terms.includes(currentTerm);
+  }),
   claim('after-crash', stoppedLeading('down')),
   claim('after-freeze', stoppedLeading('paused')),
   claim(

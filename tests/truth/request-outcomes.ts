@@ -17,6 +17,11 @@ const lastEntryOf = ({ is, history }: Scene, id: NodeId) =>
 
 const hasCommittedAll = ({ is }: Scene, id: NodeId) => is(id).commitIndex === is(id).log.length;
 
+const hasDropped = ({ history }: Scene) =>
+  history.changes.commands.some(
+    ({ after: { event } }) => event.kind === 'command' && event.command.do === 'drop',
+  );
+
 const isLoggedRead = (scene: Scene, { node, key }: { node: NodeId; key: string }) =>
   hasCommittedAll(scene, node) && lastEntryOf(scene, node)?.command === `GET ${key}`;
 
@@ -54,11 +59,12 @@ export const requestOutcomeClaims: readonly Claim[] = [
   ),
   claim(
     'outlasts-drop',
-    ({ history, is }, { leader }) =>
-      is(leader).commitIndex === is(leader).log.length &&
-      history.changes.commands.some(
-        ({ after: { event } }) => event.kind === 'command' && event.command.do === 'drop',
-      ),
+    (scene, { leader }) =>
+      scene.is(leader).commitIndex === scene.is(leader).log.length && hasDropped(scene),
+  ),
+  claim(
+    'heartbeats-go-on',
+    (scene, { leader }) => scene.is(leader).leadership !== null && hasDropped(scene),
   ),
   claim(
     'had-to-step-down',

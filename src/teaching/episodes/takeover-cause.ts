@@ -15,7 +15,6 @@ export type TakeoverCause =
   | {
       readonly kind:
         | 'handover'
-        | 'forced-timeout'
         | 'crash'
         | 'freeze'
         | 'removal'
@@ -24,6 +23,13 @@ export type TakeoverCause =
         | 'failed-election';
       readonly node: NodeId;
       readonly leader: NodeId;
+    }
+  | {
+      readonly kind: 'forced-timeout';
+      readonly node: NodeId;
+      readonly leader: NodeId;
+      /** True if the old leader led until it saw the winner's term. */
+      readonly hasDeposed: boolean;
     }
   | { readonly kind: 'missed-heartbeat'; readonly missed: MissedHeartbeat };
 
@@ -55,8 +61,11 @@ export function findTakeoverCause(
   const timeout = findTimeoutOf(earlier);
   if (
     earlier.some(({ fact, event }) => fact.kind === 'timed-out-by-hand' && event === timeout.event)
-  )
-    return { kind: 'forced-timeout', ...servers };
+  ) {
+    const laterEnd = findEndOfLeadership(facts, old.node);
+    const hasDeposed = laterEnd?.kind === 'term-adopted' && laterEnd.to === winner.term;
+    return { kind: 'forced-timeout', ...servers, hasDeposed };
+  }
   const end = findEndOfLeadership(earlier, old.node);
   if (end?.kind === 'stepped-down')
     return { kind: end.rule === 'members' ? 'removal' : 'lost-contact', ...servers };

@@ -63,6 +63,7 @@ const LINES_BY_REASON = {
   'leader-resends': [...REPLIES, ...RETRY],
   'resends-until-confirmed': [...REPLIES, 'next-index'],
   'outlasts-drop': [...REPLIES, ...COMMIT, 'next-index'],
+  'heartbeats-go-on': ['heartbeat-interval'],
   'nothing-new': ['append', 'conflict'],
   'confirmation-rule': REPLIES,
   'follower-said-so': REPLIES,

@@ -42,6 +42,7 @@ describe('The subject and reason of a playing run', () => {
     ['a write on its way', [write(1), 5], 'action: none'],
     ['a committed write', COMMITTED, 'conclusion: write-is-safe'],
     ['a read', [read, 50], 'conclusion: read-was-logged'],
+    ['a dropped heartbeat', [75, { do: 'drop', exchange: 5 }], 'action: heartbeats-go-on'],
     ['a crashed follower', [crash('S3'), 50], 'action: majority-remains'],
     ['two crashed followers', [crash('S2'), 50, crash('S3')], 'action: up-and-needed'],
     [
@@ -54,7 +55,16 @@ describe('The subject and reason of a playing run', () => {
     ['an impossible action', [crash('S3'), 50, timeOut('S3')], 'action: restart-first'],
     ['a crashed leader', [crash('S1'), 10], 'action: none'],
     ['a takeover after a crash', [crash('S1'), 600], 'conclusion: after-crash', USUAL_TIMEOUTS],
-    ['a takeover after a forced timeout', [timeOut('S2'), 50], 'conclusion: after-forced-timeout'],
+    [
+      'a leader deposed by a forced timeout',
+      [timeOut('S2'), 50],
+      'conclusion: deposed-by-forced-timeout',
+    ],
+    [
+      'a forced timeout after a crash',
+      [crash('S1'), timeOut('S2'), 50],
+      'conclusion: after-forced-timeout',
+    ],
     ['a commit during an election', [write(1), 15, timeOut('S2'), 7], 'news: none'],
     ['two leaders', [isolate('S1'), ...S2_TAKES_OVER], 'conclusion: only-one-commits'],
     [
@@ -153,6 +163,13 @@ describe('The subject and reason of the last event with a fact', () => {
       'behind a cut link',
       [cutOneWay('S1', 'S2'), 290],
       'event: after-cut-link',
+      USUAL_TIMEOUTS,
+    ],
+    [
+      'election-started',
+      'of a candidate behind a cut link',
+      [isolate('S2'), 700],
+      'event: no-majority-within',
       USUAL_TIMEOUTS,
     ],
     [

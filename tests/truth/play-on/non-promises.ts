@@ -17,6 +17,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'first-read-rule',
     'no-op-commits',
     'followers-learn-rule',
+    'heartbeats-go-on',
     'rule-leader-completeness',
     'change-no-voters',
     'change-fixed-voters',

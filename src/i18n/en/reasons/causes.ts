@@ -77,6 +77,8 @@ export const enCauseReasons = {
     '{node} was refused because its log was behind, but its higher term made {leader} step down.',
   'after-fast-clock':
     '{node}’s clock runs fast, so it timed out after only {waited} ms, between two heartbeats.',
+  'deposed-by-forced-timeout':
+    '{node}’s timer was forced to run out, so it started an election. {leader} stepped down when it saw the higher term.',
   'after-forced-timeout': '{node}’s timer was forced to run out, so it started an election.',
   'after-freeze': '{leader} froze, so its heartbeats stopped and an election began.',
   'after-handover': '{leader} asked {node} to start an election.',

@@ -6,6 +6,8 @@ export const enConclusionReasons = {
     'A majority has {count|that entry|the last of them}, which is from {leader}’s own term. Every later leader must have it too.',
   'outlasts-drop':
     'A dropped message does no harm: {leader} sends an entry again until it is confirmed, and waits only for a majority.',
+  'heartbeats-go-on':
+    'Raft expects messages to get lost: {leader} contacts every follower again with each heartbeat.',
   'had-to-step-down':
     '{node} still acted as a leader, until it saw a higher term and stepped down.',
   'learners-only-copy':

@@ -53,6 +53,8 @@ export const zhCauseReasons = {
   'after-failed-election': '{node} 发起选举却未能当选，但它更高的任期迫使 {leader} 退位。',
   'after-refused-election': '{node} 因日志落后而被拒绝，但它更高的任期迫使 {leader} 退位。',
   'after-fast-clock': '{node} 的时钟偏快，只过了 {waited} 毫秒就在两次心跳之间超时。',
+  'deposed-by-forced-timeout':
+    '{node} 的计时器被强制到期，于是它发起了选举。{leader} 看到更高的任期，随即退位。',
   'after-forced-timeout': '{node} 的计时器被强制到期，于是它发起了选举。',
   'after-freeze': '{leader} 冻结后不再发送心跳，于是选举开始了。',
   'after-handover': '{leader} 让 {node} 发起了选举。',

@@ -4,6 +4,7 @@ export const zhConclusionReasons = {
   'brings-up-to-date': '{leader} 正在让 {behind} 跟上进度。',
   'write-is-safe': '多数派存有 {leader} 本任期的{count|这个|最后一个}条目，它不会丢失。',
   'outlasts-drop': '丢弃消息并无妨碍：{leader} 会重发到对方确认为止，而且只需等多数派。',
+  'heartbeats-go-on': 'Raft 本就允许消息丢失：{leader} 每次发心跳都会再联系所有跟随者。',
   'had-to-step-down': '{node} 原以为自己仍是领导者，发现更高的任期后才退位。',
   'learners-only-copy': '{learners} 是学习者，只复制日志，不计入多数派。',
   'majority-is-now': '现在多数派是 {needed} 台。',

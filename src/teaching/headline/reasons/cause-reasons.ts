@@ -26,7 +26,13 @@ export const listMissedHeartbeatReasons = (missed: MissedHeartbeat | undefined, 
 ];
 
 export function listTakeoverCauseReasons(cause: TakeoverCause | null, moment: Moment) {
-  if (cause?.kind !== 'missed-heartbeat') return [cause && because(`after-${cause.kind}`, cause)];
+  if (cause?.kind !== 'missed-heartbeat')
+    return [
+      cause?.kind === 'forced-timeout' &&
+        cause.hasDeposed &&
+        because('deposed-by-forced-timeout', cause),
+      cause && because(`after-${cause.kind}`, cause),
+    ];
   return [
     ...listMissedHeartbeatReasons(cause.missed, moment),
     followsCorrectRules(moment) && because('after-late-heartbeat', cause.missed),

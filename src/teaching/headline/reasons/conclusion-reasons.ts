@@ -43,6 +43,9 @@ export function listLatestCommitReasons(moment: Moment) {
   return listCommitReasons(moment, start?.event ?? 1);
 }
 
+const isAfterDrop = (moment: Moment): boolean =>
+  findLatestAction(moment)?.fact.kind === 'message-dropped';
+
 export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
   const result = conclusionOf(episode);
   switch (result.kind) {
@@ -60,7 +63,9 @@ export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
         result.caughtUp.length === 0 && result.absent.length > 0 && majorityReason(result),
         result.behind.length > 0 && because('brings-up-to-date', result),
         ...listLeftBehindReasons(result),
-        result.caughtUp.length > 0 ? because('leader-resends', result) : majorityReason(result),
+        result.caughtUp.length > 0 && because('leader-resends', result),
+        isAfterDrop(moment) && because('heartbeats-go-on', result),
+        majorityReason(result),
       ];
     case 'repairing':
       return [because('brings-up-to-date', result)];
@@ -72,8 +77,7 @@ export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
     case 'committed':
       return [
         ...listLatestCommitReasons(moment),
-        findLatestAction(moment)?.fact.kind === 'message-dropped' &&
-          because('outlasts-drop', result),
+        isAfterDrop(moment) && because('outlasts-drop', result),
         result.isSafe &&
           because('write-is-safe', { ...result, count: result.isLastOfSeveral ? 2 : 1 }),
       ];

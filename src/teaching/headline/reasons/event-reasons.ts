@@ -132,13 +132,16 @@ function listTimeoutReasons(
   moment: Moment,
 ) {
   const isViable = isViableElectionStart(moment.world, fact);
+  // A candidate was waiting for votes, not for a heartbeat.
+  const wasCandidate = fact.kind === 'election-started' && fact.rule === 'candidates-4';
+  const missed = wasCandidate ? undefined : findLastFact(moment, startsElection)?.missed;
   return [
     facts.some(({ kind }) => kind === 'timed-out-by-hand') &&
       fact.kind === 'election-started' &&
       because('timer-was-forced', fact),
     ms !== null && because('set-time-ran-out', { node: fact.node, ms }),
     ...(isViable ? listRetryReasons(moment) : []),
-    ...listMissedHeartbeatReasons(findLastFact(moment, startsElection)?.missed, moment),
+    ...listMissedHeartbeatReasons(missed, moment),
   ];
 }
 
