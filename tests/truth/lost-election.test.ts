@@ -200,7 +200,9 @@ describe('The headline about a lost election', () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
     const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
-    for (const { name, worlds } of [...losses, ...randomRuns(SEED * 10_000, 20)]) {
+    // In this run, a server's second pre-vote succeeds, but its election has no chance.
+    const retried = randomRuns(20_018, 1);
+    for (const { name, worlds } of [...losses, ...retried, ...randomRuns(SEED * 10_000, 20)]) {
       const scenes: Scene[] = [];
       for (const scene of scenesOf(worlds)) {
         scenes.push(scene);

@@ -1,5 +1,5 @@
 import { nextMoment, type Moment } from '../../core/history/moment.js';
-import { isRefusedVote } from '../../core/history/news.js';
+import { isRefusedVote, startsElection } from '../../core/history/news.js';
 import type { LostElection, RunOutcome } from '../../core/history/outcomes/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { canKeepLeading } from '../../core/simulation/reachable-nodes.js';
@@ -29,9 +29,10 @@ export function findLostElection(moment: Moment): CurrentLoss | null {
     if (isAction(timed) && !('leg' in fact)) return null;
     if (fact.kind === 'next-index-lowered' || fact.kind === 'cluster-begun') return null;
     // A failed pre-vote has not raised the term, so the candidate's next one is no new story.
-    const isRetry =
-      loss.isPreVote && fact.kind === 'pre-vote-started' && fact.node === loss.candidate;
-    if (isViableElectionStart(world, fact) && !isRetry) return null;
+    const isRetry = loss.isPreVote && startsElection(fact) && fact.node === loss.candidate;
+    // If that one succeeds, the candidate does start an election, however poor its chances are.
+    if (isRetry ? fact.kind === 'election-started' : isViableElectionStart(world, fact))
+      return null;
   }
   const latest = findLeader(world)?.node;
   const leader = latest !== undefined && canKeepLeading(world, latest) ? latest.id : null;
