@@ -65,13 +65,7 @@ export function createPlaybackActions(
     stops.isPlayedByProgram = false;
     if (!get().playing) standstill.reset();
     if (controller.isLingering) controller.advanceWait(Infinity);
-    set({
-      playing: true,
-      span: null,
-      keepsConclusion: false,
-      namesCycle: false,
-      pausedWhileHidden: false,
-    });
+    controller.startPlaying();
   }
 
   const isLastMomentBefore = (stop: StoryStop | null, moment: Moment): boolean =>

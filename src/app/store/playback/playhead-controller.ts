@@ -144,6 +144,11 @@ export class PlayheadController {
   resume(): void {
     if (!this.#isInterrupted) return;
     this.#isInterrupted = false;
+    this.startPlaying();
+  }
+
+  /** Sets the run playing, and clears what only a paused run shows. */
+  startPlaying(): void {
     this.store.setState({
       playing: true,
       span: null,
