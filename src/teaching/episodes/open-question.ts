@@ -114,7 +114,7 @@ const isChallenged = (world: World, leader: RaftNode): boolean =>
 
 /**
  * True if the latest action will cost the leader its place. A request or a win comes with a question or a result of its
- * own, which stays until somebody times out.
+ * own, which stays until a server times out.
  */
 function isAboutToBeDeposed(run: Moment): boolean {
   const last = findLastFact(run, (fact, timed) => isAction(timed) || fact.kind === 'became-leader');

@@ -115,7 +115,7 @@ function startedTermOf(step: LectureStep): number | undefined {
  * votes for different candidates and its result. A later one has only its result, and several in a row count as one.
  * The timeout that ends them is shown too.
  */
-function tellsSplit(step: LectureStep, splitTerms: readonly number[]): boolean | null {
+function keepsSplitVoteStep(step: LectureStep, splitTerms: readonly number[]): boolean | null {
   const retryTerms = splitTerms.map((term) => term + 1);
   const [split, started] = [splitTermOf(step), startedTermOf(step)];
   if (split !== undefined) return !retryTerms.includes(split);
@@ -200,7 +200,8 @@ export function chooseSteps<Step extends LectureStep>(all: readonly Step[]): rea
     const kinds = kindsOfStep(step);
     const isNew = kinds.some((kind) => !shown.has(kind));
     for (const kind of kinds) shown.add(kind);
-    const isWanted = step.isRequired || isLandmark(step) || (tellsSplit(step, splitTerms) ?? isNew);
+    const isWanted =
+      step.isRequired || isLandmark(step) || (keepsSplitVoteStep(step, splitTerms) ?? isNew);
     return isWanted ? { step, isNew } : [];
   });
   return chosen.flatMap(({ step, isNew }, i) => {

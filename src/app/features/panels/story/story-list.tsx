@@ -80,8 +80,8 @@ function MainEvents({ follows }: Props) {
   const unannounced = useAppState((state) => listUnannounced(listedMomentOf(state)), shallow);
   const summaries = useSummaryRows();
   const rows = useMemo(() => {
-    const told = [...outcomes].filter((outcome) => !unannounced.includes(outcome));
-    const main = withOutcomeRows(events, told);
+    const announced = [...outcomes].filter((outcome) => !unannounced.includes(outcome));
+    const main = withOutcomeRows(events, announced);
     return main.length === 0 ? main : withSummaryRows(main, summaries);
   }, [events, outcomes, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.

@@ -101,13 +101,14 @@ export function withSummaryRows(
   const all = [...rows, ...summaries].toSorted((a, b) => a.event - b.event);
   return all.flatMap((row, i): MainRow | SummaryRow | [] => {
     const previous = all[i - 1];
-    if (row.kind === 'log-repair' && tellsRepair(all[i + 1])) return [];
-    const hasRepair = row.kind === 'summary' && previous?.kind === 'log-repair' && tellsRepair(row);
+    if (row.kind === 'log-repair' && isCatchUpSummary(all[i + 1])) return [];
+    const hasRepair =
+      row.kind === 'summary' && previous?.kind === 'log-repair' && isCatchUpSummary(row);
     return hasRepair ? { ...row, repair: previous } : row;
   });
 }
 
-function tellsRepair(row: MainRow | SummaryRow | undefined): boolean {
+function isCatchUpSummary(row: MainRow | SummaryRow | undefined): boolean {
   if (row?.kind !== 'summary' || row.subject.kind !== 'conclusion') return false;
   const result = conclusionOf(row.subject.episode);
   return result.kind === 'still-leads' && result.caughtUp.length > 0;
