@@ -26,7 +26,7 @@ import {
   type TraceFileLocation,
   type Trace,
 } from '../../external/traces/trace.js';
-import { listRecordingsInFolder, readInputFile } from './read-input-file.js';
+import { listRecordingsInFolder, readInputFile, type InputLimit } from './read-input-file.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
 import type { CliOutput } from './output.js';
 import { parseArguments } from './parse-arguments.js';
@@ -46,6 +46,13 @@ const options = {
   values: { type: 'boolean' },
   language: { type: 'string' },
 } as const;
+
+/** Node's longest string is a little longer. */
+const RECORDING_LIMIT: InputLimit = {
+  maxBytes: 500_000_000,
+  refusal:
+    'this file is too large: at most 500 MB can be read. Record a shorter run, or cut it where it went wrong.',
+};
 
 /** Runs `raftarium judge` and returns the exit code. */
 export async function runJudgeCommand(args: readonly string[], output: CliOutput): Promise<number> {
@@ -104,7 +111,7 @@ async function judgeFiles(
   }
   const files: TraceInputFile[] = [];
   for (const name of names) {
-    const file = await readInputFile(name);
+    const file = await readInputFile(name, RECORDING_LIMIT);
     if ('error' in file) {
       err(`${name}: ${file.error}`);
       return EXIT_UNREADABLE;

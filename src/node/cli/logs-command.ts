@@ -37,7 +37,7 @@ import { scenarioFromTenures } from '../../teaching/log-questions/witness/witnes
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import type { CliOutput } from './output.js';
-import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
+import { readInputFile, STDIN_FILE_NAME, type InputLimit } from './read-input-file.js';
 import { placeholderCommandFor } from '../../core/history/placeholder-command.js';
 
 /* `raftarium logs "1 1 2 | 1 1 | 1 3"`: can these logs occur, who can be elected, and which entries are safe? */
@@ -67,7 +67,7 @@ export async function runLogsCommand(
   const [argument = '', ...others] = args.filter((arg) => !isOption(arg));
   if (others.length > 0) return refuse(words.oneArgument);
   const isStdin = argument === STDIN_FILE_NAME;
-  const input = isStdin ? await readInputFile(argument) : { text: argument };
+  const input = isStdin ? await readInputFile(argument, TEXT_LIMIT) : { text: argument };
   if ('error' in input) return refuse(`Standard input: ${input.error}`);
   // If standard input is empty, - has its other meaning: one empty log.
   const parsed = parseLogs(input.text.trim() === '' ? argument : input.text);
@@ -97,6 +97,12 @@ export async function runLogsCommand(
 }
 
 const say = (...phrases: readonly Phrase[]) => formatPhrases(enLogAnswers, phrases);
+
+/** Far more bytes than the longest text that the reader accepts can take. */
+const TEXT_LIMIT: InputLimit = {
+  maxBytes: 100_000,
+  refusal: say(logProblemPhrase({ kind: 'text-too-long' }, LOG_QUESTION_LIMITS)),
+};
 
 const sayNote = (note: LogParseNote): string => say(logParseNotePhrase(note));
 

@@ -1,10 +1,10 @@
-import { constants } from 'node:buffer';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { createReadStream, fstatSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { stdin } from 'node:process';
-import { buffer } from 'node:stream/consumers';
+import { ReadableStream } from 'node:stream/web';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/decode-text-file.js';
+import { readStreamUpTo } from '../../formats/deflate-base64url.js';
 import { selectRecordings } from '../../external/traces/folder-files.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
@@ -14,17 +14,34 @@ export type InputFileResult =
 
 export const STDIN_FILE_NAME = '-';
 
+/** The most bytes that a command reads from a file, also after unpacking it, and the sentence that refuses more. */
+export interface InputLimit {
+  readonly maxBytes: number;
+  readonly refusal: string;
+}
+
 /** Reads a file given by the user, or standard input. */
-export async function readInputFile(name: string): Promise<InputFileResult> {
+export async function readInputFile(
+  name: string,
+  { maxBytes, refusal }: InputLimit,
+): Promise<InputFileResult> {
   try {
-    const bytes = name === STDIN_FILE_NAME ? await buffer(stdin) : readFileSync(name);
-    const decoded = await decodeTextFile(new Uint8Array(bytes), constants.MAX_STRING_LENGTH);
-    if ('text' in decoded) return { text: decoded.text, size: bytes.length };
-    return { error: decoded.why === 'packed' ? fileProblemWords.en.unreadable.packed : TOO_LARGE };
+    const bytes = await readBytesUpTo(maxBytes, name);
+    if (bytes === null) return { error: refusal };
+    const decoded = await decodeTextFile(new Uint8Array(bytes), maxBytes);
+    if ('text' in decoded) return { text: decoded.text, size: bytes.byteLength };
+    return { error: decoded.why === 'packed' ? fileProblemWords.en.unreadable.packed : refusal };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
     return { error: OPEN_ERRORS[code] ?? 'this file cannot be opened.' };
   }
+}
+
+/** Returns null for more than `maxBytes`. A pipe has no size, so it is read until it passes the limit. */
+async function readBytesUpTo(maxBytes: number, name: string): Promise<ArrayBuffer | null> {
+  const isStdin = name === STDIN_FILE_NAME;
+  if ((isStdin ? fstatSync(0) : statSync(name)).size > maxBytes) return null;
+  return readStreamUpTo(maxBytes, ReadableStream.from(isStdin ? stdin : createReadStream(name)));
 }
 
 /** Returns the paths of the recordings in a folder, or null if `folder` is not a readable folder. */
@@ -42,13 +59,8 @@ export function listRecordingsInFolder(folder: string): readonly string[] | null
   }
 }
 
-const TOO_LARGE =
-  'this file is too large: at most half a gigabyte can be read. Record a shorter run, or cut it where it went wrong.';
-
 const OPEN_ERRORS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file.',
   EISDIR: 'this is a folder. Name the files in it.',
   EACCES: 'this file may not be read.',
-  ERR_STRING_TOO_LONG: TOO_LARGE,
-  ERR_FS_FILE_TOO_LARGE: TOO_LARGE,
 };

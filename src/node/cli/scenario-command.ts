@@ -44,7 +44,12 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
 import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
-import { parseRunFile, looksLikeRunFile, looksLikeClassFile } from '../../formats/run-file.js';
+import {
+  parseRunFile,
+  looksLikeRunFile,
+  looksLikeClassFile,
+  MAX_RUN_FILE_BYTES,
+} from '../../formats/run-file.js';
 import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
 import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
@@ -290,7 +295,10 @@ async function findScenario(
       ? { errors: [words.noFile] }
       : toLookup(parseScenario((await lesson[1]()).default));
   }
-  const file = await readInputFile(name);
+  const file = await readInputFile(name, {
+    maxBytes: MAX_RUN_FILE_BYTES,
+    refusal: formatProblem({ kind: 'too-large', most: MAX_RUN_FILE_BYTES }),
+  });
   if ('error' in file) return { errors: [file.error] };
   const { text, size } = file;
   if (!looksLikeRunFile(text)) {
