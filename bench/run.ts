@@ -20,7 +20,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: 'ce63423b' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: '20c96e38' } },
   allowPositionals: true,
 });
 

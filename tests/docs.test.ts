@@ -6,6 +6,7 @@ import { RUN_FILE_VERSION } from '../src/core/history/run-versions.js';
 const pages = [
   'README.md',
   'README.zh-CN.md',
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'tests/README.md',
   ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((file) =>
