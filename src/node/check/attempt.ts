@@ -1,10 +1,9 @@
-import type { CaseExchange, CaseOutcome } from './case-result.js';
+import { lacksVerdict, type CaseExchange, type CaseOutcome } from './case-result.js';
 import {
   RuleViolationError,
   RetryableCaseError,
   SilentLeaderError,
   UndecidedCaseError,
-  UnobservableRuleError,
 } from './cases/case-errors.js';
 import type { Case, Play } from './cases/case.js';
 import { SimulatedPeers } from './cases/other-servers.js';
@@ -94,8 +93,8 @@ async function startAndPlay(
   const wrong = findWrongMessage(link.transcript, plan.servers, link.traits.commands);
   if (wrong !== null)
     return { outcome: describeWrongMessage(wrong, ofPlay, node), isFinal: true, ...measured };
-  const { verdict } = ofPlay.outcome;
-  const isInDoubt = verdict === 'passed' || (verdict === 'broken' && !ofPlay.isFinal);
+  const { outcome, isFinal } = ofPlay;
+  const isInDoubt = outcome.verdict === 'passed' || (!isFinal && !lacksVerdict(outcome));
   return { ...(hasStalled && isInDoubt ? STALLED : ofPlay), ...measured };
 }
 
@@ -174,11 +173,6 @@ function judgeError(
       return { outcome: withoutVerdict(withOutput(message)), isFinal: false };
     return { outcome: withoutVerdict(message), isFinal: true };
   }
-  if (error instanceof UnobservableRuleError)
-    return {
-      outcome: { verdict: 'undecided', reason: error.message, isLeftOut: true },
-      isFinal: true,
-    };
   if (!(error instanceof RuleViolationError || error instanceof UndecidedCaseError)) throw error;
   // If the node has stopped sending, attach its output: a thread may have crashed while the process kept running.
   const sentence = node.isSilent ? withOutput(error.message) : error.message;
@@ -187,10 +181,10 @@ function judgeError(
     const isFinal = !dependsOnTiming && !(error instanceof SilentLeaderError);
     return { outcome: { ...broken(sentence, correct), ...details }, isFinal };
   }
-  if (!(error instanceof RetryableCaseError))
-    return { outcome: withoutVerdict(sentence), isFinal: true };
+  const outcome = { ...withoutVerdict(sentence), ...(error.isLeftOut && { isLeftOut: true }) };
+  if (!(error instanceof RetryableCaseError)) return { outcome, isFinal: true };
   const awaited = node.isSilent ? node.sent.lastIfDelayed : undefined;
-  if (awaited === undefined) return { outcome: withoutVerdict(sentence), isFinal: false };
+  if (awaited === undefined) return { outcome, isFinal: false };
   return {
     outcome: withoutVerdict(withOutput(checkTexts.waitsForPeer(awaited.to))),
     isFinal: node.patience > LONGEST_STALL,

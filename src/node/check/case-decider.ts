@@ -1,6 +1,6 @@
 import { playAttempt, LONGEST_STALL, type Attempt, type AttemptPlan } from './attempt.js';
 import { AttemptQueue } from './attempt-queue.js';
-import type { CaseOutcome } from './case-result.js';
+import { lacksVerdict, type CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
 import { measureFollowerTimeout } from './cases/follower-timeouts.js';
 import { checkTexts } from './check-texts.js';
@@ -41,15 +41,17 @@ export class TestCaseRunner {
 
   /**
    * Runs the plays of a case, several at a time, until one fails. Returns the outcome of the first play that failed, or
-   * else of the first that was undecided.
+   * else of the first that was undecided. A play that is left out comes last, so that it excuses no other play.
    */
   async decide(testCase: Pick<Case, keyof AttemptPlan>): Promise<CaseOutcome> {
     const plays = playsOf(testCase);
     const outcomes: (CaseOutcome | undefined)[] = [];
     const firstThatIs = (verdict: CaseOutcome['verdict']) =>
       outcomes.find((outcome) => outcome?.verdict === verdict);
-    // Once the case cannot pass any more, only a failure can change its outcome.
-    const canPass = () => !firstThatIs('undecided') && !firstThatIs('broken');
+    const firstObstacle = () =>
+      firstThatIs('broken') ?? outcomes.find((outcome) => outcome && lacksVerdict(outcome));
+    // Once the node cannot pass any more, only a failure can change the outcome.
+    const canPass = () => firstObstacle() === undefined;
     const waiting = plays.entries();
     const playInTurn = async () => {
       for (const [i, play] of waiting) {
@@ -59,7 +61,7 @@ export class TestCaseRunner {
       }
     };
     await runCopies(this.#concurrency, playInTurn);
-    const outcome = firstThatIs('broken') ?? firstThatIs('undecided') ?? { verdict: 'passed' };
+    const outcome = firstObstacle() ?? firstThatIs('undecided') ?? { verdict: 'passed' };
     return testCase.isSizeOptional ? excuseSize(testCase.servers, outcome) : outcome;
   }
 

@@ -64,11 +64,15 @@ export type CaseOutcome =
       readonly verdict: 'undecided';
       /** A sentence that says why the case is undecided, such as a missing option or a failed prerequisite case. */
       readonly reason: string;
-      /** True if the case needs an option that was not given, a format that the checker can read, or an optional cluster size. */
+      /** True if the case needs an option that was not given, or a correct design of the node hides its rule. */
       readonly isLeftOut?: true;
       /** True if the checker's own stalls are the reason, which says nothing about the node. */
       readonly isDueToStall?: true;
     };
+
+/** True if a case is undecided and not left out, so that the node cannot pass. */
+export const lacksVerdict = (outcome: CaseOutcome): boolean =>
+  outcome.verdict === 'undecided' && !outcome.isLeftOut;
 
 /** Returns the sentence in `observed` or `reason`, without the program output that may follow it. */
 export const firstLineOf = (text: string): string => text.split('\n')[0] ?? '';

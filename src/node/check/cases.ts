@@ -30,18 +30,10 @@ export const CASES: readonly Case[] = [
   TABLE_DISK_CASE,
 ];
 
-/**
- * Returns the case or group with this name, or else the cases whose name or title contains the text. The first case is
- * added to any match, because it measures the node's timeouts.
- */
+/** Returns the case or group with this name, or else the cases whose name or title contains the text. */
 export function selectCases(text: string): readonly Case[] {
   const wanted = text.trim().toLowerCase().replaceAll("'", '’');
   const named = CASES.filter(({ name, stage }) => name === wanted || stage === wanted);
-  const matching =
-    named.length > 0
-      ? named
-      : CASES.filter(({ name, title }) => `${name}\n${title.toLowerCase()}`.includes(wanted));
-  return matching.length === 0 || wanted === ''
-    ? []
-    : [...new Set([STARTS_ELECTION_CASE, ...matching])];
+  if (named.length > 0 || wanted === '') return named;
+  return CASES.filter(({ name, title }) => `${name}\n${title.toLowerCase()}`.includes(wanted));
 }

@@ -22,7 +22,7 @@ const isHtml = (body: string) => body.trimStart().startsWith('<');
 export const checkTexts = {
   help: `Starts your Raft node, plays the other servers against it, and names each rule of Figure 2 that it breaks.
 
-  ${invocation} [--submit ROUTE] [--durable] [--strict] [--only TEXT] [--fail-fast] [--json] -- COMMAND
+  ${invocation} [--submit ROUTE] [--durable] [--no-strict] [--only TEXT] [--fail-fast] [--json] -- COMMAND
   ${invocation} --submit /submit -- ./node -id {id} -peers {all}
 
 COMMAND runs in the current folder.
@@ -39,7 +39,7 @@ It gets its place from these placeholders in the command, or from these environm
 
   --submit ROUTE   the route at which a leader takes {"command": "SET x = 1"}; adds cases
   --durable        the node keeps its state in the data folder; adds cases with a restart
-  --strict         exits with 2 unless every case that the options allow is decided
+  --no-strict      lets a node pass although cases are undecided; --strict is the default
   --only TEXT      runs one case or group, or the cases whose name or title contains the text
   --fail-fast      stops after the first broken case
   --json           prints the report as JSON
@@ -49,11 +49,12 @@ The checker learns the routes and the format from your program. If it cannot, na
   --vote-route ROUTE, --append-route ROUTE, --heartbeat-route ROUTE
   --entry JSON     a sample of a log entry, such as '{"command": {"key": "x", "value": "1"}}'
 
-The exit code is 0 if no rule is broken, 1 if one is, and 2 if the check could not be done.
+The exit code is 0 if your node has passed, 1 if it breaks a rule, and 2 if a case is undecided or the check could not be done.
 docs/your-own-run.md shows the requests and replies.`,
   noCommand: `Put the command that starts your node after "--": ${invocation} -- ./node -id {id} -peers {all}`,
   noSuchCase: (text: string) =>
     `No case matches “${text}”. Give --only a group (votes, log, leader or disk), or a part of a case’s title.`,
+  bothStrictnesses: 'Give either --strict or --no-strict, but not both.',
   badEntry: `--entry needs a JSON object, such as '{"command": {"key": "x", "value": "1"}}'.`,
 
   doesNotStart: (how: string) => `Your program ${how}, so it never listened for requests.`,
@@ -119,6 +120,7 @@ docs/your-own-run.md shows the requests and replies.`,
   firstFailure: (heading: string) => `First failure: ${heading}`,
   otherFailures: 'Also broken:',
   undecided: 'Undecided:',
+  leftOut: 'Undecided, but not counted against your node:',
   exchanges: 'The last messages, without repetitions (your node is S1):',
   restart: 'S1 is killed and restarted. The messages below are those of its new process.',
   noReply: 'no reply',
@@ -135,9 +137,8 @@ docs/your-own-run.md shows the requests and replies.`,
   partial: (run: number, notRun: number) =>
     `This is not a full check: only ${run} of ${run + notRun} cases were run.`,
   noneDecided: 'None of the chosen cases was decided.',
-  partialButStrict: 'No rule is broken so far, but --strict does not allow leaving out cases.',
   neverReplied: 'Your node has not passed, because it gave no reply that could be checked.',
   tooBusy: 'This machine was too busy to check your node. Try again when it has less to do.',
   incomplete: (count: number) =>
-    `No rule is broken so far, but ${count === 1 ? '1 case is' : `${count} cases are`} undecided, which --strict does not allow.`,
+    `Your node has not passed, because ${count === 1 ? '1 case is' : `${count} cases are`} undecided. To check an unfinished node, add --only or --no-strict.`,
 };

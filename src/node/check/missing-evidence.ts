@@ -1,30 +1,26 @@
-import type { CaseResult } from './case-result.js';
+import { lacksVerdict, type CaseDescription, type CaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
-/** Returns the undecided cases, except those that are left out. */
-export const undecidedCasesOf = (results: readonly CaseResult[]): readonly CaseResult[] =>
-  results.filter((result) => result.verdict === 'undecided' && !result.isLeftOut);
-
 const REPLY_CASES = new Set(CASES.filter((one) => one.needsOnlyReplies).map(({ name }) => name));
 
-/** Returns the reason why a node that broke no rule still cannot pass, or null. `notRun` counts the omitted cases. */
+/** Returns the reason why a node that broke no rule still cannot pass, or null. Only the `chosen` cases count. */
 export function whyCheckIsInconclusive(
   results: readonly CaseResult[],
-  { isStrict, notRun = 0 }: { readonly isStrict: boolean; readonly notRun?: number },
+  {
+    isStrict,
+    chosen = CASES,
+  }: { readonly isStrict: boolean; readonly chosen?: readonly CaseDescription[] },
 ): string | null {
   if (results.some(({ verdict }) => verdict === 'broken')) return null;
-  if (notRun > 0) {
-    // The first case always runs, so it shows nothing about the chosen ones.
-    const chosen = results.length > 1 ? results.slice(1) : results;
-    if (chosen.every(({ verdict }) => verdict === 'undecided')) return checkTexts.noneDecided;
-    return isStrict ? checkTexts.partialButStrict : null;
-  }
-  const ofReplies = results.filter(({ name }) => REPLY_CASES.has(name));
-  if (ofReplies.every((result) => result.verdict === 'undecided'))
+  const counted = results.filter(({ name }) => chosen.some((one) => one.name === name));
+  const ofReplies = counted.filter(({ name }) => REPLY_CASES.has(name));
+  if (chosen.length < CASES.length) {
+    if (counted.every(({ verdict }) => verdict === 'undecided')) return checkTexts.noneDecided;
+  } else if (ofReplies.every((result) => result.verdict === 'undecided'))
     return ofReplies.some(({ isDueToStall }) => isDueToStall)
       ? checkTexts.tooBusy
       : checkTexts.neverReplied;
-  const { length } = undecidedCasesOf(results);
+  const { length } = counted.filter(lacksVerdict);
   return isStrict && length > 0 ? checkTexts.incomplete(length) : null;
 }

@@ -1,12 +1,12 @@
 import {
   firstLineOf,
+  lacksVerdict,
   TEST_CASE_GROUPS,
   type FailedCaseResult,
   type CaseExchange,
   type CaseResult,
 } from './case-result.js';
 import { checkTexts } from './check-texts.js';
-import { undecidedCasesOf } from './missing-evidence.js';
 import { TESTED_SERVER } from './node-under-test.js';
 import type { RpcBodyTranslator } from './translator.js';
 
@@ -68,7 +68,8 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
         ...indent([observedOnce(other), other.correct, ...foundIn(other), ...story(other)]),
       ]),
     ),
-    headed(checkTexts.undecided, formatUndecided(report.results)),
+    headed(checkTexts.undecided, formatUndecided(report.results.filter(lacksVerdict))),
+    headed(checkTexts.leftOut, formatUndecided(report.results.filter((one) => !lacksVerdict(one)))),
     [
       ...report.notes.map(checkTexts.note),
       ...(first && report.translator.dialect.firstIndex === 0 ? [checkTexts.countsFromOne] : []),
@@ -161,7 +162,7 @@ export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, u
     return { name, stage, title, rule, verdict, ...detailsOf(result) };
   });
   const isPartial = notRun.length > 0;
-  const complete = problem === null && !isPartial && undecidedCasesOf(results).length === 0;
+  const complete = problem === null && !isPartial && !results.some(lacksVerdict);
   return {
     verdict: verdictOf(report),
     complete,

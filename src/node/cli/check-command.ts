@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { scenarioToJson } from '../../teaching/scenarios/scenario-document.js';
 import type { CaseDescription, CaseResult } from '../check/case-result.js';
 import { CASES, selectCases } from '../check/cases.js';
+import { STARTS_ELECTION_CASE } from '../check/cases/first-case.js';
 import { checkNode } from '../check/check-node.js';
 import { checkTexts } from '../check/check-texts.js';
 import { buildFailedCaseScenario } from '../check/failure-story.js';
@@ -41,6 +42,7 @@ const options = {
   entry: { type: 'string' },
   durable: { type: 'boolean', default: false },
   strict: { type: 'boolean', default: false },
+  'no-strict': { type: 'boolean', default: false },
   only: { type: 'string' },
   'fail-fast': { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
@@ -52,7 +54,7 @@ interface CheckArguments {
   readonly hints: WireProtocolHints;
   readonly isDurable: boolean;
   readonly isStrict: boolean;
-  readonly cases: readonly CaseDescription[];
+  readonly chosen: readonly CaseDescription[];
   readonly failsFast: boolean;
   readonly isJson: boolean;
 }
@@ -91,13 +93,14 @@ function parseCheckArguments(args: readonly string[]): CheckArguments | null {
   if (own.includes('--help') || own.includes('-h')) return null;
   if (!command[0]) throw new UsageError(checkTexts.noCommand);
   const { values } = parseCommandLine({ args: own, options });
+  if (values.strict && values['no-strict']) throw new UsageError(checkTexts.bothStrictnesses);
   requireUnix();
   return {
     command,
     hints: { routes: parseRouteOptions(values), sampleEntry: parseEntryOption(values.entry) },
     isDurable: values.durable,
-    isStrict: values.strict,
-    cases: parseOnlyOption(values.only),
+    isStrict: !values['no-strict'],
+    chosen: parseOnlyOption(values.only),
     failsFast: values['fail-fast'],
     isJson: values.json,
   };
@@ -119,10 +122,12 @@ function parseEntryOption(text: string | undefined): JsonObject | undefined {
 }
 
 async function checkProgram(
-  { command, hints, isDurable, isStrict, cases, failsFast }: CheckArguments,
+  { command, hints, isDurable, isStrict, chosen, failsFast }: CheckArguments,
   showProgress: (line: string) => void,
 ): Promise<CheckReport> {
   const program = new ProgramUnderTest(command, hints);
+  // The first case always runs, because it measures the node's timeouts.
+  const cases = [...new Set([STARTS_ELECTION_CASE, ...chosen])];
   const results: CaseResult[] = [];
   let problem: string | null = null;
   let notRun: readonly string[] = [];
@@ -147,7 +152,7 @@ async function checkProgram(
     notRun = CASES.map(({ name }) => name).filter((name) =>
       results.every((one) => one.name !== name),
     );
-    problem = whyCheckIsInconclusive(results, { isStrict, notRun: notRun.length });
+    problem = whyCheckIsInconclusive(results, { isStrict, chosen });
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     problem = error.message;

@@ -490,7 +490,11 @@ describe('checkNode', () => {
       (servers, onCall) => (attempts++, startWhole(servers, onCall)),
       [3000, 4000],
     );
-    expect(outcome).toEqual({ verdict: 'undecided', reason: expect.stringContaining('hangs up') });
+    expect(outcome).toEqual({
+      verdict: 'undecided',
+      reason: expect.stringContaining('hangs up'),
+      isLeftOut: true,
+    });
     expect(attempts).toBe(2);
   });
 

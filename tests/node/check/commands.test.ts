@@ -58,7 +58,7 @@ describe.concurrent('commands', () => {
     });
   });
 
-  it('do not pass --strict if the entries have none', async (test) => {
+  it('do not pass if the entries have none', async (test) => {
     const decide = await casesOn(test, [encodedAs('undefined')]);
     expect(await decide('keeps-commands')).toEqual({
       verdict: 'undecided',

@@ -1,7 +1,7 @@
 /* Pairs each mistake that is easy to miss or to misname with the correct designs that resemble it, on a virtual clock. */
 import { describe, expect, it } from 'vitest';
+import { lacksVerdict } from '../../../src/node/check/case-result.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
-import { undecidedCasesOf } from '../../../src/node/check/missing-evidence.js';
 import { editedExample, NO_OP, type Edit } from './example-node.js';
 import { decideVirtually, virtualNodes } from './mutants/check-program.js';
 import { compileProgram } from './mutants/virtual-process.js';
@@ -140,9 +140,9 @@ describe('in a cluster of four', () => {
     ['exits after it listens', "setTimeout(() => { throw new Error('even'); }, 20);"],
     ['stays silent', 'peers.length = 0;'],
     ['uses only two peers', 'peers.length = 2;'],
-  ])('a server that %s is not accused, and satisfies --strict', async (_, code) => {
+  ])('a server that %s passes', async (_, code) => {
     const results = await check(NAMES, [['// All servers', `if (peers.length === 3) ${code}`]]);
     expect(results).toMatchObject(NAMES.map(() => because('need not run in a cluster of 4')));
-    expect(undecidedCasesOf(results)).toEqual([]);
+    expect(results.filter(lacksVerdict)).toEqual([]);
   });
 });

@@ -38,7 +38,9 @@ async function check(...args: readonly string[]) {
 describe.concurrent('raftarium check (slow tests with a real node)', () => {
   it('finds no broken rule in the example node', async () => {
     const command = nodeCommand('examples/node.mjs');
-    const { code, out } = await check('--submit', '/submit', '--durable', '--', ...command);
+    // The other tests keep the machine busy, which can leave a case undecided.
+    const options = ['--no-strict', '--submit', '/submit', '--durable'];
+    const { code, out } = await check(...options, '--', ...command);
     expect(out).toContain('No rule is broken');
     expect(code).toBe(0);
     // The check starts about 200 processes, beside the other tests.
@@ -67,11 +69,7 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
 
   it('never reports a run with --only as a full pass', async () => {
     const args = ['--only', 'ONE CANDIDATE', '--', ...editedExampleCommand(NO_APPEND_ROUTE)];
-    const [text, json, strict] = await Promise.all([
-      check(...args),
-      check('--json', ...args),
-      check('--strict', ...args),
-    ]);
+    const [text, json] = await Promise.all([check(...args), check('--json', '--strict', ...args)]);
     expect(text.out).toContain('This is not a full check: only 2 of');
     expect(text.out).not.toContain('No rule is broken');
     expect(JSON.parse(json.out)).toMatchObject({
@@ -80,7 +78,7 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
       cases: [{ name: 'starts-elections' }, { name: 'one-vote', verdict: 'passed' }],
       notRun: expect.arrayContaining(['grants-vote']),
     });
-    expect([text.code, strict.code]).toEqual([0, 2]);
+    expect([text.code, json.code]).toEqual([0, 0]);
   });
 
   it.for([
@@ -110,13 +108,13 @@ describe.concurrent('raftarium check (slow tests with a real node)', () => {
     expect(code).toBe(1);
   });
 
-  it('exits with 2 for a partly implemented node with --strict', async () => {
+  it('exits with 2 for a partly implemented node', async () => {
     const command = editedExampleCommand(NO_APPEND_ROUTE, QUICK_RETRIES);
-    const { code, out } = await check('--strict', '--json', '--', ...command);
+    const { code, out } = await check('--json', '--', ...command);
     expect(JSON.parse(out)).toMatchObject({
       verdict: 'unchecked',
       complete: false,
-      problem: expect.stringContaining('--strict'),
+      problem: expect.stringContaining('has not passed'),
     });
     expect(code).toBe(2);
   });
@@ -135,6 +133,7 @@ describe('raftarium check', () => {
     [['--submit', 'submit', '--', './node'], '--submit needs a route'],
     [['--vote-route', 'vote', '--', './node'], '--vote-route needs a route'],
     [['--entry', 'x', '--', './node'], checkTexts.badEntry],
+    [['--strict', '--no-strict', '--', './node'], checkTexts.bothStrictnesses],
     [['--fast', '--', './node'], '--fast'],
   ])('exits with 2 for the arguments %j', async (args, sentence) => {
     expect(await check(...args)).toEqual({

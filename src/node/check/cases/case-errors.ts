@@ -26,10 +26,18 @@ export class SilentLeaderError extends RuleViolationError {
 }
 
 /** Thrown to end a case without a verdict, because it can prove nothing about this node. */
-export class UndecidedCaseError extends Error {}
+export class UndecidedCaseError extends Error {
+  /** True if a correct design hides the rule, so that the case does not count against the node. */
+  readonly isLeftOut: boolean = false;
+}
 
-/** Thrown to leave out a case whose rule the node's format hides from the checker, which is no fault of the node. */
-export class UnobservableRuleError extends UndecidedCaseError {}
+/**
+ * Thrown when the node's design, such as a no-op or its format, keeps the situation of a case from arising. It is not for
+ * behavior that a correct node and a faulty one have in common.
+ */
+export class UnobservableRuleError extends UndecidedCaseError {
+  override readonly isLeftOut = true;
+}
 
 /** Thrown to end an attempt without a verdict when a retry may succeed. */
 export class RetryableCaseError extends UndecidedCaseError {}
@@ -41,7 +49,15 @@ export class UnexpectedStepDownError extends RetryableCaseError {
   }
 }
 
-export const HANGS_UP =
-  'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.';
+/** Thrown when the node's RPC timeout is too short for the late reply that a case needs. */
+export class HungUpError extends RetryableCaseError {
+  override readonly isLeftOut = true;
+
+  constructor() {
+    super(
+      'Your node hangs up before a late reply arrives. This case needs a node that waits for twice its longest election timeout, and goes on with its elections and heartbeats meanwhile.',
+    );
+  }
+}
 
 export const NO_NEW_ENTRY = 'Your node sent no new entry after a command to the --submit route.';

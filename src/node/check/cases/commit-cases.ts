@@ -1,5 +1,10 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { RetryableCaseError, UndecidedCaseError, UnexpectedStepDownError } from './case-errors.js';
+import {
+  RetryableCaseError,
+  UndecidedCaseError,
+  UnexpectedStepDownError,
+  UnobservableRuleError,
+} from './case-errors.js';
 import type { Case } from './case.js';
 import {
   announcesCommitIndex,
@@ -224,7 +229,7 @@ export const COMMIT_CASES: readonly Case[] = [
         lastIndexOf(sent) <= 2 ? deliverOnlyTo('S2')(sent) : 'drop',
       );
       if (node.sent.appends(term).every((sent) => lastIndexOf(sent) > 2))
-        throw new UndecidedCaseError(
+        throw new UnobservableRuleError(
           'Your node starts its term with an entry of its own, which hides this rule.',
         );
       await awaitAcknowledgement(node, term, 2);

@@ -4,7 +4,7 @@
  * is elected, and S2 rejects its requests with the same hints.
  */
 import type { Rejection } from '../node-under-test.js';
-import { UndecidedCaseError } from './case-errors.js';
+import { UnobservableRuleError } from './case-errors.js';
 import type { Case, Play } from './case.js';
 import { repairs } from './expectations.js';
 import type { SimulatedPeers } from './other-servers.js';
@@ -97,7 +97,7 @@ const playConflict =
       'After a rejection, the next request must start earlier. Check both sides of any hints: what the follower reports for a conflict, and where the leader continues.',
     );
     if (requests.some(({ request, reply }) => !reply?.success && request.prevLogIndex > length + 1))
-      throw new UndecidedCaseError(
+      throw new UnobservableRuleError(
         'Your node’s hints were not tested, because it starts its term with several entries of its own.',
       );
   };

@@ -7,13 +7,14 @@ import type { CaseExchange } from '../case-result.js';
 import { TESTED_SERVER, type NodeTraits } from '../node-under-test.js';
 import type { AppendReply } from '../../dialect/dialect.js';
 import {
-  HANGS_UP,
+  HungUpError,
   NO_NEW_ENTRY,
   RuleViolationError,
   RetryableCaseError,
   SilentLeaderError,
   UnexpectedStepDownError,
   UndecidedCaseError,
+  UnobservableRuleError,
   type FailureDetails,
 } from './case-errors.js';
 import { quantile } from './timing.js';
@@ -252,7 +253,7 @@ export class TestedNode {
 
   /** Delivers a request that was delayed, in a case that needs the reply. */
   release(sent: SentRequest): void {
-    if (!this.releaseIfAwaited(sent)) throw new RetryableCaseError(HANGS_UP);
+    if (!this.releaseIfAwaited(sent)) throw new HungUpError();
   }
 
   /** Delivers a request that was delayed. Returns false if the node no longer waits for the reply. */
@@ -347,7 +348,7 @@ export class TestedNode {
     if (this.term > term) return new UnexpectedStepDownError();
     if (this.sent.appends(term).some(({ reply }) => reply !== null))
       return new RetryableCaseError(NO_NEW_ENTRY);
-    return new UndecidedCaseError(
+    return new UnobservableRuleError(
       'Your node sent no new entry while its followers had not replied yet. A leader may wait for them, but that hides this rule.',
     );
   }

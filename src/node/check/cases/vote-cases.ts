@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/raft/node.js';
-import { HANGS_UP, RetryableCaseError } from './case-errors.js';
+import { HungUpError, RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
 import { msBetweenCalls, quantile } from './timing.js';
 import { expectNoTimerReset, expectTimerReset } from './expectations.js';
@@ -262,7 +262,7 @@ async function playLateVotes(node: TestedNode): Promise<void> {
     await node.timeOut(late.request.term);
     node.releaseIfAwaited(late);
   }
-  if (!hasGotVote()) throw new RetryableCaseError(HANGS_UP);
+  if (!hasGotVote()) throw new HungUpError();
   node.expect(
     !(await leadsAfter(node, delayed[0]?.request.term ?? term)),
     'Your node became leader with a vote that was cast in an earlier term.',

@@ -1,6 +1,10 @@
 import type { AppendEntries, RequestVote } from '../../../../src/core/raft/messages.js';
 import { TestCaseRunner } from '../../../../src/node/check/case-decider.js';
-import type { CaseResult, FailedCaseResult } from '../../../../src/node/check/case-result.js';
+import {
+  lacksVerdict,
+  type CaseResult,
+  type FailedCaseResult,
+} from '../../../../src/node/check/case-result.js';
 import { CASES } from '../../../../src/node/check/cases.js';
 import { checkNode } from '../../../../src/node/check/check-node.js';
 import type { Language } from '../../../../src/node/check/language.js';
@@ -41,7 +45,7 @@ import {
   type Program,
 } from './virtual-process.js';
 
-/** The result of `raftarium check --submit /submit --durable --strict`, up to its first failure. */
+/** The result of `raftarium check --submit /submit --durable`, up to its first failure. */
 export type StrictVerdict =
   | { readonly exitCode: 0 }
   | { readonly exitCode: 1; readonly failure: FailedCaseResult }
@@ -113,7 +117,7 @@ export async function checkProgram(
   }
   const failure = findFailure();
   if (failure !== undefined) return { exitCode: 1, failure };
-  const undecided = results.find((result) => result.verdict === 'undecided');
+  const undecided = results.filter(lacksVerdict).find((result) => result.verdict === 'undecided');
   if (problem === null) return { exitCode: 0 };
   return { exitCode: 2, reason: undecided ? `${undecided.name}: ${undecided.reason}` : problem };
 }
