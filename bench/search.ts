@@ -11,13 +11,10 @@ import { cpuTimeMicros, type Measurement } from './measurements.js';
 
 const MAX_SEARCH_SECONDS = 10;
 
-/** The search cannot find this bug, because it does not simulate slow clocks. */
-const UNREACHABLE_BUG: BugName = 'lease-trusts-clock';
-
 const VIOLATIONS = new Set<string>([...checkedProperties(CAPABILITY_NAMES), 'panic']);
 
-export const SAFETY_BUGS = (Object.keys(BUG_EDITS) as BugName[]).filter(
-  (bug) => VIOLATIONS.has(BUG_REPROS[bug].breaks) && bug !== UNREACHABLE_BUG,
+export const SAFETY_BUGS = (Object.keys(BUG_EDITS) as BugName[]).filter((bug) =>
+  VIOLATIONS.has(BUG_REPROS[bug].breaks),
 );
 
 /** Measures the CPU time until the search has its first counterexample. */

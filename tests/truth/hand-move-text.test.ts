@@ -44,6 +44,7 @@ function* drivenRuns(): Generator<DrivenRun> {
 }
 
 it('lists the actions and deliveries that happen in each step of a run by hand', () => {
+  let slowClocks = 0;
   for (const run of drivenRuns()) {
     let world = createWorld(run.origin);
     for (const move of listHandMoves(run)) {
@@ -67,8 +68,13 @@ it('lists the actions and deliveries that happen in each step of a run by hand',
           expect.objectContaining({ kind: 'snapshot-taken', lastIncludedIndex: Number(index) }),
         );
       const node = /S\d/.exec(action)?.[0];
+      for (const [, percent] of action.matchAll(/run (\d+)% slow/g)) {
+        slowClocks++;
+        expect(100 * world.oddities.clocks[node!]! + Number(percent)).toBeCloseTo(100);
+      }
       for (const [, kind] of FACT_BY_PHRASE.filter(([phrase]) => phrase.test(action)))
         expect(facts).toContainEqual(expect.objectContaining({ kind, node }));
     }
   }
+  expect(slowClocks).toBeGreaterThan(0);
 });

@@ -61,6 +61,8 @@ function formatAction(action: HandAction, { actions, byHand }: CounterexampleSea
       return byHand.cut(action.from, action.to);
     case 'partition':
       return byHand.partition(action.groups[0] ?? []);
+    case 'clock':
+      return byHand.clock(action.node, Math.round(100 * (1 - action.rate)));
     case 'spread':
       return byHand.spread;
     case 'heal-all':

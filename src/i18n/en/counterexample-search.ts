@@ -68,6 +68,7 @@ const byHand = {
   cut: (from: string, to: string) => `The link from ${from} to ${to} is cut.`,
   partition: (nodes: readonly string[]) =>
     `The network is partitioned, with ${formatList(nodes)} on one side.`,
+  clock: (node: string, percent: number) => `${node}’s clock starts to run ${percent}% slow.`,
   spread: 'The election timers are reset, and one gets the shortest possible timeout.',
   heal: 'All links work again.',
   transfer: (to: string) => `The leader starts transferring leadership to ${to}.`,
@@ -137,7 +138,7 @@ export const enCounterexampleSearch = {
   copy: 'Copy',
   copied: 'Copied',
   whatIsStep: 'What is a step?',
-  step: 'A step starts with an event on one server. Some of the servers then exchange messages until none are in flight. Messages to the other servers are lost. Random runs also delay or duplicate messages, cut a step short, or let steps overlap. Some of them deliver each message by hand, and their steps say which messages arrive. All clocks run at the same speed.',
+  step: 'A step starts with an event on one server. Some of the servers then exchange messages until none are in flight. Messages to the other servers are lost. Random runs also delay or duplicate messages, cut a step short, or let steps overlap. Some of them deliver each message by hand, and their steps say which messages arrive. With lease reads, a leader’s clock may run slow.',
   cost: 'In 10 s with faults',
   costs: {
     committed: 'Entries committed',

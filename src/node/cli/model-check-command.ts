@@ -48,10 +48,10 @@ import { capabilitiesNeededByEdits } from '../../core/edits/edit-requirements.js
  * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
  */
 
-/** Exit codes: no violation or crash was found, one was found, or the arguments cannot be read. */
+/** Exit codes: the search found nothing, it found a violation, a crash or a stall, or an edit was not tested. */
 const EXIT_SURVIVES = 0;
 const EXIT_BROKEN = 1;
-const EXIT_BAD_ARGUMENTS = 2;
+const EXIT_UNTESTED = 2;
 
 const [, MAX_NODES] = SETTING_LIMITS.nodes;
 
@@ -61,7 +61,7 @@ const DEFAULT_SIZES = defaultClusterSizesIncluding(7).join();
 /** Runs `raftarium survives` and returns the exit code. */
 export function runModelCheckCommand(args: readonly string[], { out, err }: CliOutput): number {
   const parsed = parseArguments(args, options, err);
-  if (parsed === null) return EXIT_BAD_ARGUMENTS;
+  if (parsed === null) return EXIT_UNTESTED;
   const { values, positionals } = parsed;
   if (values.help === true) {
     out(words.help);
@@ -75,15 +75,22 @@ export function runModelCheckCommand(args: readonly string[], { out, err }: CliO
   const query = parseQuery(positionals, values.nodes, values.capabilities);
   if ('errors' in query) {
     for (const error of query.errors) err(error);
-    return EXIT_BAD_ARGUMENTS;
+    return EXIT_UNTESTED;
   }
   const result = runGeneratorToEnd(searchForCounterexample(query));
   const cost = runGeneratorToEnd(measureEditPerformance(query));
-  if (values.json === true) out(JSON.stringify(toJsonReport(result, cost)));
-  else for (const line of formatReport(result, cost)) out(line);
-  for (const note of listIdleEditNotes(query))
+  const idleEdits = listIdleEditNotes(query);
+  const code = exitCodeOf(result, idleEdits.length > 0);
+  if (values.json === true) out(JSON.stringify(toJsonReport(result, cost, code === EXIT_SURVIVES)));
+  else if (code !== EXIT_UNTESTED) for (const line of formatReport(result, cost)) out(line);
+  for (const note of idleEdits)
     (values.json === true ? err : out)(formatIdleEdit(note, enCounterexampleSearch));
-  return result.broken === null ? EXIT_SURVIVES : EXIT_BROKEN;
+  return code;
+}
+
+function exitCodeOf(result: ModelCheckResult, hasIdleEdits: boolean): number {
+  if (verdictOf(result) !== 'nothing-found') return EXIT_BROKEN;
+  return hasIdleEdits ? EXIT_UNTESTED : EXIT_SURVIVES;
 }
 
 const options = {
@@ -104,6 +111,7 @@ function parseQuery(
   for (const item of editArgs) {
     const edit = parseEdit(item);
     if ('error' in edit) errors.push(edit.error);
+    else if (edit.name in edits) errors.push(words.twice(edit.name));
     else edits[edit.name] = edit.text;
   }
   const nodes = sizes.split(',').map(Number);
@@ -142,13 +150,17 @@ function parseEdit(item: string): { name: string; text: string } | { error: stri
 const toRunFile = (origin: Origin) =>
   toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view);
 
-function toJsonReport(result: ModelCheckResult, cost: EditPerformanceComparison): object {
+function toJsonReport(
+  result: ModelCheckResult,
+  cost: EditPerformanceComparison,
+  survives: boolean,
+): object {
   const { broken, stall, searched } = result;
   const verdict = verdictOf(result);
   if (broken !== null) {
     const { violation: property, steps, origin } = broken;
     return {
-      survives: false,
+      survives,
       verdict,
       property,
       steps: steps.length,
@@ -157,7 +169,7 @@ function toJsonReport(result: ModelCheckResult, cost: EditPerformanceComparison)
     };
   }
   return {
-    survives: true,
+    survives,
     verdict,
     ...(stall !== null && {
       stall: { kind: stall.kind, majority: stall.majority, run: toRunFile(stall.origin) },
@@ -200,10 +212,11 @@ For example, majority='floor(n / 2)'. --list shows the lines with their names; d
 Without it, the cluster has the capabilities that the edited lines belong to.
 --json prints the result as JSON; its "run" is a file that the page can open.
 
-The exit code is 1 if a run breaks a safety property or crashes a server, 2 if the arguments cannot be read, and otherwise 0, even if a run gets stuck.`,
+The exit code is 0 if the search finds nothing, 1 if it finds such a run, and 2 if an edit cannot be read or was not tested.`,
   noEdit: `Which line do you want to change? For example: majority='floor(n / 2)'. --list shows all lines.`,
   noLine: (name: string, nearest: string | null) =>
     `${formatUntrustedName(name)}: there is no such line. ${nearest === null ? '--list shows all lines.' : `Did you mean ${nearest}?`}`,
+  twice: (name: string) => `${name}: this line is edited twice. Keep one of the edits.`,
   /** Puts a caret below the error. */
   expressionError: (name: string, expression: string, column: number, message: string) =>
     `${name}=${expression.replaceAll(/\s/g, ' ')}\n${' '.repeat(name.length + 1 + column)}^ ${message}`,

@@ -48,6 +48,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
     [{ 'knows-committed': 'committedTerm > 1' }, 3, 'fresh-reads'],
     [{ lease: '1.2 * electionTimeout' }, 3, 'fresh-reads'],
     [{ lease: 'electionTimeout + 1' }, 3, 'fresh-reads'],
+    [{ lease: 'electionTimeout' }, 3, 'fresh-reads'],
     [{ 'lease-in-transfer': 'true' }, 3, 'fresh-reads'],
     [{ duplicate: 'sequence = lastSequence' }, 3, 'exactly-once'],
     [{ 'records-session': 'sequence < 0' }, 3, 'exactly-once'],
@@ -73,7 +74,7 @@ describe('runs with an edited capability', { timeout: 60_000 }, () => {
   );
 
   it.each<LineEdits>([
-    { lease: 'electionTimeout' },
+    { lease: '0.84 * electionTimeout' },
     { lease: '1.2 * electionTimeout', 'election-timeout': '2 * random' },
     { duplicate: 'sequence ≤ lastSequence + 1' },
   ])('do not accuse the safe edit %j', { tags: 'slow' }, (edits) => {

@@ -21,13 +21,13 @@ it('exits with 1 and prints a valid run when an edit breaks Raft', { tags: 'slow
 });
 
 it(
-  'exits with 0 and prints the coverage and the cost when an edit is safe but gets stuck',
+  'exits with 1 and prints the coverage and the cost when an edit is safe but gets stuck',
   { tags: 'slow' },
   () => {
     const { code, out } = run('up-to-date=false', '--json', '--nodes', '2');
-    expect(code).toBe(0);
+    expect(code).toBe(1);
     expect(JSON.parse(out)).toMatchObject({
-      survives: true,
+      survives: false,
       verdict: 'stall',
       stall: { kind: 'no-leader', majority: ['S1', 'S2'] },
       searched: { nodes: [2], steps: 6, randomRuns: 11_500 },
@@ -44,6 +44,21 @@ it('says when an edited line needs a capability that is switched off', { tags: '
   expect(run(...args).out).not.toContain('matters only');
 });
 
+it('exits with 0 only if it has tested every edit', { tags: 'slow' }, () => {
+  const tested = run('next-index=1', '--nodes', '1', '--json');
+  expect([tested.code, JSON.parse(tested.out)]).toMatchObject([0, { survives: true }]);
+  const args = ['duplicate=false', '--nodes', '1', '--capabilities', 'no-op'];
+  const untested = run(...args, '--json');
+  expect([untested.code, JSON.parse(untested.out)]).toMatchObject([2, { survives: false }]);
+  expect(run(...args).out).toMatch(/^The line .* was not tested\.$/);
+});
+
+it('finds a lease without a margin for a slow clock', { tags: 'slow' }, () => {
+  const { code, out } = run('lease=electionTimeout');
+  expect(code).toBe(1);
+  expect(out).toMatch(/^No\. A read returns old data[^]*clock starts to run 15% slow/);
+});
+
 it('searches seven servers by default', { tags: 'slow' }, () => {
   const { code, out } = run('majority=3');
   expect(code).toBe(1);
@@ -54,6 +69,7 @@ it.each([
   [['vote=votedfor = null'], 'Did you mean “votedFor”?'],
   [['majorty=n'], 'Did you mean majority?'],
   [['majority'], ''],
+  [['majority=1', 'majority=n'], 'edited twice'],
   [[], 'Which line'],
   [['vote=true', '--nodes', '3,x'], '--nodes'],
   [['vote=true', '--capabilities', 'no'], '--capabilities'],

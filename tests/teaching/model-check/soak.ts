@@ -71,8 +71,7 @@ for (const name of Object.keys(BUG_EDITS) as BugName[]) {
   const isMissed = !['unsafe', 'crash'].includes(
     report(name, { edits: BUG_EDITS[name], capabilities }),
   );
-  // The search has no slow clocks.
-  if (isMissed && name !== 'lease-trusts-clock') process.exitCode = 1;
+  if (isMissed) process.exitCode = 1;
 }
 
 for (const names of isSelected('correct')

@@ -186,7 +186,10 @@ function readAfterTransfer(user: RandomUser, leader: NodeId): void {
   readAtBothLeaders(user, leader, successor);
 }
 
-/** The leader is replaced at the earliest moment that the election timeout allows. */
+/** The slowest clock that the search tries. The margin of the original lease covers it. */
+const SLOW_CLOCK_RATE = 0.85;
+
+/** The leader, whose clock may be slow, is replaced at the earliest moment that the election timeout allows. */
 function readAsLeaseEnds(user: RandomUser, leader: NodeId): void {
   const { run, dice, ids } = user;
   const {
@@ -195,6 +198,7 @@ function readAsLeaseEnds(user: RandomUser, leader: NodeId): void {
   } = run.world.settings;
   // An edit can make every timer longer than the setting.
   if (rulesOf(run.world).electionTimeout(timeout, heartbeatInterval) > timeout) return;
+  if (dice.chance(0.5)) run.do({ do: 'clock', node: leader, rate: SLOW_CLOCK_RATE });
   user.doAndDeliver(ids, { do: 'beat', node: leader });
   // This gives the first server with an election timer the shortest timeout.
   run.do({ do: 'spread' });
