@@ -75,6 +75,7 @@ export async function startNode(extraArgs: readonly string[]): Promise<{
   const options = await parseNodeArgs([
     ...buildNodeArgs('S1', endpoints),
     ...NO_TIMEOUT_ARGS,
+    '--no-disk',
     ...extraArgs,
   ]);
   if (options === null) throw new Error('asked for help');

@@ -51,7 +51,8 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   }
   const nodes = parseIntegerFlag('--nodes', values.nodes, 1, 9);
   const { nodes: savedNodeCount } = parseFlags(...savedArgs);
-  if (savedArgs.length > 0 && nodes !== Number(savedNodeCount))
+  const hasResumed = savedArgs.length > 0;
+  if (hasResumed && nodes !== Number(savedNodeCount))
     throw new UsageError(httpNodeTexts.disk.otherSize(savedNodeCount));
   const port = parseIntegerFlag('--port', values.port, 1, 65_536 - nodes);
   const endpoints = markJoiningNodes(consecutiveEndpoints(port, nodes), values.members);
@@ -86,7 +87,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   saveClusterOptions(folder, toArgs(SAVED_FLAG_NAMES));
   cluster.onExit = (id) => printLine(httpNodeTexts.nodeStopped(id));
   const link = `${page.href}#attach=${endpoints.map(({ url }) => url).join()}`;
-  printLine(httpNodeTexts.clusterStarted(endpoints, folder, link));
+  printLine(httpNodeTexts.clusterStarted(endpoints, folder, hasResumed, link));
 
   const ids = endpoints.map(({ id }) => id);
   input.on('line', (line) => {

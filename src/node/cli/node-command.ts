@@ -11,13 +11,13 @@ export async function runNodeCommand(args: readonly string[]): Promise<number> {
     printLine(httpNodeTexts.nodeHelp);
     return 0;
   }
-  const { urls, stop } = await startHttpNode(options, (code) => process.exit(code));
+  const { urls, storageNotice, stop } = await startHttpNode(options, (code) => process.exit(code));
   // 'disconnect' means that the parent process is gone.
   for (const signal of ['SIGINT', 'SIGTERM', 'disconnect'] as const) process.on(signal, stop);
   if (process.send) process.send(LISTENING_IPC_MESSAGE);
-  else
-    printLine(
-      httpNodeTexts.listening(options.settings.id, urls, [...options.settings.peers.keys()]),
-    );
+  else {
+    const { id, peers } = options.settings;
+    printLine(`${httpNodeTexts.listening(id, urls, [...peers.keys()])}\n${storageNotice}`);
+  }
   return 0;
 }

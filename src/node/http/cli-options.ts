@@ -10,6 +10,7 @@ import {
   type CapabilityName,
 } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
+import { defaultDataFolder } from './default-data-folder.js';
 import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
 import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
 import { httpNodeTexts } from './user-facing-texts.js';
@@ -115,6 +116,7 @@ const NODE_FLAGS = {
   ...TIMING_FLAGS,
   ...RAFT_FLAGS,
   join: { type: 'boolean', default: false },
+  'no-disk': { type: 'boolean', default: false },
   cors: { type: 'string', multiple: true, default: [] as string[] },
   'allow-faults': { type: 'boolean', default: false },
   help: { type: 'boolean', short: 'h', default: false },
@@ -131,9 +133,11 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
   const needsDisk = raft.capabilities.find(
     (name) => name === 'snapshots' || isMembershipCapability(name),
   );
-  if (values.data === undefined) {
-    if (values.join) throwUsageError(httpNodeTexts.needsData('--join'));
-    if (needsDisk) throwUsageError(httpNodeTexts.needsData(`--capabilities ${needsDisk}`));
+  const data = parseDataFlag(values.data);
+  if (values['no-disk']) {
+    if (data !== null) throwUsageError(httpNodeTexts.needsDisk('--data'));
+    if (values.join) throwUsageError(httpNodeTexts.needsDisk('--join'));
+    if (needsDisk) throwUsageError(httpNodeTexts.needsDisk(`--capabilities ${needsDisk}`));
   }
   if (values.join && !raft.capabilities.some(isMembershipCapability))
     throwUsageError(httpNodeTexts.needsMembershipCapability('--join'));
@@ -143,7 +147,7 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
     listen,
     origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
-    data: parseDataFlag(values.data),
+    data: values['no-disk'] ? null : (data ?? defaultDataFolder({ id, peers })),
   };
 }
 

@@ -30,7 +30,7 @@ export class LocalCluster {
 
   /**
    * `cliFile` is the built `raftarium` command; `extraArgs` are added to each node's command line. Each node keeps its data in
-   * `folder`, if there is one.
+   * `folder`, or only in memory if that is null.
    */
   constructor(
     cliFile: string,
@@ -52,7 +52,7 @@ export class LocalCluster {
 
   /** Resolves with true when the node listens, or with false if it exits first. */
   async startNode(id: NodeId): Promise<boolean> {
-    const data = this.#folder === null ? [] : ['--data', join(this.#folder, id)];
+    const data = this.#folder === null ? ['--no-disk'] : ['--data', join(this.#folder, id)];
     const args = ['node', ...buildNodeArgs(id, this.endpoints), ...data, ...this.#extraArgs];
     const child = fork(this.#cliFile, args, { execArgv: [] });
     this.#processes.set(id, child);

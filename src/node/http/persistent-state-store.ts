@@ -41,8 +41,10 @@ type StateRecord = DiskContents & {
 
 const logFileIn = (folder: string) => new ChecksummedJsonLinesFile(join(folder, 'raft.log'));
 
-/** The folder of `--data`, with a node's persistent state (Figure 2, D§3.8). */
+/** A node's data folder, with its persistent state (Figure 2, D§3.8). */
 export class PersistentStateStore {
+  /** True if the folder already held a state when it was opened. */
+  readonly hasResumed: boolean;
   readonly #records: ChecksummedJsonLinesFile;
   readonly #unlock: () => void;
   #identity: FolderIdentity;
@@ -65,6 +67,7 @@ export class PersistentStateStore {
       const expected = createIdentity(settings);
       const { format, name, id, peers, clusterId } = stored?.identity ?? expected;
       this.#identity = { format, name, id, peers, clusterId };
+      this.hasResumed = stored !== null;
       this.#lineCount = records.length;
       this.#saved = initialRaftServerState(settings, peers, stored?.contents);
       checkIdentity(path, this.#identity, expected, this.#saved.node);

@@ -6,6 +6,11 @@ import { warnIfBrowsersBlock } from './blocked-ports.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { createNodeRoutes } from './routes.js';
 import { PersistentStateStore } from './persistent-state-store.js';
+import {
+  createIgnoredFolder,
+  defaultDataFolder,
+  listOtherDefaultFolders,
+} from './default-data-folder.js';
 import type { NodeFaultKind } from './fault-injector.js';
 import { NodeDriver } from './node-driver.js';
 import {
@@ -19,6 +24,7 @@ import {
 import { UsageError } from '../terminal/usage-error.js';
 import { printError } from '../terminal/terminal-output.js';
 import type { NodeRoutesBackend } from './node-routes-backend.js';
+import type { HttpNodeSettings } from './node-settings.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /** Responses that were just sent get this long to arrive. */
@@ -34,29 +40,32 @@ const DEFAULT_LIMITS = {
   clientTimeout: CLIENT_TIMEOUT_MS,
 };
 
-/**
- * Starts the HTTP server, and then the node once it has the port. Returns its addresses and a function to stop it.
- */
+export interface RunningHttpNode {
+  readonly urls: readonly string[];
+  /** Tells the user where the node keeps its state, and whether it has resumed. */
+  readonly storageNotice: string;
+  readonly stop: () => void;
+}
+
+/** Starts the HTTP server, and then the node once it has the port. */
 export async function startHttpNode(
   options: NodeCliOptions,
   onExit: (exitCode: number) => void,
   ownLimits: Partial<typeof DEFAULT_LIMITS> = {},
-): Promise<{ readonly urls: readonly string[]; readonly stop: () => void }> {
+): Promise<RunningHttpNode> {
   const { settings, listen, origins, faults, data } = options;
   const limits = { ...DEFAULT_LIMITS, ...ownLimits };
   const { server, port } = await openHttpServer(listen, limits);
-  let disk: PersistentStateStore | null = null;
+  let storage: NodeStorage = { disk: null, notice: httpNodeTexts.disk.none };
   try {
     const lockAddress = `${listen.host}:${port}`;
     if (data !== null)
-      disk = rethrowFsAsUsageError(
-        data,
-        () => new PersistentStateStore(data, settings, lockAddress, printError),
-      );
+      storage = rethrowFsAsUsageError(data, () => openDataFolder(data, settings, lockAddress));
   } catch (error) {
     server.close();
     throw error;
   }
+  const { disk, notice: storageNotice } = storage;
   const onDiskFailure = (error: unknown) => {
     printError(httpNodeTexts.disk.failed(data ?? '', error));
     onExit(1);
@@ -91,7 +100,30 @@ export async function startHttpNode(
     faults: faults ? ALL_FAULTS : [],
   };
   serveNodeRoutes(server, driver, access, stop);
-  return { urls, stop };
+  return { urls, storageNotice, stop };
+}
+
+interface NodeStorage {
+  readonly disk: PersistentStateStore | null;
+  readonly notice: string;
+}
+
+function openDataFolder(
+  folder: string,
+  settings: HttpNodeSettings,
+  lockAddress: string,
+): NodeStorage {
+  const isDefault = folder === defaultDataFolder(settings);
+  if (isDefault) createIgnoredFolder(folder);
+  const disk = new PersistentStateStore(folder, settings, lockAddress, printError);
+  const { currentTerm, log } = disk.saved.node;
+  const notice = disk.hasResumed
+    ? httpNodeTexts.disk.resumed(folder, currentTerm, log.length)
+    : httpNodeTexts.disk.created(
+        folder,
+        isDefault ? listOtherDefaultFolders(folder, settings.id) : [],
+      );
+  return { disk, notice };
 }
 
 /** Listens with limits on connections and on unfinished requests, but has no routes yet. */

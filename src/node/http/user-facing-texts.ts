@@ -22,6 +22,8 @@ const capabilityList = `Capabilities (docs/capabilities.md):
 const replaceDiskAdvice =
   'give this node a new folder, as “Replacing a damaged disk” in docs/http.md describes.';
 
+const afreshAdvice = 'To start afresh, stop all nodes of the cluster and delete their folders.';
+
 /** All text that nodes and clusters produce, over HTTP and in the terminal. English only. */
 export const httpNodeTexts = {
   // Descriptions of a valid field: each completes “… must be …”
@@ -71,7 +73,7 @@ export const httpNodeTexts = {
     'named-twice': 'A node can appear only once in voters and learners.',
     'no-learners': 'Learners need nodes that were started with --capabilities learners.',
     'fixed-voters':
-      'Changing the voters needs nodes that were started with --data, and with --capabilities joint-consensus or single-server.',
+      'Changing the voters needs nodes that were started with --capabilities joint-consensus or single-server.',
     'too-many': 'With single-server, a change can add or remove only one voter.',
   },
   tooManyMembers: (max: number) => `A change can involve at most ${max} old and new members.`,
@@ -117,7 +119,7 @@ export const httpNodeTexts = {
     `“${text}” is not a capability. Choose from ${CAPABILITY_NAMES.join(', ')}.`,
   incompatible: 'Choose either joint-consensus or single-server.',
   needsSnapshots: '--snapshot-after needs --capabilities snapshots.',
-  needsData: (option: string) => `${option} needs a disk: add --data DIR.`,
+  needsDisk: (option: string) => `${option} needs a disk: leave out --no-disk.`,
   needsMembershipCapability: (option: string) =>
     `${option} needs --capabilities joint-consensus, single-server or learners, on all nodes.`,
   badMembers: (ids: readonly string[]) => `--members must list some of ${ids.join()}.`,
@@ -136,11 +138,22 @@ export const httpNodeTexts = {
   invalidReply: (peer: string, path: string, error: string) =>
     `Warning: ignored ${peer}’s reply to ${path}: ${error}`,
   disk: {
+    none: 'It keeps its state only in memory (--no-disk), and forgets its vote and its log when it stops.',
+    created: (folder: string, others: readonly string[]) =>
+      [
+        `It starts with an empty log, and keeps its state in ${folder}`,
+        ...others.map(
+          (other) => `To resume the state that it had with other --peers, use --data ${other}`,
+        ),
+        afreshAdvice,
+      ].join('\n'),
+    resumed: (folder: string, term: number, lastIndex: number) =>
+      `It resumed in term ${term} with ${lastIndex === 0 ? 'an empty log' : `a log up to index ${lastIndex}`}, and keeps its state in ${folder}\n${afreshAdvice}`,
     noName: '--data needs the name of a folder.',
     failed: (folder: string, error: unknown) =>
-      `Cannot keep data in ${folder} (${(error as Error).message}).`,
+      `Cannot keep data in ${folder} (${(error as Error).message}). --data chooses the folder.`,
     inUse: (folder: string, pid: number, lock: string) =>
-      `${folder} is in use by process ${pid}. If that is not a Raft node, delete ${lock}.`,
+      `${folder} is in use by process ${pid}. Give each node its own folder with --data. If that process is not a Raft node, delete ${lock}.`,
     torn: (file: string, bytes: number, copy: string) =>
       `The end of ${file} was unreadable, and has been moved to ${copy} (${bytes} ${bytes === 1 ? 'byte' : 'bytes'}). After a crash during a write, you can delete that copy. Otherwise, votes or entries may be lost: ${replaceDiskAdvice}`,
     damaged: (file: string, line: number) =>
@@ -177,7 +190,8 @@ export const httpNodeTexts = {
   --peers NAME=URL,…  the other nodes; without them, it is a cluster of one
   --heartbeat MS      how often a leader sends heartbeats (100)
   --election MS-MS    the range from which each election timeout is drawn (150-300)
-  --data DIR          keeps term, vote, log and snapshot in this folder
+  --data DIR          the folder for its term, vote, log and snapshot (one in ./raftarium-data)
+  --no-disk           keeps them only in memory, so a restart can lose committed entries
   --capabilities A,B  additions to Figure 2; use the same for all nodes
   --snapshot-after N  with snapshots: takes one every N applied entries; 0 for never (20)
   --join              waits to be added to a cluster with POST /members
@@ -187,8 +201,7 @@ export const httpNodeTexts = {
 
 ${capabilityList}
 
-Without --data, the node keeps everything in memory: after a restart, its log is empty.
-Ctrl-C stops it.`,
+Ctrl-C stops it. It resumes when you start it in the same directory, with the same --id and --peers.`,
 
   clusterHelp: `Three Raft nodes on this machine, each in its own process, with an HTTP interface.
 
@@ -213,10 +226,11 @@ To watch your own nodes instead, add -- and their command. “--help --” lists
   clusterStarted: (
     endpoints: readonly Endpoint[],
     folder: string,
+    hasResumed: boolean,
     link: string,
   ) => `${formatEndpoints(endpoints)}
 
-Their data is in ${folder}
+${hasResumed ? 'This cluster has resumed' : 'This is a new cluster'}. Its data is in ${folder}
 To continue this cluster later, pass that folder as --data.
 
 Open this link to watch them:

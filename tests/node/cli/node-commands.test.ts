@@ -1,15 +1,16 @@
 // @module-tag slow
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkStoredPorts } from '../../../src/node/http/cluster-folder.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import {
   createNodeClient,
   findFreePortAmong,
+  NO_TIMEOUT_ARGS,
   reserveEndpoints,
   buildCli,
 } from '../../support/real-processes.js';
@@ -23,8 +24,9 @@ interface ExitResult {
 }
 
 /** A running program with its output so far. */
-async function start(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+async function start(args: readonly string[], env: NodeJS.ProcessEnv = {}, cwd = '.') {
   const child = spawn(process.execPath, args, {
+    cwd,
     env: { ...process.env, TMPDIR: createTempFolder(), ...env },
   });
   onTestFinished(() => void child.kill());
@@ -92,24 +94,53 @@ describe('raftarium node', () => {
     }
   });
 
-  it('serves requests as a cluster of one, and exits with 0 on Ctrl-C', async () => {
+  /** Runs the lone node A in a directory for one command, and stops it with Ctrl-C. */
+  async function serveOnce(cwd: string, command: string | null, ...options: readonly string[]) {
     const [endpoint] = await reserveEndpoints(1);
-    const { url } = endpoint as { url: string };
-    const file = await buildCli();
-    const {
-      child,
-      said: output,
-      ended: exited,
-    } = await start([file, 'node', '--id', 'A', '--listen', new URL(url).host]);
-    await pollUntil('the node to listen', () =>
-      output.out === `${httpNodeTexts.listening('A', [url], [])}\n` ? true : null,
-    );
-    await pollUntil('its answer', async () => {
-      const body = JSON.stringify({ command: 'SET x = 1' });
-      return (await fetch(`${url}/request`, { method: 'POST', body })).status === 200 ? true : null;
-    });
+    const node = createNodeClient(endpoint?.url as string);
+    const args = ['node', '--id=A', `--listen=${new URL(node.url).host}`, ...options];
+    const { child, said, ended } = await start([resolve(await buildCli()), ...args], {}, cwd);
+    await expect.poll(() => said.out).toContain(`A listens on ${node.url}`);
+    if (command !== null) await pollUntil('a leader', async () => (await node.state()).leaderId);
+    const reply = command === null ? null : (await node.post('/request', { command })).body;
     child.kill('SIGINT');
-    expect(await exited).toMatchObject({ code: 0, err: '' });
+    expect(await ended).toMatchObject({ code: 0, err: '' });
+    return { reply, out: said.out };
+  }
+
+  it('keeps a write through a restart, in a folder that it names and git ignores', async () => {
+    const cwd = realpathSync(createTempFolder());
+    const first = await serveOnce(cwd, 'SET x = 5');
+    const folder = /starts with an empty log, and keeps its state in (.*)\n/.exec(first.out)?.[1];
+    expect(folder).toContain(join(cwd, 'raftarium-data', 'A-'));
+    execFileSync('git', ['init', '-q'], { cwd, stdio: 'ignore' });
+    expect(execFileSync('git', ['status', '--porcelain'], { cwd, encoding: 'utf8' })).toBe('');
+
+    const second = await serveOnce(cwd, 'GET x');
+    expect(second.reply).toMatchObject({ result: '5' });
+    expect(second.out).toContain(
+      `resumed in term 1 with a log up to index 1, and keeps its state in ${folder}\nTo start afresh,`,
+    );
+
+    const withPeer = await serveOnce(cwd, null, '--peers=B=http://127.0.0.1:1', ...NO_TIMEOUT_ARGS);
+    expect(withPeer.out).toContain('starts with an empty log');
+    expect(withPeer.out).toContain(`with other --peers, use --data ${folder}\n`);
+
+    rmSync(folder as string, { recursive: true });
+    expect((await serveOnce(cwd, 'GET x')).reply).toMatchObject({ result: null });
+  });
+
+  it('writes no file and forgets a write with --no-disk', async () => {
+    const cwd = createTempFolder();
+    expect((await serveOnce(cwd, 'SET x = 5', '--no-disk')).out).toContain('only in memory');
+    expect((await serveOnce(cwd, 'GET x', '--no-disk')).reply).toMatchObject({ result: null });
+    expect(readdirSync(cwd)).toEqual([]);
+  });
+
+  it('adds no .gitignore to a folder that the user chose', async () => {
+    const cwd = createTempFolder();
+    await serveOnce(cwd, 'SET x = 5', '--data=.');
+    expect(readdirSync(cwd)).toEqual(['raft.log']);
   });
 
   it('keeps running when it warns and nothing reads its output', async () => {
@@ -135,7 +166,7 @@ describe('raftarium node', () => {
   it('exits with 0 on POST /fault/stop when faults are allowed', async () => {
     const [endpoint] = await reserveEndpoints(1);
     const { url } = endpoint as { url: string };
-    const args = ['--id', 'A', '--listen', new URL(url).host, '--allow-faults'];
+    const args = ['--id', 'A', '--listen', new URL(url).host, '--allow-faults', '--no-disk'];
     const { said: output, ended: exited } = await start([await buildCli(), 'node', ...args]);
     await pollUntil('the node to listen', () => (output.out === '' ? null : true));
     const response = await fetch(`${url}/fault/stop`, { method: 'POST' });
@@ -220,11 +251,16 @@ describe('raftarium cluster', () => {
       const { body } = await node.post('/request', { command });
       child.kill('SIGINT');
       await exited;
-      return { folder, body };
+      return { folder, body, hasResumed: output.out.includes('has resumed') };
     };
     const options = ['--nodes=1', `--port=${new URL(node.url).port}`, '--election=10-10'];
-    const { folder } = await serve('SET x = 1', ...options);
-    expect(await serve('GET x', '--data', folder)).toMatchObject({ folder, body: { result: '1' } });
+    const { folder, hasResumed } = await serve('SET x = 1', ...options);
+    expect(hasResumed).toBe(false);
+    expect(await serve('GET x', '--data', folder)).toMatchObject({
+      folder,
+      hasResumed: true,
+      body: { result: '1' },
+    });
     const { err } = await run('cluster', '--data', folder, '--nodes', '3');
     expect(err).toBe(`${httpNodeTexts.disk.otherSize('1')}\n`);
   });
@@ -329,8 +365,10 @@ describe('raftarium cluster', () => {
 
 describe('raftarium demo', () => {
   it('passes all five steps: election, replication, crash, new request and restart', async () => {
-    const { code, out, err } = await run('demo', '--election', '1000-2000');
-    expect([code, err]).toEqual([0, '']);
+    const cwd = createTempFolder();
+    const demo = await start([resolve(await buildCli()), 'demo', '--election=1000-2000'], {}, cwd);
+    const { code, out, err } = await demo.ended;
+    expect([code, err, readdirSync(cwd)]).toEqual([0, '', []]);
     expect(out.match(/✓/g)).toHaveLength(5);
   });
 });

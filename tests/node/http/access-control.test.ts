@@ -16,7 +16,7 @@ async function startPublicNode(
 ): Promise<readonly string[]> {
   const line =
     '--id S1 --listen 0.0.0.0:0 --election 60000-60000 --cors http://page.test:5173 ' +
-    '--peers S2=http://localhost:1';
+    '--peers S2=http://localhost:1 --no-disk';
   const options = (await parseNodeArgs(line.split(' '))) as NodeCliOptions;
   const node = await startHttpNode(options, () => undefined, limits);
   stop = node.stop;

@@ -22,7 +22,7 @@ describe('parsing a node’s arguments', () => {
       listen: { host: '127.0.0.1', port: 7001 },
       origins: [],
       faults: false,
-      data: null,
+      data: resolve('raftarium-data/S1-3696ad59'),
     });
   });
 
@@ -63,10 +63,19 @@ describe('parsing a node’s arguments', () => {
     ],
     [
       'snapshots without a disk',
-      ['--id=S1', '--capabilities=snapshots'],
-      httpNodeTexts.needsData('--capabilities snapshots'),
+      ['--id=S1', '--capabilities=snapshots', '--no-disk'],
+      httpNodeTexts.needsDisk('--capabilities snapshots'),
     ],
-    ['joining without a disk', ['--id=S1', '--join'], httpNodeTexts.needsData('--join')],
+    [
+      'joining without a disk',
+      ['--id=S1', '--join', '--no-disk'],
+      httpNodeTexts.needsDisk('--join'),
+    ],
+    [
+      '--data with --no-disk',
+      ['--id=S1', '--data=here', '--no-disk'],
+      httpNodeTexts.needsDisk('--data'),
+    ],
     [
       '--join without a membership capability',
       ['--id=S1', '--join', '--data=here'],
@@ -84,6 +93,7 @@ describe('parsing a node’s arguments', () => {
     ],
     ['a missing --id', [], httpNodeTexts.noId],
     ['an invalid name', ['--id', 'S 1'], httpNodeTexts.badId('S 1')],
+    ['a name that is a path', ['--id', '../S1'], httpNodeTexts.badId('../S1')],
     ['an unknown option', ['--id', 'S1', '--port', '1'], "Unknown option '--port'."],
     [
       'an address without a port',
@@ -147,6 +157,39 @@ describe('parsing a node’s arguments', () => {
     expect(thrown).toBeInstanceOf(UsageError);
     expect((thrown as UsageError).message).toContain(message);
     expect((thrown as UsageError).message).toMatch(/^[^\n]+\.$/);
+  });
+});
+
+describe('a node’s default data folder', () => {
+  const PEERS = 'S2=http://127.0.0.1:7002,S3=http://127.0.0.1:7003';
+  const folderOf = async (...args: readonly string[]) =>
+    (await parseNodeArgs(['--id=S1', `--peers=${PEERS}`, ...args]))?.data;
+
+  it('has the name under which released versions store the data', async () => {
+    expect(await folderOf()).toBe(resolve('raftarium-data/S1-e64989bc'));
+  });
+
+  it.each([
+    '--peers=S3=http://127.0.0.1:7003,S2=http://127.0.0.1:7002',
+    '--peers=S2=http://localhost:7002/, S3=http://127.0.0.1:7003',
+    '--listen=0.0.0.0:7001',
+    '--capabilities=snapshots',
+  ])('stays the same with %s', async (option) => {
+    expect(await folderOf(option)).toBe(await folderOf());
+  });
+
+  it.each([
+    '--id=s1',
+    '--peers=',
+    '--peers=S2=http://127.0.0.1:8002,S3=http://127.0.0.1:8003',
+    '--peers=S2=http://127.0.0.2:7002,S3=http://127.0.0.1:7003',
+    '--peers=S2=http://127.0.0.1:7002,S4=http://127.0.0.1:7003',
+  ])('differs with %s, even if the file system ignores case', async (option) => {
+    expect((await folderOf(option))?.toLowerCase()).not.toBe((await folderOf())?.toLowerCase());
+  });
+
+  it('is not used with --no-disk', async () => {
+    expect(await folderOf('--no-disk')).toBeNull();
   });
 });
 

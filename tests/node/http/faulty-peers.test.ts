@@ -58,7 +58,11 @@ class MockPeers {
   async start(
     limits: Parameters<typeof startHttpNode>[2] = NO_TIMEOUT_LIMITS,
   ): Promise<NodeClient> {
-    const options = await parseNodeArgs([...buildNodeArgs('S1', this.#endpoints), ...TIMING_ARGS]);
+    const options = await parseNodeArgs([
+      ...buildNodeArgs('S1', this.#endpoints),
+      ...TIMING_ARGS,
+      '--no-disk',
+    ]);
     const { urls, stop } = await startHttpNode(options as NodeCliOptions, () => undefined, limits);
     this.#cleanups.push(stop);
     return createNodeClient(urls[0] ?? '');
