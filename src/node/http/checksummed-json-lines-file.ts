@@ -45,8 +45,7 @@ export class ChecksummedJsonLinesFile {
       const json = line.slice(CHECKSUM_DIGITS + 1, -1);
       if (json === '' || line !== formatRecordLine(json)) {
         // The first line is never torn, because `replace` writes it atomically.
-        const mayBeTorn = start > 0 && end === bytes.length;
-        if (mayBeTorn && !continuesAfterRecord(line)) break;
+        if (start > 0 && end === bytes.length && isTorn(line)) break;
         throw new UsageError(httpNodeTexts.disk.damaged(this.path, records.length + 1));
       }
       records.push(JSON.parse(json));
@@ -118,14 +117,20 @@ const formatRecordLine = (json: string): string =>
   `${crc32(json).toString(16).padStart(CHECKSUM_DIGITS, '0')} ${json}\n`;
 
 /**
- * Returns true if a line starts with a complete record, but has further data after the position where its line break
- * should be. That means corruption, because a single interrupted write cannot cause it.
+ * Returns true if an interrupted write can explain a last line that fails its checksum. Such a write stops before the
+ * line break, or leaves zeros where the disk was not written. A blank line counts too, because it holds no record.
  */
+function isTorn(line: string): boolean {
+  const isComplete = line.endsWith('\n') && !line.includes('\0') && line.trim() !== '';
+  return !isComplete && !continuesAfterRecord(line.endsWith('\0') ? line.slice(0, -1) : line);
+}
+
+/** Returns true if a text starts with a complete record, and has further data where its line break should be. */
 function continuesAfterRecord(line: string): boolean {
   const expected = Number.parseInt(line.slice(0, CHECKSUM_DIGITS), 16);
   let checksum = 0;
   // Test the checksum at each closing brace, because a record can end only there.
-  for (const part of line.slice(CHECKSUM_DIGITS + 1, -2).split(/(?<=\})/)) {
+  for (const part of line.slice(CHECKSUM_DIGITS + 1, -1).split(/(?<=\})/)) {
     checksum = crc32(part, checksum);
     if (part.endsWith('}') && checksum === expected) return true;
   }

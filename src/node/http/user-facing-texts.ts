@@ -155,7 +155,7 @@ export const httpNodeTexts = {
     inUse: (folder: string, pid: number, lock: string) =>
       `${folder} is in use by process ${pid}. Give each node its own folder with --data. If that process is not a Raft node, delete ${lock}.`,
     torn: (file: string, bytes: number, copy: string) =>
-      `The end of ${file} was unreadable, and has been moved to ${copy} (${bytes} ${bytes === 1 ? 'byte' : 'bytes'}). After a crash during a write, you can delete that copy. Otherwise, votes or entries may be lost: ${replaceDiskAdvice}`,
+      `The end of ${file} was only partly written, and has been moved to ${copy} (${bytes} ${bytes === 1 ? 'byte' : 'bytes'}). After a crash during a write, you can delete that copy. Otherwise, votes or entries may be lost: ${replaceDiskAdvice}`,
     damaged: (file: string, line: number) =>
       `Line ${line} of ${file} is damaged. The node will not start, because it could forget a vote or an entry. Do not delete the line, but ${replaceDiskAdvice}`,
     outOfOrder: (file: string, line: number) =>

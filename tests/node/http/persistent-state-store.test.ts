@@ -87,14 +87,38 @@ describe('a record file', () => {
     },
   );
 
-  it('throws and leaves the file unchanged when an earlier line is damaged', () => {
-    const { records, bytes, last } = writeThreeRecords();
-    for (let at = 0; at < last; at++) {
+  it('throws and leaves the file unchanged when any byte is changed, even in the last line', () => {
+    const { records, bytes } = writeThreeRecords();
+    for (let at = 0; at < bytes.length; at++) {
       const damaged = Buffer.from(bytes).fill('?', at, at + 1);
       fs.writeFileSync(records.path, damaged);
-      expect(() => recover(records)).toThrow(/is damaged/);
+      const line = bytes.subarray(0, at).filter((byte) => byte === 10).length + 1;
+      expect(() => recover(records)).toThrow(httpNodeTexts.disk.damaged(records.path, line));
       expect(fs.readFileSync(records.path)).toEqual(damaged);
     }
+  });
+
+  it('throws when a byte is missing from a last line that has its line break', () => {
+    const { records, bytes, last } = writeThreeRecords();
+    for (let at = last; at < bytes.length - 1; at++) {
+      fs.writeFileSync(
+        records.path,
+        Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + 1)]),
+      );
+      expect(() => recover(records)).toThrow(httpNodeTexts.disk.damaged(records.path, 3));
+    }
+  });
+
+  it('drops a last line whose end was written but whose start was not', () => {
+    const { records, bytes, last } = writeThreeRecords();
+    fs.writeFileSync(records.path, Buffer.from(bytes).fill(0, last, last + 12));
+    expect(records.read().records).toEqual([{ n: 1 }, { n: 2 }]);
+  });
+
+  it('keeps all records when a blank line follows them', () => {
+    const { records } = writeThreeRecords();
+    fs.appendFileSync(records.path, '\n');
+    expect(records.read().records).toHaveLength(3);
   });
 });
 
