@@ -157,13 +157,23 @@ const sessionCommandSchema = v.object({
   sequence: integerSchema(0),
 });
 
-/** The schema of a client's request. Without sessions, `client` and `sequence` are ignored like any unknown field. */
+/** Refuses a `sequence`, because its sender relies on a retry being skipped. */
+const sessionlessCommandSchema = v.pipe(
+  v.object({
+    ...plainCommandSchema.entries,
+    sequence: v.optional(v.null(httpNodeTexts.noSessions)),
+  }),
+  v.transform(({ sequence: _, ...request }) => request),
+);
+
+/** The schema of a client's request. */
 export const clientRequestSchema = (hasSessions: boolean) =>
-  v.lazy((body) =>
-    hasSessions && isJsonObject(body) && ('client' in body || 'sequence' in body)
+  v.lazy((body) => {
+    if (!hasSessions) return sessionlessCommandSchema;
+    return isJsonObject(body) && ('client' in body || 'sequence' in body)
       ? sessionCommandSchema
-      : plainCommandSchema,
-  );
+      : plainCommandSchema;
+  });
 
 export const compactRequestSchema = v.object({ index: v.exactOptional(integerSchema(1)) });
 

@@ -43,6 +43,8 @@ export const httpNodeTexts = {
   voters: 'one or two lists of names, none of them empty',
   machine: 'an object whose values are strings',
   sessions: 'an object with the sequence, index, term and result of each client',
+  noSessions:
+    'left out, because this node has no client sessions and would execute a retry again. For sessions, start Raftarium’s own nodes with --capabilities sessions',
   object: 'an object',
   oneOf: (ids: readonly string[]) => `one of ${ids.join(', ')}`,
   command: {

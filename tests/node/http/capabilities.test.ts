@@ -104,11 +104,42 @@ it.each([
   [{ client: 'web' }, 'sequence'],
   [{ sequence: 1 }, 'client'],
   [{ client: 7, sequence: 'first' }, 'client'],
-])('a request with %j is invalid only with sessions', async (fields, invalidField) => {
-  const plain = await InProcessCluster.startWithLeader('');
-  expect(await plain.sendCommand('S1', 'SET x = 1', fields)).toMatchObject({ result: '1' });
+])('a request with %j is invalid with sessions', async (fields, invalidField) => {
   const withSessions = await InProcessCluster.startWithLeader('sessions');
   expect(await withSessions.sendCommand('S1', 'SET x = 1', fields)).toEqual({
     error: expect.stringMatching(`^${invalidField} `),
   });
+});
+
+it('a node without sessions refuses a numbered request, and executes it once without the number', async () => {
+  const nodes = await InProcessCluster.startWithLeader('');
+  const request = { command: 'ADD n 1', client: 'C1' };
+  for (const [id, sequence] of [
+    ['S1', 1],
+    ['S2', 1],
+    ['S1', 0],
+    ['S1', '1'],
+  ] as const) {
+    expect(await nodes.client(id).post('/request', { ...request, sequence })).toMatchObject({
+      status: 400,
+      body: {
+        error: expect.stringMatching(/^sequence must be left out, .* --capabilities sessions\.$/),
+      },
+    });
+  }
+  expect(await nodes.sendCommand('S1', 'ADD n 1', request)).toEqual({
+    index: 1,
+    term: 1,
+    result: '1',
+  });
+});
+
+it('a leader without sessions refuses a numbered request that a follower with sessions forwards', async () => {
+  const nodes = await InProcessCluster.startWithLeader('');
+  await nodes.stop('S2');
+  await nodes.start('S2', ['--capabilities=sessions']);
+  await nodes.waitForState('S2', ({ leaderId }) => leaderId === 'S1');
+  const request = { command: 'ADD n 1', client: 'C1', sequence: 1 };
+  expect((await nodes.client('S2').post('/request', request)).status).toBe(400);
+  expect((await nodes.client('S1').state()).log).toEqual([]);
 });

@@ -291,9 +291,15 @@ export class ClusterAttachment implements LiveClusterSource {
   }
 
   async #sendClientRequest(command: Extract<SimulationCommand, { do: 'request' }>): Promise<void> {
-    const { do: _do, to, ...request } = command;
+    const { do: _do, to, sequence, ...unnumbered } = command;
     const target = this.#resolveTarget(to);
     if (target === undefined) return;
+    // Without sessions, a real node refuses a sequence number, whereas a simulated one ignores it. Omit the number, so
+    // that a retry is executed twice in both.
+    const hasSessions = this.store
+      .getState()
+      .nodes.some(({ info }) => info?.capabilities?.includes('sessions'));
+    const request = hasSessions ? { ...unnumbered, sequence } : unnumbered;
     const pending: ClientRequestStatus = {
       call: NO_EXCHANGE_ID,
       command: request.command,

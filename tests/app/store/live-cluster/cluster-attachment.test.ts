@@ -181,6 +181,15 @@ describe('A command for real servers', () => {
     expect(await noticeAfter({ do: 'compact', node: 'S1', index: 1 })).toMatchObject({ kind });
   });
 
+  it.each([
+    [[], '{"command":"ADD n 1","client":"C1"}'],
+    [['sessions'], '{"command":"ADD n 1","client":"C1","sequence":1}'],
+  ])('with a sequence number goes to servers with %j as %s', async (capabilities, body) => {
+    const { servers, noticeAfter } = await attach({ capabilities });
+    await noticeAfter({ do: 'request', to: 'S1', command: 'ADD n 1', client: 'C1', sequence: 1 });
+    expect(servers.posts).toEqual([`S1 /request ${body}`]);
+  });
+
   it('is no longer shown as a request if the server cannot read it', async () => {
     const { page, servers, noticeAfter } = await attach();
     servers.reply = { status: 400, body: { error: 'too long' } };
