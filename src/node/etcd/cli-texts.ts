@@ -36,7 +36,10 @@ To write with etcdctl:
 etcdctl --endpoints=${endpoints} put x 5
 
 Ctrl-C stops everything.`,
-  failed: (id: string, reason: string) => `${id} exited unexpectedly: ${reason}`,
+  failed: (id: string, reason: string) =>
+    reason === ''
+      ? `${id} exited unexpectedly, and gave no reason.`
+      : `${id} exited unexpectedly: ${reason}`,
   otherVersion: (version: string) =>
     `Its data was last used by etcd ${version}. Pass that version with --etcd PATH, or choose another --data.`,
   joins: (id: string) => `A member was added. It is now being started as ${id}.`,

@@ -23,7 +23,7 @@ export const booleanSchema = v.boolean(httpNodeTexts.boolean);
 export type NodeIdSchema = v.GenericSchema<unknown, NodeId>;
 
 export const knownNodeIdSchema = (ids: readonly NodeId[]): NodeIdSchema =>
-  v.picklist(ids, httpNodeTexts.oneOf(ids));
+  v.picklist(ids, ids.length === 0 ? httpNodeTexts.noPeers : httpNodeTexts.oneOf(ids));
 
 /**
  * Returns true for a valid node name. Names are used as object keys, so inherited property names are excluded. `client`

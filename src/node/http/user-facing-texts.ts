@@ -19,6 +19,10 @@ const formatEndpoints = (endpoints: readonly Endpoint[]) =>
 const capabilityList = `Capabilities (docs/capabilities.md):
   ${CAPABILITY_NAMES.join(', ').replaceAll(/(.{70,}?,) /g, '$1\n  ')}`;
 
+/** Shortens the body of a reply to one line, for the end of a sentence. */
+export const excerptOfBody = (body: string): string =>
+  body.trim().replaceAll(/\s+/g, ' ').slice(0, 200) || '(empty)';
+
 const replaceDiskAdvice =
   'give this node a new folder, as “Replacing a damaged disk” in docs/http.md describes.';
 
@@ -47,6 +51,7 @@ export const httpNodeTexts = {
     'left out, because this node has no client sessions and would execute a retry again. For sessions, start Raftarium’s own nodes with --capabilities sessions',
   object: 'an object',
   oneOf: (ids: readonly string[]) => `one of ${ids.join(', ')}`,
+  noPeers: 'the name of a peer, but this node has no peers',
   command: {
     empty: 'in the form SET x = 5, ADD x 1, GET x or DEL x',
     'too-long': 'at most 40 characters long',
@@ -136,7 +141,7 @@ export const httpNodeTexts = {
   rejectedRequest: (peer: string | null, path: string, error: string) =>
     `Warning: rejected a request to ${path} from ${peer ?? 'an unknown sender'}: ${error}`,
   requestRejectedByPeer: (peer: string, path: string, status: number, text: string) =>
-    `Warning: ${peer} replied to ${path} with status ${status}: ${text.replaceAll(/\s+/g, ' ').trim().slice(0, 200)}`,
+    `Warning: ${peer} replied to ${path} with status ${status}: ${excerptOfBody(text)}`,
   invalidReply: (peer: string, path: string, error: string) =>
     `Warning: ignored ${peer}’s reply to ${path}: ${error}`,
   disk: {

@@ -1,6 +1,5 @@
+import { excerptOfBody } from '../http/user-facing-texts.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
-
-const MAX_QUOTED_CHARS = 140;
 
 /** All text of `raftarium cluster -- COMMAND`. English only. */
 export const watchCliTexts = {
@@ -33,7 +32,7 @@ The page infers their state from their messages, and does not judge it. Ctrl-C s
   unknownRoute: (name: string, method: string, route: string) =>
     `Warning: ${name} called ${method} ${route}, which the page cannot show. If that is one of Raft’s RPCs, name it with --vote-route or --append-route.`,
   errorReply: (name: string, route: string, status: number, body: string) =>
-    `${name} replied to POST ${route} with status ${status}: ${body.trim().replaceAll(/\s+/g, ' ').slice(0, MAX_QUOTED_CHARS) || '(empty)'}`,
+    `${name} replied to POST ${route} with status ${status}: ${excerptOfBody(body)}`,
   status: (status: number) => `has the status ${status}`,
   negative: 'has a negative term or index',
   noSubmitRoute: 'To send requests from the page, start “cluster” with --submit ROUTE.',

@@ -2,7 +2,7 @@ import { request } from 'node:http';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { NodeEndpoint } from '../../../src/node/http/local-cluster.js';
 import type { NodeStateResponse } from '../../../src/node/http/state-response.js';
-import { startNode, type NodeClient } from '../../support/real-processes.js';
+import { startNode, withNode, type NodeClient } from '../../support/real-processes.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
 let node: NodeClient;
@@ -306,4 +306,25 @@ describe('a page from another origin', () => {
     });
     expect(status).toBe(403);
   });
+});
+
+it.each([
+  ['/request_vote', { term: 1, candidateId: 'S2', lastLogIndex: 0, lastLogTerm: 0 }, 'candidateId'],
+  ['/timeout_now', { term: 1, leaderId: 'S2' }, 'leaderId'],
+  ['/fault/cut', { peer: 'S2' }, 'peer'],
+])('a node without peers says so when %s names one', (path, body, field) =>
+  withNode(
+    async (lone) => {
+      expect((await lone.post(path, body)).body).toEqual({
+        error: `${field} must be the name of a peer, but this node has no peers.`,
+      });
+    },
+    ['--peers=', '--allow-faults'],
+  ),
+);
+
+it('the warning about a peer’s error status says if the reply was empty', () => {
+  expect(httpNodeTexts.requestRejectedByPeer('S2', '/request_vote', 500, '\n')).toBe(
+    'Warning: S2 replied to /request_vote with status 500: (empty)',
+  );
 });

@@ -42,7 +42,8 @@ function NoticeBanner({ attachment }: { readonly attachment: ClusterAttachment }
     <div className="banner" role="alert">
       <p>
         {notice.kind !== 'unfinished' && notice.kind !== 'interrupted' && <b>{words.title}. </b>}
-        {formatNotice(notice, words)} {'reason' in notice && <q lang="en">{notice.reason}</q>}
+        {formatNotice(notice, words)}{' '}
+        {'reason' in notice && notice.reason !== '' && <q lang="en">{notice.reason}</q>}
       </p>
       <button type="button" onClick={() => attachment.showNotice(null)}>
         {words.dismiss}
