@@ -1,5 +1,5 @@
-import { parseCommandLine, parseIntegerFlag, parsePageOrFileUrlFlag } from '../http/cli-options.js';
-import { printError, printLine } from '../terminal/terminal-output.js';
+import { parseCommandLine, parseIntegerFlag, parsePageUrlFlag } from '../http/cli-options.js';
+import { printLine } from '../terminal/terminal-output.js';
 import { EtcdCluster, MAX_ETCD_SERVERS } from '../etcd/cluster.js';
 import { prepareEtcdDataFolder } from '../etcd/data-folder.js';
 import { findEtcd } from '../etcd/find-etcd.js';
@@ -39,7 +39,7 @@ export async function runEtcdCommand(args: readonly string[]): Promise<number> {
   const count = values['snapshot-count'];
   const snapshotCount =
     count === undefined ? null : parseIntegerFlag('--snapshot-count', count, 1, 1e9);
-  const page = parsePageOrFileUrlFlag(values.page, printError);
+  const page = parsePageUrlFlag(values.page);
   const program = await findEtcd(values.etcd ?? null);
   const dataFolder = await prepareEtcdDataFolder(values.data ?? null, nodes);
   const speed = values.slow ? SLOW_SPEED : DEFAULT_SPEED;

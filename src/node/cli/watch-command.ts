@@ -1,7 +1,7 @@
-import { parsePageOrFileUrlFlag, parseCommandLine } from '../http/cli-options.js';
+import { parsePageUrlFlag, parseCommandLine } from '../http/cli-options.js';
 import { requireUnix } from '../processes/user-program.js';
 import { UsageError } from '../terminal/usage-error.js';
-import { printError, printLine } from '../terminal/terminal-output.js';
+import { printLine } from '../terminal/terminal-output.js';
 import { watchCliTexts } from '../watch/cli-texts.js';
 import { WatchedCluster } from '../watch/watched-cluster.js';
 import { parseRouteOptions, ROUTE_OPTIONS } from './route-options.js';
@@ -26,7 +26,7 @@ export async function runWatchCommand(
   if (!command[0]) throw new UsageError(watchCliTexts.noCommand);
   const routes = parseRouteOptions(values);
   requireUnix();
-  const page = parsePageOrFileUrlFlag(values.page, printError);
+  const page = parsePageUrlFlag(values.page);
   const cluster = new WatchedCluster({
     command,
     routes,

@@ -2,8 +2,9 @@
  * Runs unmodified etcd processes so that the page can display them. All their peer traffic passes through
  * `EtcdPeerProxy`, which delays or drops it. `EtcdClusterObserver` combines these messages with the members'
  * write-ahead logs to infer each member's Raft steps. Each `EtcdMember` serves those steps to the page through the same
- * HTTP interface as our own nodes.
+ * HTTP interface as our own nodes. The members listen only on Unix sockets, so every caller must pass a proxy.
  */
+import { rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -14,11 +15,17 @@ import { membersOf } from '../../core/raft/configuration.js';
 import { configurationOf, type NodeId } from '../../core/raft/node.js';
 import { EtcdMemberTracker } from './member-tracker.js';
 import { EtcdMemberDiskReader } from './member-disk-reader.js';
-import { etcdCommandLineFlags, type EtcdMemberConfig } from './command-line-flags.js';
+import { openEtcdClientProxy, type EtcdClientProxy } from './client-proxy.js';
+import {
+  etcdCommandLineFlags,
+  CLIENT_SOCKET,
+  PEER_SOCKET,
+  type EtcdMemberConfig,
+} from './command-line-flags.js';
 import { lastRecordedVersion } from './describe-entries.js';
 import { EtcdPeerProxy } from './proxy.js';
 import { EtcdMember, type EtcdClusterContext } from './member.js';
-import { findFreeAddresses, type EtcdDataFolder } from './data-folder.js';
+import { createSocketFolder, type EtcdDataFolder } from './data-folder.js';
 import { EtcdProcess } from './process.js';
 import type { EtcdBinary } from './find-etcd.js';
 import { EtcdRoster } from './roster.js';
@@ -56,6 +63,8 @@ export class EtcdCluster implements EtcdClusterContext {
   readonly #roster: EtcdRoster;
   /** Each member's HTTP server for the page. */
   readonly #endpoints = new Map<EtcdMember, { readonly server: Server; readonly url: URL }>();
+  readonly #clientProxies: EtcdClientProxy[] = [];
+  readonly #socketFolder = createSocketFolder();
   /** Added members that start as soon as the others know them. */
   readonly #joining = new Set<EtcdMember>();
   readonly #timer = setInterval(() => this.#poll(), POLL_INTERVAL_MS);
@@ -118,6 +127,8 @@ export class EtcdCluster implements EtcdClusterContext {
     await Promise.all(this.members.map((member) => member.end()));
     this.proxy.close();
     for (const { server } of this.#endpoints.values()) server.close().closeAllConnections();
+    for (const { close } of this.#clientProxies) close();
+    rmSync(this.#socketFolder, { recursive: true, force: true });
   }
 
   /** The members according to the latest configuration that is known to be committed. */
@@ -175,15 +186,18 @@ export class EtcdCluster implements EtcdClusterContext {
     const { folder } = dataFolder;
     const roster = this.#roster;
     const { server, port } = await openHttpServer({ host: '127.0.0.1', port: 0 });
-    const [peerUrl = '', client = ''] = await findFreeAddresses(2);
+    const workingFolder = join(this.#socketFolder, id);
+    const clientProxy = await openEtcdClientProxy(join(workingFolder, CLIENT_SOCKET));
+    this.#clientProxies.push(clientProxy);
+    const client = clientProxy.url;
     const disks = () => this.members.map(({ tracker }) => tracker.disk);
     const tracker = new EtcdMemberTracker(
       id,
       new EtcdMemberDiskReader(join(folder, id), roster, disks),
       timing,
     );
-    const config = { id, folder, timing, snapshotCount, peerUrl, client };
-    const process = new EtcdProcess(program.path, () =>
+    const config = { id, folder, timing, snapshotCount, client };
+    const process = new EtcdProcess(program.path, workingFolder, () =>
       etcdCommandLineFlags(config, roster, this.#currentMembers),
     );
     process.onUnexpectedExit = (reason) => print(this.#describeExit(tracker, reason));
@@ -198,6 +212,7 @@ export class EtcdCluster implements EtcdClusterContext {
     this.observer.trackers.set(id, tracker);
     this.#endpoints.set(member, { server, url });
     serveObservedNode(server, member, origins);
-    return (await this.proxy.open(id, roster.urlOf(id), peerUrl)) ? member : null;
+    const peerSocket = join(workingFolder, PEER_SOCKET);
+    return (await this.proxy.open(id, roster.urlOf(id), peerSocket)) ? member : null;
   }
 }

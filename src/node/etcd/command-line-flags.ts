@@ -10,14 +10,20 @@ export interface EtcdMemberConfig {
   readonly timing: EtcdTimerSettings;
   /** The number of applied entries after which the member takes a snapshot, or null for etcd's default. */
   readonly snapshotCount: number | null;
-  /** The URLs on which the member itself listens for peers and for clients. */
-  readonly peerUrl: string;
+  /** The URL of the proxy for its clients. */
   readonly client: string;
 }
 
-/** Builds etcd's command-line flags for a member, which advertises the proxy's address instead of its own. */
+/**
+ * The Unix sockets on which a member listens, in its working folder. No browser can connect to them. etcd 3.4 accepts
+ * only names of the form `host:port`.
+ */
+export const PEER_SOCKET = 'peer:0';
+export const CLIENT_SOCKET = 'client:0';
+
+/** Builds etcd's command-line flags for a member, which advertises the proxies' addresses instead of its own. */
 export function etcdCommandLineFlags(
-  { id, folder, timing, snapshotCount, peerUrl, client }: EtcdMemberConfig,
+  { id, folder, timing, snapshotCount, client }: EtcdMemberConfig,
   roster: EtcdRoster,
   members: readonly NodeId[],
 ): readonly string[] {
@@ -26,9 +32,9 @@ export function etcdCommandLineFlags(
   const flags = {
     name: id,
     'data-dir': join(folder, id),
-    'listen-peer-urls': peerUrl,
+    'listen-peer-urls': `unix://${PEER_SOCKET}`,
     'initial-advertise-peer-urls': roster.urlOf(id),
-    'listen-client-urls': client,
+    'listen-client-urls': `unix://${CLIENT_SOCKET}`,
     'advertise-client-urls': client,
     'initial-cluster': Array.from(initial, (member) => `${member}=${roster.urlOf(member)}`).join(
       ',',
@@ -41,9 +47,8 @@ export function etcdCommandLineFlags(
     ...(snapshotCount !== null && { 'snapshot-count': snapshotCount }),
     // Keep all WAL files, because we derive a snapshot's content from the entries that it replaces.
     'max-wals': 0,
-    // Block other websites from reading anything, whether cross-origin or through another host name.
-    'host-whitelist': 'localhost,127.0.0.1',
-    cors: client,
+    // The JSON gateway calls its own member through the client socket, which some releases of 3.4 and 3.5 cannot do.
+    'enable-grpc-gateway': false,
     logger: 'zap',
     'log-outputs': 'stderr',
   };

@@ -48,7 +48,7 @@ export async function prepareEtcdDataFolder(
   nodes: number | null,
 ): Promise<EtcdDataFolder> {
   if (data === null) {
-    const folder = mkdtempSync(join(tmpdir(), 'raftarium-etcd-'));
+    const folder = mkdtempSync(resolve(tmpdir(), 'raftarium-etcd-'));
     deleteFolderOnExit(folder);
     const cleanUp = () => rmSync(folder, { recursive: true, force: true });
     return { folder, servers: await newRosterEntries(nodes), saveRoster: () => undefined, cleanUp };
@@ -75,6 +75,17 @@ export async function prepareEtcdDataFolder(
   if (nodes !== null && nodes !== founderCount)
     throw new UsageError(etcdCliTexts.nodeCountMismatch(data, founderCount));
   return { folder, servers, saveRoster, cleanUp: () => undefined };
+}
+
+/** The path of a Unix socket may have about 100 bytes. This leaves room for the folder's name and the socket's. */
+const MAX_SOCKET_PARENT_BYTES = 60;
+
+/** Creates a temporary folder for the members' sockets. The data folder may have too long a path, or be on a share. */
+export function createSocketFolder(): string {
+  const parent = Buffer.byteLength(tmpdir()) <= MAX_SOCKET_PARENT_BYTES ? tmpdir() : '/tmp';
+  const folder = mkdtempSync(resolve(parent, 'raftarium-ipc-'));
+  deleteFolderOnExit(folder);
+  return folder;
 }
 
 async function newRosterEntries(nodes: number | null): Promise<RosterEntries> {

@@ -20,13 +20,13 @@ import type {
 import type { RaftServer } from '../../core/server/raft-server.js';
 import type { EtcdMemberTracker } from './member-tracker.js';
 import {
-  callEtcdGateway,
-  gatewayRequestForKvCommand,
-  gatewayRequestForAdminInput,
+  callEtcd,
+  etcdRequestForKvCommand,
+  etcdRequestForAdminInput,
   responseForEtcdRejection,
-  resultOfGatewayReply,
-  type EtcdGatewayRequest,
-} from './gateway-client.js';
+  resultOfEtcdReply,
+  type EtcdRequest,
+} from './grpc-client.js';
 import type { EtcdPeerProxy } from './proxy.js';
 import type { EtcdProcess } from './process.js';
 import type { EtcdClusterObserver } from './cluster-observer.js';
@@ -185,13 +185,17 @@ export class EtcdMember implements NodeRoutesBackend {
   async handleAdminRequest(_: NodeId, request: AdminInput): Promise<JsonResponse> {
     const { members, memberOf } = this.#cluster;
     const leader = members.find(({ tracker }) => tracker.id === this.tracker.node.leaderId) ?? this;
-    const call = gatewayRequestForAdminInput(request, leader.tracker.node, memberOf);
+    const call = etcdRequestForAdminInput(request, leader.tracker.node, memberOf);
     if (call === null)
       return { status: 409, body: { error: etcdCliTexts.unsupportedAdminRequest } };
-    const reply = await callEtcdGateway(leader.client, call, this.#timeoutMs);
-    const { code, message: error = '' } = reply ?? {};
-    if (reply === null || /timed out|stopped/.test(error)) return TIMED_OUT_RESPONSE;
-    if (code !== undefined) return { status: 409, body: { error } };
+    const reply = await callEtcd(leader.client, call, this.#timeoutMs);
+    if (reply === null) return TIMED_OUT_RESPONSE;
+    if ('code' in reply) {
+      const error = reply.message;
+      return /timed out|stopped/.test(error)
+        ? TIMED_OUT_RESPONSE
+        : { status: 409, body: { error } };
+    }
     const { commitIndex: index, currentTerm: term } = leader.tracker.node;
     return { status: 200, body: { index, term, result: null } };
   }
@@ -205,7 +209,7 @@ export class EtcdMember implements NodeRoutesBackend {
   ): Promise<JsonResponse> {
     const { tracker } = this;
     const parsed = parseKvCommand(text);
-    const call = parsed.ok ? gatewayRequestForKvCommand(parsed.command, read === 'local') : null;
+    const call = parsed.ok ? etcdRequestForKvCommand(parsed.command, read === 'local') : null;
     if (!parsed.ok || call === null)
       return { status: 400, body: { error: etcdCliTexts.unsupportedCommand } };
     if (this.faults.down === true) return UNREACHABLE_RESPONSE;
@@ -228,20 +232,16 @@ export class EtcdMember implements NodeRoutesBackend {
   /**
    * Sends a command to etcd and builds the client's response. Entries up to the index `before` were committed earlier.
    */
-  async #submit(
-    call: EtcdGatewayRequest,
-    command: KvCommand,
-    before: number,
-  ): Promise<ClientResponse> {
+  async #submit(call: EtcdRequest, command: KvCommand, before: number): Promise<ClientResponse> {
     const sentAt = epochNowMs();
-    const reply = await callEtcdGateway(this.client, call, this.#timeoutMs);
+    const reply = await callEtcd(this.client, call, this.#timeoutMs);
     if (reply === null)
       return epochNowMs() - sentAt > this.#timeoutMs / 2 ? TIMED_OUT_RESPONSE : UNKNOWN_RESPONSE;
-    if (reply.code !== undefined) return responseForEtcdRejection(reply) ?? UNKNOWN_RESPONSE;
+    if ('code' in reply) return responseForEtcdRejection(reply) ?? UNKNOWN_RESPONSE;
     const index = await this.#indexOf(command, before);
     this.#highestRepliedIndex = Math.max(this.#highestRepliedIndex, index);
     const term = termAt(this.tracker.disk.log, index);
-    return { status: 200, body: { index, term, result: resultOfGatewayReply(command, reply) } };
+    return { status: 200, body: { index, term, result: resultOfEtcdReply(command, reply) } };
   }
 
   /**

@@ -1,5 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
 import type { Writable } from 'node:stream';
 
 /**
@@ -16,6 +17,7 @@ const env = Object.fromEntries(
 /** The process of a member. */
 export class EtcdProcess {
   readonly #program: string;
+  readonly #workingFolder: string;
   readonly #args: () => readonly string[];
   #child: ChildProcess | null = null;
   onExit: (wasKilled: boolean) => void = () => undefined;
@@ -24,8 +26,9 @@ export class EtcdProcess {
   /** Called with each line of its log. */
   onLine: (line: string) => void = () => undefined;
 
-  constructor(program: string, args: () => readonly string[]) {
+  constructor(program: string, workingFolder: string, args: () => readonly string[]) {
     this.#program = program;
+    this.#workingFolder = workingFolder;
     this.#args = args;
   }
 
@@ -39,9 +42,13 @@ export class EtcdProcess {
   }
 
   start(): void {
+    // Empty the working folder, because etcd cannot listen on a socket that a killed process has left there.
+    rmSync(this.#workingFolder, { recursive: true, force: true });
+    mkdirSync(this.#workingFolder, { recursive: true });
     const child = spawn('/bin/sh', ['-c', WATCHDOG_SCRIPT, 'sh', this.#program, ...this.#args()], {
       // Detach the child, so that Ctrl-C reaches only this process, which then stops the members.
       detached: true,
+      cwd: this.#workingFolder,
       env,
       stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     });

@@ -102,3 +102,19 @@ function* decodeFields(bytes: Uint8Array): Generator<readonly [number, Value]> {
     }
   }
 }
+
+/** The integer and string fields of a message to send, by their numbers. A Boolean is 0n or 1n. */
+export type ProtobufMessage = Readonly<Record<number, bigint | string>>;
+
+export function encodeProtobuf(message: ProtobufMessage): Buffer {
+  const bytes = Object.entries(message).flatMap(([field, value]) => {
+    const key = BigInt(field) * 8n;
+    if (typeof value === 'bigint') return [...encodeVarint(key), ...encodeVarint(value)];
+    const text = Buffer.from(value);
+    return [...encodeVarint(key + 2n), ...encodeVarint(BigInt(text.length)), ...text];
+  });
+  return Buffer.from(bytes);
+}
+
+const encodeVarint = (value: bigint): readonly number[] =>
+  value < 128n ? [Number(value)] : [Number(value & 127n) + 128, ...encodeVarint(value >> 7n)];

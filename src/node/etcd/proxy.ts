@@ -1,10 +1,14 @@
 import { Agent, createServer, request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { once } from 'node:events';
-import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeId } from '../../core/raft/node.js';
+import { readLimitedBody, refuseWebPage } from '../http/proxy-guards.js';
 import type { EtcdMemberNameResolver } from './member-name-resolver.js';
-import { RaftHttpFrameReader, type RaftHttpStreamKind } from './rafthttp-frames.js';
+import {
+  MAX_FRAME_BYTES,
+  RaftHttpFrameReader,
+  type RaftHttpStreamKind,
+} from './rafthttp-frames.js';
 import { DelayedConnection, type DelayedConnectionHooks } from './delayed-connection.js';
 import { decodeEtcdMessage, type EtcdMessage } from './decode-messages.js';
 
@@ -47,8 +51,8 @@ const LOOPBACK = '127.0.0.1';
 export class EtcdPeerProxy {
   readonly #hooks: EtcdProxyHooks;
   readonly #latency: readonly [number, number];
-  /** Maps each advertised port to its member and the port on which that member really listens. */
-  readonly #targets = new Map<number, readonly [member: NodeId, own: number]>();
+  /** Maps each advertised port to its member and the Unix socket on which that member really listens. */
+  readonly #targets = new Map<number, readonly [member: NodeId, socketPath: string]>();
   readonly #streams = new Set<Stream>();
   readonly #agent = new Agent({ keepAlive: true });
   readonly #servers: ReturnType<typeof createServer>[] = [];
@@ -60,18 +64,19 @@ export class EtcdPeerProxy {
   }
 
   /** Listens on the address that a member advertises. Returns false if it is in use or not on loopback. */
-  async open(member: NodeId, announced: string, own: string): Promise<boolean> {
+  async open(member: NodeId, announced: string, socketPath: string): Promise<boolean> {
     const port = portOf(announced);
     if (!port) return false;
     // Reuse an existing listener, because a new member can have the address of a removed member.
     const isOpen = this.#targets.has(port) || (await this.#listen(port));
     if (!isOpen) return false;
-    this.#targets.set(port, [member, portOf(own)]);
+    this.#targets.set(port, [member, socketPath]);
     return true;
   }
 
   async #listen(port: number): Promise<boolean> {
     const server = createServer((incoming, response) => {
+      if (refuseWebPage(incoming, response)) return;
       const target = this.#targets.get(port);
       if (target === undefined) response.destroy();
       else void this.#forward(...target, incoming, response).catch(() => response.destroy());
@@ -103,14 +108,15 @@ export class EtcdPeerProxy {
 
   async #forward(
     to: NodeId,
-    port: number,
+    socketPath: string,
     incoming: IncomingMessage,
     response: ServerResponse,
   ): Promise<void> {
     const { url = '', method, headers } = incoming;
     const from = await this.#nameOf(String(headers['x-server-from'] ?? ''));
     const kind = STREAM_PATH.exec(url)?.groups?.['kind'] as RaftHttpStreamKind | undefined;
-    const body = await buffer(incoming);
+    const body = await readLimitedBody(incoming, response, MAX_FRAME_BYTES);
+    if (body === null) return;
     const bytes = messageBytesOf(url, body);
     const message = bytes && decodeEtcdMessage(bytes, this.#hooks.names);
     // A stream may be opened across a cut link. Its messages are then dropped individually.
@@ -123,7 +129,7 @@ export class EtcdPeerProxy {
       return;
     }
     const agent = kind === undefined ? this.#agent : false;
-    const forwarded = request({ host: LOOPBACK, port, method, path: url, headers, agent });
+    const forwarded = request({ socketPath, method, path: url, headers, agent });
     forwarded.on('error', () => {
       if (message !== null) this.#hooks.onLoss(message);
       response.destroy();

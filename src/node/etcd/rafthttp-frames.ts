@@ -12,7 +12,7 @@ export interface RaftHttpFrame {
 export type RaftHttpStreamKind = 'message' | 'msgapp';
 
 /** Limit in bytes for one frame, as in etcd. */
-const MAX_FRAME_BYTES = 512 * 1024 * 1024;
+export const MAX_FRAME_BYTES = 512 * 1024 * 1024;
 
 /** The frame types of a `msgapp` stream, identified by their first byte. */
 const FRAME_KEEP_ALIVE = 0;

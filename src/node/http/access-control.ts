@@ -1,3 +1,4 @@
+import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import type { HttpBindings } from '@hono/node-server';
 import type { Context, MiddlewareHandler } from 'hono';
@@ -40,21 +41,37 @@ export function originAndHostGuard(
     const isPeer = method === 'POST' && isPeerId(headers['x-from']);
     const isKnownHost = isIpAddress(host) || hostnames.includes(hostnameOf(host));
     if (!isPeer && !isKnownHost)
-      return c.json({ error: httpNodeTexts.unknownHost(host, originOption) }, 403);
-    if (origin === undefined) return next();
+      return c.json({ error: httpNodeTexts.unknownHost(host, originOption === '--cors') }, 403);
+    if (origin === undefined) {
+      // A user may follow a link to a route such as /state. The page with the link cannot read the response.
+      const isAllowed = !isSentByPage(headers) || headers['sec-fetch-dest'] === 'document';
+      return isAllowed ? next() : c.json({ error: httpNodeTexts.noOrigin }, 403);
+    }
     return origins.includes(origin)
       ? allowCors(c, next)
       : c.json({ error: httpNodeTexts.forbiddenOrigin(origin, originOption) }, 403);
   };
 }
 
+/**
+ * Returns true if a browser marks a request as coming from a web page. It adds `Origin` to every POST request and
+ * WebSocket, but only `Sec-Fetch-Site` to the GET request of an image, for example.
+ */
+export function isSentByPage({
+  origin,
+  'sec-fetch-site': site = 'none',
+}: IncomingHttpHeaders): boolean {
+  return origin !== undefined || site !== 'none';
+}
+
 /** Strips the port from a host such as `node.test:7001`, and converts it to lower case. */
-const hostnameOf = (host: string) => host.replace(/:\d+$/, '').toLowerCase();
+export const hostnameOf = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
 
 /** Returns true for a host such as `127.0.0.1:7001` or `[::1]:7001`, which DNS rebinding cannot produce. */
 const isIpAddress = (host: string) => isIP(hostnameOf(host).replace(/^\[(.*)\]$/, '$1')) !== 0;
 
-const rejectTooLarge = (c: Context) => c.json({ error: httpNodeTexts.tooLarge }, 413);
+const rejectTooLarge = (c: Context) =>
+  c.json({ error: httpNodeTexts.tooLarge(MAX_BODY_BYTES) }, 413);
 const chunkedBodyLimit = bodyLimit({ maxSize: MAX_BODY_BYTES, onError: rejectTooLarge });
 
 /** Rejects bodies that are too large. Usually the length header is enough. */

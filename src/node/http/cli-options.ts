@@ -239,23 +239,16 @@ export function parseIntegerFlag(option: string, text: string, min: number, max:
     : throwUsageError(httpNodeTexts.badNumber(option, text, min, max));
 }
 
-/** Parses the address of a page on a web server. As in a browser, `localhost:5173` means `http://localhost:5173`. */
+/**
+ * Parses the address of a page on a web server. As in a browser, `localhost:5173` means `http://localhost:5173`. A file
+ * is refused, because its origin is `null`, like that of a sandboxed frame on any website.
+ */
 export function parsePageUrlFlag(text: string): URL {
   const address = /^[\w.-]+:\d+(?:\/|$)/.test(text) ? `http://${text}` : text;
   const url = URL.canParse(address) ? new URL(address) : null;
   return url?.protocol === 'http:' || url?.protocol === 'https:'
     ? url
     : throwUsageError(httpNodeTexts.badPage(text));
-}
-
-/**
- * Like `parsePageUrlFlag`, but also accepts a `file:` address, with a warning. The origin of a file is `null`, and so
- * is that of a sandboxed frame on any website.
- */
-export function parsePageOrFileUrlFlag(text: string, warn: (message: string) => void): URL {
-  if (!URL.canParse(text) || new URL(text).protocol !== 'file:') return parsePageUrlFlag(text);
-  warn(httpNodeTexts.filePage);
-  return new URL(text);
 }
 
 /** True for addresses that only this machine can reach. */

@@ -92,9 +92,11 @@ export const httpNodeTexts = {
     `This node belongs to cluster ${own}, and X-Cluster-Id names cluster ${callers}.`,
   notFound: (path: string) => `There is nothing at ${path}.`,
   methodNotAllowed: (method: string) => `Only ${method} is allowed here.`,
-  tooLarge: 'The body is larger than 1 MiB.',
-  unknownHost: (host: string, option: string) =>
-    `This process does not answer to the name ${host}. ${option === '--cors' ? `Start it with --cors http://${host} to allow that.` : 'Use 127.0.0.1 instead.'}`,
+  tooLarge: (maxBytes: number) => `The body is larger than ${maxBytes / 2 ** 20} MiB.`,
+  unknownHost: (host: string, hasCorsOption: boolean) =>
+    `This process does not answer to the name ${host}. ${hasCorsOption ? `Start it with --cors http://${host} to allow that.` : 'Use 127.0.0.1 instead.'}`,
+  noOrigin: 'A page must name its origin to call this process. Use fetch without no-cors.',
+  noPages: 'Web pages cannot call this address.',
   forbiddenOrigin: (origin: string, option: string) =>
     origin === 'null'
       ? 'Files and sandboxed frames cannot call this process. Open the page from a web server.'
@@ -118,8 +120,6 @@ export const httpNodeTexts = {
   badOrigin: (text: string) => `“${text}” is not an origin. Write http://localhost:5173.`,
   badPage: (text: string) =>
     `--page must be an http: or https: address, like http://localhost:5173, not “${text}”.`,
-  filePage:
-    'Warning: --page names a file. Any website can pose as a file, so any website that finds the ports can control these servers.',
   blockedPort: (port: number) =>
     `Warning: browsers refuse to connect to port ${port}. To use this server from a browser, choose another port.`,
   badCapability: (text: string) =>

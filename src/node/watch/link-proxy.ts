@@ -1,5 +1,6 @@
 import { request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { readLimitedBody, refuseWebPage } from '../http/proxy-guards.js';
 import type { HttpRequestFailure } from '../transport/post-json.js';
 
 /** Callbacks for the result of a proxied call. */
@@ -27,13 +28,17 @@ export interface ProxiedLink {
 /** A call on a cut link is closed after this many ms, so that a node without a timeout does not run out of sockets. */
 const CUT_CALL_TIMEOUT_MS = 2000;
 
-/** Passes a call of any kind on to the link's receiver, unchanged, and passes its reply back. */
+/** The size limit for a call. It is generous, because a user's node may send its whole log in one request. */
+const MAX_CALL_BYTES = 64 * 1024 * 1024;
+
+/** Passes a call of any kind on to the link's receiver, unchanged, and passes its reply back. Web pages are refused. */
 export async function forwardCall(
   link: ProxiedLink,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
 ): Promise<void> {
-  const body = await buffer(incoming).catch(() => null);
+  if (refuseWebPage(incoming, outgoing)) return;
+  const body = await readLimitedBody(incoming, outgoing, MAX_CALL_BYTES);
   if (body === null) return;
   const { method = '', url: route = '' } = incoming;
   const listener = link.onCall({ method, route, text: String(body) });

@@ -28,6 +28,8 @@ describe('--page', () => {
     ['cluster', 'about:blank', []],
     ['cluster', 'file:///raftarium.html', []],
     ['cluster', 'localhost:page', OWN_NODE],
+    ['cluster', 'file:///raftarium.html', OWN_NODE],
+    ['etcd', 'file:///raftarium.html', []],
     ['etcd', 'htp://localhost:5173', []],
   ])('makes %s exit with one sentence for %s', async (name, page, command) => {
     const args = [await buildCli(), name, '--page', page, ...command];
@@ -42,10 +44,5 @@ describe('--page', () => {
     expect(await (await requestFrom('http://page.test')).text()).toContain(
       '--page http://page.test',
     );
-  });
-
-  it('allows a page that is opened from a file when the address names a file', async () => {
-    const requestFrom = await watchExample('file:///raftarium.html');
-    expect((await requestFrom('null')).status).toBe(200);
   });
 });

@@ -1,19 +1,23 @@
 // @module-tag slow
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { compareEtcdLogs } from '../../../src/node/etcd/compare-logs.js';
 import { findEtcdDataDirectories } from '../../../src/node/etcd/find-data-directories.js';
 import { findFreeAddresses, prepareEtcdDataFolder } from '../../../src/node/etcd/data-folder.js';
 import { lastRecordedVersion } from '../../../src/node/etcd/describe-entries.js';
 import type { EtcdBinary } from '../../../src/node/etcd/find-etcd.js';
-import { callEtcdGateway } from '../../../src/node/etcd/gateway-client.js';
+import { callEtcd } from '../../../src/node/etcd/grpc-client.js';
+import { ProtobufFields } from '../../../src/node/etcd/protobuf.js';
 import { Run } from '../../../src/core/history/run.js';
 import { pollUntil } from '../../../src/node/http/local-cluster.js';
 import { simulatedCounterpartOf } from '../../../src/external/trace-replay/simulate-same-faults.js';
 import { configurationOf, type NodeId } from '../../../src/core/raft/node.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
+import { FOREIGN_PAGE_HEADERS, statusOfRequest } from '../../support/page-requests.js';
 import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js';
 
 /*
@@ -22,13 +26,17 @@ import { installedEtcd, SETTINGS, LiveEtcdCluster } from './live-etcd-cluster.js
  */
 
 const program = await installedEtcd();
+const PAGE = 'http://page.test';
 const timing = { heartbeatInterval: 60, electionTimeout: 600 };
 
 describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
   let live: LiveEtcdCluster;
   const IDS = ['S1', 'S2', 'S3'];
   beforeAll(async () => {
-    live = await LiveEtcdCluster.start(program as EtcdBinary, IDS.length, { timing });
+    live = await LiveEtcdCluster.start(program as EtcdBinary, IDS.length, {
+      timing,
+      origins: [PAGE],
+    });
   });
   // A test that fails leaves its faults behind.
   afterEach(() => {
@@ -65,13 +73,45 @@ describe.skipIf(program === null)(`A real etcd ${program?.version}`, () => {
     const { index, result } = await live.sendUntilCommitted('S2', 'SET x = 5');
     expect(result).toBe('5');
     await expect.poll(() => commandsOf('S2')[index - 1]).toBe('SET x = 5');
-    const url = `${live.member('S2').client}/v3/kv/put`;
-    const body = JSON.stringify({ key: btoa('y'), value: btoa('7') });
-    await pollUntil(
-      'the reply',
-      async () => (await fetch(url, { method: 'POST', body })).ok || null,
-    );
+    await expect
+      .poll(() => callEtcd(live.member('S2').client, ['KV/Put', { 1: 'y', 2: '7' }], 5000))
+      .toBeInstanceOf(ProtobufFields);
     await waitForCommand('SET y = 7');
+  });
+
+  it.skipIf(spawnSync('etcdctl', ['version']).status !== 0)('serves etcdctl', async () => {
+    const endpoints = `--endpoints=${IDS.map((id) => live.member(id).client).join()}`;
+    const etcdctl = (...args: readonly string[]) =>
+      promisify(execFile)('etcdctl', [endpoints, ...args]).then(({ stdout }) => stdout, String);
+    await expect.poll(() => etcdctl('put', 'tool', '1')).toBe('OK\n');
+    await expect.poll(() => etcdctl('get', 'tool')).toBe('tool\n1\n');
+    await waitForCommand('SET tool = 1');
+  });
+
+  it('refuses web pages on its client and peer ports, but not other programs', async () => {
+    const peerUrls = await pollUntil('the members', async () => {
+      const urls = await live.peerUrls('S1');
+      return urls.length > 0 ? urls : null;
+    });
+    const put = JSON.stringify({ key: btoa('page'), value: btoa('1') });
+    for (const url of [live.member('S1').client, ...peerUrls]) {
+      expect(await statusOfRequest(`${url}/version`, {})).toBe(200);
+      for (const headers of Object.values(FOREIGN_PAGE_HEADERS)) {
+        expect(await statusOfRequest(`${url}/version`, headers)).toBe(403);
+        expect(await statusOfRequest(`${url}/v3/kv/put`, headers, put)).toBe(403);
+      }
+    }
+    expect(await live.sendUntilCommitted('S1', 'GET page')).toMatchObject({ result: null });
+  });
+
+  it('lets only the named page send a request, and refuses a sequence number', async () => {
+    const url = `${live.cluster.origins[0]}/request`;
+    const body = '{"command":"SET page = 2"}';
+    for (const headers of Object.values(FOREIGN_PAGE_HEADERS).filter((all) => 'Origin' in all))
+      expect(await statusOfRequest(url, headers, body)).toBe(403);
+    await expect.poll(() => statusOfRequest(url, { Origin: PAGE }, body)).toBe(200);
+    const numbered = '{"command":"SET page = 3","client":"C1","sequence":1}';
+    expect(await statusOfRequest(url, {}, numbered)).toBe(400);
   });
 
   it('writes, reads and deletes Unicode text', async () => {
@@ -202,12 +242,7 @@ describe.skipIf(program === null)(`A real etcd ${program?.version} that grows`, 
     const [url = ''] = address === undefined ? await findFreeAddresses(1) : [address];
     return pollUntil('the learner to be added', async () => {
       if (await live.add('S1', true, url)) return url;
-      const list = await callEtcdGateway(
-        live.member('S1').client,
-        ['cluster/member/list', {}],
-        5000,
-      );
-      return JSON.stringify(list).includes(url) ? url : null;
+      return (await live.peerUrls('S1')).includes(url) ? url : null;
     });
   }
 

@@ -1,5 +1,6 @@
 import { EtcdCluster, type EtcdClusterOptions } from '../../../src/node/etcd/cluster.js';
-import { callEtcdGateway } from '../../../src/node/etcd/gateway-client.js';
+import { callEtcd, type EtcdRequest } from '../../../src/node/etcd/grpc-client.js';
+import { ProtobufFields } from '../../../src/node/etcd/protobuf.js';
 import type { EtcdMember } from '../../../src/node/etcd/member.js';
 import {
   findFreeAddresses,
@@ -35,16 +36,14 @@ export const SETTINGS = {
   electionTimeout: [1000, 2000],
 } as const;
 
-/** The parts of etcd's own reports that the page shows too. */
-interface EtcdReport {
-  readonly leader?: string;
-  readonly raftTerm?: string;
-  readonly raftAppliedIndex?: string;
-  readonly members?: readonly { readonly name: string; readonly isLearner?: true }[];
-  readonly kvs?: readonly { readonly key: string; readonly value: string }[];
+/** Asks a member for one of its own reports. It is empty if the call fails. */
+async function reportOf(client: string, ...request: EtcdRequest): Promise<ProtobufFields> {
+  const reply = await callEtcd(client, request, 5000);
+  return reply instanceof ProtobufFields ? reply : new ProtobufFields(new Uint8Array());
 }
 
-const fromBase64 = (text: string) => Buffer.from(text, 'base64').toString();
+/** The members or the key-value pairs in a report. */
+const itemsOf = (report: ProtobufFields) => report.all(2).map((bytes) => new ProtobufFields(bytes));
 
 /** Real etcd members, with the run that an attached page would show. */
 export class LiveEtcdCluster {
@@ -132,13 +131,15 @@ export class LiveEtcdCluster {
 
   /** Does what `etcdctl member add` does. Returns false if etcd refuses. */
   async add(via: NodeId, isLearner: boolean, url?: string): Promise<boolean> {
-    const body = { peerURLs: url === undefined ? await findFreeAddresses(1) : [url], isLearner };
-    const reply = await callEtcdGateway(
-      this.member(via).client,
-      ['cluster/member/add', body],
-      5000,
-    );
-    return reply !== null && reply.code === undefined;
+    const [peerUrl = ''] = url === undefined ? await findFreeAddresses(1) : [url];
+    const request = ['Cluster/MemberAdd', { 1: peerUrl, 2: BigInt(isLearner) }] as const;
+    return (await callEtcd(this.member(via).client, request, 5000)) instanceof ProtobufFields;
+  }
+
+  /** The members' peer URLs, as one member lists them. */
+  async peerUrls(via: NodeId): Promise<readonly string[]> {
+    const list = await reportOf(this.member(via).client, 'Cluster/MemberList', {});
+    return itemsOf(list).map((member) => member.text(3));
   }
 
   /** Differences between the page and what the running members report. */
@@ -148,24 +149,20 @@ export class LiveEtcdCluster {
   }
 
   async #disagreement({ client, tracker: { id, disk } }: EtcdMember): Promise<readonly string[]> {
-    const report = async (path: string, body = {}) =>
-      ((await callEtcdGateway(client, [path, body], 5000)) ?? {}) as EtcdReport;
-    const { leader = 0, raftTerm, raftAppliedIndex } = await report('maintenance/status');
-    const { kvs = [] } = await report('kv/range', {
-      key: 'AA==',
-      range_end: 'AA==',
-      serializable: true,
-    });
+    const status = await reportOf(client, 'Maintenance/Status', {});
+    const [leader, raftTerm, raftAppliedIndex] = [status.id(4), status.number(6), status.number(7)];
+    const pairs = itemsOf(await reportOf(client, 'KV/Range', { 1: '\0', 2: '\0', 7: 1n }));
     // A learner does not list the members.
-    const { members } = await report('cluster/member/list');
+    const list = await reportOf(client, 'Cluster/MemberList', {});
+    const members = list.has(2) ? itemsOf(list) : undefined;
     const server = this.shown(id);
     if (server === undefined) return [`${id} is not shown`];
     const { node, machine } = server;
     const { voters, learners } = configurationOf(node);
     const real = [
-      [raftTerm, raftAppliedIndex, BigInt(leader).toString(16) === disk.member],
-      kvs.map(({ key, value }) => `${fromBase64(key)}=${fromBase64(value)}`).toSorted(),
-      members?.map(({ name, isLearner }) => (isLearner ? `(${name})` : name)).toSorted(),
+      [raftTerm, raftAppliedIndex, leader === disk.member],
+      pairs.map((pair) => `${pair.text(1)}=${pair.text(5)}`).toSorted(),
+      members?.map((one) => (one.has(5) ? `(${one.text(2)})` : one.text(2))).toSorted(),
     ].join(' ');
     const shown = [
       [node.currentTerm, node.lastApplied, node.leadership !== null],

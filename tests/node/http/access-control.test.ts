@@ -1,10 +1,10 @@
 import { once } from 'node:events';
-import { request } from 'node:http';
 import { connect } from 'node:net';
 import { hostname } from 'node:os';
 import { afterEach, describe, expect, it } from 'vitest';
 import { startHttpNode } from '../../../src/node/http/start-node.js';
 import { parseNodeArgs, type NodeCliOptions } from '../../../src/node/http/cli-options.js';
+import { FOREIGN_PAGE_HEADERS, statusOfRequest } from '../../support/page-requests.js';
 
 let stop: () => void = () => undefined;
 
@@ -30,14 +30,7 @@ async function startAndGetPort(limits?: Parameters<typeof startHttpNode>[2]): Pr
 
 /** Calls the node, optionally with a body, and returns the status. */
 const fetchStatus = (port: number, path: string, headers: Record<string, string>, body?: string) =>
-  new Promise((resolve, reject) => {
-    const method = body === undefined ? 'GET' : 'POST';
-    const call = request({ port, path, method, headers, agent: false }, (response) => {
-      response.resume();
-      resolve(response.statusCode);
-    });
-    call.on('error', reject).end(body);
-  });
+  statusOfRequest(`http://127.0.0.1:${port}${path}`, headers, body);
 
 describe('a node that listens on all interfaces', () => {
   it('reports URLs that work, instead of 0.0.0.0', async () => {
@@ -68,6 +61,19 @@ describe('a node that listens on all interfaces', () => {
       fetchStatus(port, '/request', { Host: host }, '{"command":"GET x"}'),
     ]);
     expect(new Set(await Promise.all(responses))).toEqual(new Set([403]));
+  });
+
+  it.each(Object.entries(FOREIGN_PAGE_HEADERS))('responds with 403 to %s', async (_, headers) => {
+    const port = await startAndGetPort();
+    expect(await fetchStatus(port, '/state', headers)).toBe(403);
+    expect(await fetchStatus(port, '/request', headers, '{"command":"GET x"}')).toBe(403);
+  });
+
+  it.each([
+    ['the named page', { Origin: 'http://page.test:5173', 'Sec-Fetch-Site': 'cross-site' }],
+    ['a user who follows a link', { 'Sec-Fetch-Site': 'cross-site', 'Sec-Fetch-Dest': 'document' }],
+  ])('shows its state to %s', async (_, headers) => {
+    expect(await fetchStatus(await startAndGetPort(), '/state', headers)).toBe(200);
   });
 
   it('accepts any Host from a peer, unless the request has a foreign Origin', async () => {

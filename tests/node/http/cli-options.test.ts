@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseNodeArgs, parsePageOrFileUrlFlag } from '../../../src/node/http/cli-options.js';
+import { parseNodeArgs, parsePageUrlFlag } from '../../../src/node/http/cli-options.js';
 import { UsageError } from '../../../src/node/terminal/usage-error.js';
 import { httpNodeTexts } from '../../../src/node/http/user-facing-texts.js';
 
@@ -195,13 +195,10 @@ describe('a node’s default data folder', () => {
 
 describe('parsing --page', () => {
   it.each([
-    ['localhost:5173', 'http://localhost:5173/', []],
-    ['127.0.0.1:80/raft/', 'http://127.0.0.1/raft/', []],
-    ['https://page.test/raft/', 'https://page.test/raft/', []],
-    ['file:///raftarium.html', 'file:///raftarium.html', [httpNodeTexts.filePage]],
-  ])('reads %s as %s, and warns only about a file', (text, href, expectedWarnings) => {
-    const warnings: string[] = [];
-    expect(parsePageOrFileUrlFlag(text, (warning) => warnings.push(warning)).href).toBe(href);
-    expect(warnings).toEqual(expectedWarnings);
+    ['localhost:5173', 'http://localhost:5173/'],
+    ['127.0.0.1:80/raft/', 'http://127.0.0.1/raft/'],
+    ['https://page.test/raft/', 'https://page.test/raft/'],
+  ])('reads %s as %s', (text, href) => {
+    expect(parsePageUrlFlag(text).href).toBe(href);
   });
 });

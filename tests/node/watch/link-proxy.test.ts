@@ -3,7 +3,13 @@ import { createServer, request, type IncomingMessage, type ServerResponse } from
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { forwardCall, type CallListener } from '../../../src/node/watch/link-proxy.js';
+import { readLimitedBody } from '../../../src/node/http/proxy-guards.js';
+import {
+  forwardCall,
+  type CallListener,
+  type ProxiedLink,
+} from '../../../src/node/watch/link-proxy.js';
+import { FOREIGN_PAGE_HEADERS, statusOfRequest } from '../../support/page-requests.js';
 
 async function listen() {
   const server = createServer().listen(0, '127.0.0.1');
@@ -58,4 +64,55 @@ it.each([
   expect(outgoing.headersSent).toBe(false);
   call.destroy();
   await expect.poll(() => seen).toEqual(expected);
+});
+
+/** Opens a proxy to a receiver that replies to everything. `calls` lists the routes that the proxy has observed. */
+async function openLink() {
+  const [receiver, proxy] = await Promise.all([listen(), listen()]);
+  receiver.server.on('request', (_, outgoing) => outgoing.end());
+  const calls: string[] = [];
+  const link: ProxiedLink = {
+    port: receiver.port,
+    isCut: () => false,
+    onCall: ({ route }) => (calls.push(route), null),
+  };
+  proxy.server.on('request', (incoming, outgoing) => void forwardCall(link, incoming, outgoing));
+  return { url: `http://127.0.0.1:${proxy.port}/vote`, calls };
+}
+
+it.each([
+  ...Object.entries(FOREIGN_PAGE_HEADERS),
+  ['an image at 0.0.0.0', { Host: '0.0.0.0:7001' }],
+  ['a link', { 'Sec-Fetch-Site': 'cross-site', 'Sec-Fetch-Dest': 'document' }],
+])('refuses %s', async (_, headers) => {
+  const { url, calls } = await openLink();
+  expect(await statusOfRequest(url, headers)).toBe(403);
+  expect(await statusOfRequest(url, headers, '{"term":9}')).toBe(403);
+  expect(calls).toEqual([]);
+});
+
+it.each([
+  ['Node’s fetch', { 'Sec-Fetch-Mode': 'cors' }],
+  ['a client that was redirected', { Referer: 'http://127.0.0.1:7001/vote' }],
+  ['a handwritten client', { Host: 'localhost' }],
+])('forwards a call from %s', async (_, headers) => {
+  const { url, calls } = await openLink();
+  expect([await statusOfRequest(url, headers, '{}'), calls]).toEqual([200, ['/vote']]);
+});
+
+it('refuses a call of more than 64 MiB before its body is sent', async () => {
+  const { url } = await openLink();
+  expect(await statusOfRequest(url, { 'Content-Length': `${64 * 2 ** 20 + 1}` }, '')).toBe(413);
+});
+
+it.each([
+  ['four', 200],
+  ['five!', 413],
+])('limits a body of unknown length to four bytes: %s gets %i', async (body, status) => {
+  const { server, port } = await listen();
+  server.on('request', (incoming, outgoing) => {
+    void readLimitedBody(incoming, outgoing, 4).then((read) => read && outgoing.end());
+  });
+  const headers = { 'Transfer-Encoding': 'chunked' };
+  expect(await statusOfRequest(`http://127.0.0.1:${port}`, headers, body)).toBe(status);
 });

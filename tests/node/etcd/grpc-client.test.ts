@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { responseForEtcdRejection } from '../../../src/node/etcd/gateway-client.js';
+import { responseForEtcdRejection } from '../../../src/node/etcd/grpc-client.js';
+import { encodeProtobuf } from '../../../src/node/etcd/protobuf.js';
 
 it.each([
   [9, 'etcdserver: rpc not supported for learner', 'not-leader'],
@@ -17,4 +18,11 @@ it.each([
   [8, 'etcdserver: mvcc: database space exceeded'],
 ])('etcd’s error %i “%s” leaves the outcome unknown', (code, message) => {
   expect(responseForEtcdRejection({ code, message })).toBeNull();
+});
+
+it('encodes the examples of the protobuf guide, and a member ID of 64 bits', () => {
+  expect(encodeProtobuf({ 1: 150n, 2: 'testing' }).toString('hex')).toBe(
+    '089601120774657374696e67',
+  );
+  expect(encodeProtobuf({ 1: 2n ** 64n - 1n }).toString('hex')).toBe('08ffffffffffffffffff01');
 });
