@@ -62,7 +62,7 @@ import { findDiskProblems } from '../../core/safety/disk-problems.js';
  * its expectations.
  */
 
-/** Exit codes: all expectations were met, some were not, or there was nothing to play. */
+/** Exit codes: all expectations were met, some were not, or the file could not be read whole. */
 const EXIT_MET = 0;
 const EXIT_MISSED = 1;
 const EXIT_UNUSABLE = 2;
@@ -103,37 +103,40 @@ async function playOne(
   { out, err }: CliOutput,
 ): Promise<number> {
   const found = await findScenario(name);
-  if (!('items' in found)) return playFound(name, found, until, asTrace, { out, err });
-  const { items, ignored = [], garbled = null, doubleTitles } = found;
-  printNotes(name, { ignored, garbled, doubleTitles, difference: null }, err);
-  const codes = items.map((item, i) => {
-    if (!asTrace) out(JSON.stringify({ item: i + 1, kind: kindOfItem(item), title: item.title }));
-    const { document } = contentOfItem(item);
-    return document
-      ? playFound(`${name}, item ${i + 1}`, { document }, until, asTrace, { out, err })
-      : EXIT_MET;
-  });
-  const problems = codes.filter((code) => code !== EXIT_MET).length + Number(garbled !== null);
-  err(words.classSummary(name, items.length, problems));
-  return items.length === 0
-    ? EXIT_UNUSABLE
-    : Math.max(...codes, problems > 0 ? EXIT_MISSED : EXIT_MET);
-}
-
-function playFound(
-  name: string,
-  found: ScenarioLookup,
-  until: number,
-  asTrace: boolean,
-  { out, err }: CliOutput,
-): number {
   if ('errors' in found) {
     for (const error of found.errors) err(`${name}: ${error}`);
     return EXIT_UNUSABLE;
   }
-  const { document, ignored = [], garbled = null } = found;
+  const { ignored = [], garbled = null, doubleTitles } = found;
+  printNotes(name, { ignored, garbled, doubleTitles, difference: null }, err);
+  // The page can open such a file, but a misspelt field may be the very thing that was to be checked.
+  if (garbled !== null || ignored.some(({ newer }) => newer?.isUsed !== true)) {
+    err(words.notPlayed(name));
+    return EXIT_UNUSABLE;
+  }
+  if (!('items' in found)) return playDocument(name, found.document, until, asTrace, { out, err });
+  const { items } = found;
+  const codes = items.map((item, i) => {
+    if (!asTrace) out(JSON.stringify({ item: i + 1, kind: kindOfItem(item), title: item.title }));
+    const { document } = contentOfItem(item);
+    return document
+      ? playDocument(`${name}, item ${i + 1}`, document, until, asTrace, { out, err })
+      : EXIT_MET;
+  });
+  const problems = codes.filter((code) => code !== EXIT_MET).length;
+  err(words.classSummary(name, items.length, problems));
+  return items.length === 0 ? EXIT_UNUSABLE : Math.max(...codes);
+}
+
+function playDocument(
+  name: string,
+  document: ScenarioDocument,
+  until: number,
+  asTrace: boolean,
+  { out, err }: CliOutput,
+): number {
   const disks = findDiskProblems(document.run.origin);
-  printNotes(name, { ignored, difference: null, garbled, disks }, err);
+  printNotes(name, { ignored: [], difference: null, disks }, err);
   const { runDescription } = document;
   if (runDescription?.lesson === undefined) {
     const expectations =
@@ -158,7 +161,7 @@ function playFound(
   });
   const code = Math.max(...codes);
   if (code === EXIT_UNUSABLE || asTrace) return code;
-  return Math.max(code, checkLessonSteps(name, lesson, garbled !== null, err));
+  return Math.max(code, checkLessonSteps(name, lesson, err));
 }
 
 /** Judges an attempt at a built-in challenge as the page does. Returns null for any other scenario. */
@@ -201,15 +204,8 @@ function reportTooLong(name: string, error: unknown, err: CliOutput['err']): num
   return EXIT_UNUSABLE;
 }
 
-/**
- * Reports problems with the steps of a lesson. Garbled characters count as a problem, since students would see them.
- */
-function checkLessonSteps(
-  name: string,
-  lesson: Lesson,
-  isGarbled: boolean,
-  err: CliOutput['err'],
-): number {
+/** Reports problems with the steps of a lesson. */
+function checkLessonSteps(name: string, lesson: Lesson, err: CliOutput['err']): number {
   const problemsInSteps = validateLesson(lesson);
   const warnings = [...buttonWarningsOf(lesson), ...findIneffectiveSettings(lesson)];
   printNotes(
@@ -218,7 +214,7 @@ function checkLessonSteps(
     err,
   );
   const steps = lesson.parts.reduce((sum, part) => sum + part.steps.length, 0);
-  const problems = problemsInSteps.length + Number(isGarbled);
+  const problems = problemsInSteps.length;
   err(words.stepSummary(name, steps, problems, warnings.length));
   return problems === 0 ? EXIT_MET : EXIT_MISSED;
 }
@@ -354,10 +350,12 @@ The run ends after its last action or expectation, or at MS, whichever is later.
 The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
 --trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/reference/recordings.md).
 
-The exit code is 0 if everything is as expected, 1 if not, and 2 if there was nothing to play.`,
+The exit code is 0 if everything is as expected, 1 if not, and 2 if the file cannot be read whole, for example
+because a field is misspelt.`,
   oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
   until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
   noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
+  notPlayed: (name: string) => `${name}: nothing was checked. Correct the file, and try again.`,
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
   classSummary: (name: string, items: number, problems: number) =>

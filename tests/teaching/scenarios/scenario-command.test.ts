@@ -141,12 +141,20 @@ describe('npm run scenario', () => {
     expect(errors[0]).toContain(words.fileProblems.differs('0', '1', '900'));
   });
 
-  it('lists the fields that it has ignored', async () => {
-    const { code, errors } = await run(
-      file({ raftarium: 1, seed: 1, agendas: [], cluster: { colour: 'red' } }),
-    );
-    expect(code).toBe(0);
-    expect(errors[0]).toContain('cluster.colour, agendas (did you mean "agenda"?).');
+  it.each([
+    [
+      { agendas: [], cluster: { colour: 'red' } },
+      'cluster.colour, agendas (did you mean "agenda"?).',
+    ],
+    [{ expects: [{ by: 5, leader: 'any' }] }, 'expects (did you mean "expect"?)'],
+    [{ expect: [{ by: 900, leader: 'any', trem: 9 }] }, 'expect[0].trem (did you mean "term"?)'],
+    [{ cluster: { leader: 'S9' } }, 'cluster.leader is ignored'],
+    [{ title: 'A \uFFFD B' }, 'Save the file as UTF-8'],
+  ])('plays nothing and exits with 2 if it cannot use all of %j', async (fields, sentence) => {
+    expect(await run(file({ raftarium: 1, seed: 1, ...fields }))).toMatchObject({
+      code: 2,
+      errors: [expect.stringContaining(sentence), expect.stringContaining('nothing was checked')],
+    });
   });
 
   it('plays a run with impossible disks, and warns with the problem’s location', async () => {
