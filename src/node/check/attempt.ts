@@ -181,7 +181,10 @@ function judgeError(
     const isFinal = !dependsOnTiming && !(error instanceof SilentLeaderError);
     return { outcome: { ...broken(sentence, correct), ...details }, isFinal };
   }
-  const outcome = { ...withoutVerdict(sentence), ...(error.isLeftOut && { isLeftOut: true }) };
+  const outcome = {
+    ...withoutVerdict(sentence),
+    ...(error.isLeftOut && { isLeftOut: true as const }),
+  };
   if (!(error instanceof RetryableCaseError)) return { outcome, isFinal: true };
   const awaited = node.isSilent ? node.sent.lastIfDelayed : undefined;
   if (awaited === undefined) return { outcome, isFinal: false };

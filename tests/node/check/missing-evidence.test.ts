@@ -64,25 +64,26 @@ describe('a node that breaks no rule', () => {
   });
 });
 
-describe('with --only, a node without elections', () => {
-  const start = () => simulatedNodes({ electionTimeout: [1e6, 2e6] });
+const withoutElections = () => simulatedNodes({ electionTimeout: [1e6, 2e6] });
 
+describe('with --only, a node without elections', () => {
   it('passes a case that needs none', async () => {
-    expect(await problemsOf(start(), selectCases('one-vote'))).toEqual([null, null]);
+    expect(await problemsOf(withoutElections(), selectCases('one-vote'))).toEqual([null, null]);
   });
 
   it('does not pass a group that needs them', async () => {
-    expect(await problemsOf(start(), selectCases('votes'))).toEqual(NOT_PASSED);
+    expect(await problemsOf(withoutElections(), selectCases('votes'))).toEqual(NOT_PASSED);
   });
 });
 
-describe('a play that is left out', () => {
-  const decide = (start: StartNode, ...errors: readonly Error[]) =>
-    new TestCaseRunner(start, 1, [150, 300]).decide({
-      servers: 3,
-      play: errors.map((error) => () => Promise.reject(error)),
-    });
+/** Decides a case whose plays end with these errors. */
+const decide = (start: StartNode, ...endings: readonly Error[]) =>
+  new TestCaseRunner(start, 1, [150, 300]).decide({
+    servers: 3,
+    play: endings.map((ending) => () => Promise.reject(ending)),
+  });
 
+describe('a play that is left out', () => {
   it('does not excuse an undecided play of the same case', async () => {
     const errors = [new UnobservableRuleError('Hidden.'), new UndecidedCaseError('Silent.')];
     expect(await decide(simulatedNodes(), ...errors)).toEqual({
