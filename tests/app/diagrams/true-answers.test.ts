@@ -2,6 +2,7 @@ import { scaleLinear } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { describeOtherDecisions } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
+import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { placeClientIntervals } from '../../../src/app/diagrams/space-time/client-interval-placement.js';
 import { layOutSpaceTime } from '../../../src/app/diagrams/space-time/space-time-layout.js';
 import { explainCurrentEvent } from '../../../src/app/features/controls/why/explain-actions.js';
@@ -194,4 +195,16 @@ describe('Space-time', () => {
       placeClientIntervals(intervals, layout, x, () => 'a long text '.repeat(9), 0),
     ).toHaveLength(intervals.length);
   });
+});
+
+it('names a deleted entry by its term if its replacement has the same label', () => {
+  const page = play(
+    [{ do: 'beat', node: 'S1' }, 'S2', 'S2', 'S2'],
+    continuedOrigin({ logs: logsFromDigits('112|111|112'), leader: 0 }),
+  );
+  const moment = momentOf(page);
+  const deletions = moment.world.event.facts.filter(({ kind }) => kind === 'entries-deleted');
+  expect(headlineForMoment(moment, en, deletions).why).toMatch(
+    /^Entry 3 from term 1 was never committed\./,
+  );
 });

@@ -120,18 +120,6 @@ const deferredFollowers = (scene: Scene): readonly string[] | null => {
   return others.every((id) => hasUnconfirmedEntries(id) || lacksFullRequest(id)) ? others : null;
 };
 
-/** Uncommitted entries with this command and this number of known copies. */
-const withheldBy = (scene: Scene, leader: string, command: string, copies: number) => {
-  const { log, commitIndex } = scene.is(leader);
-  return log
-    .slice(commitIndex + 1, log.length)
-    .filter(
-      (entry, i) =>
-        isShortFormOf(entry.command, command) &&
-        countKnownCopies(scene, leader, commitIndex + 1 + i) === copies,
-    );
-};
-
 /** The number of servers known to have the entry at an index, including the leader. */
 export const countKnownCopies = ({ is, holders }: Scene, leader: string, index: number) =>
   countPerVoterSet(configurationIn(is(leader)), holders(leader, index)).at(-1)?.[0] ?? 0;
@@ -321,8 +309,10 @@ export const replicationClaims: readonly Claim[] = [
   }),
   claim(
     'does-not-commit',
-    (scene, { node, command, copies, clusterSize: size }) =>
-      size === scene.after.servers.length && withheldBy(scene, node, command, copies).length > 0,
+    (scene, { node, command, index }) =>
+      scene.is(node).commitIndex < index &&
+      isShortFormOf(scene.is(node).log.at(index).command, command) &&
+      2 * scene.holders(node, index).length > scene.after.servers.length,
   ),
   claim(
     'next-index-lowered',

@@ -10,7 +10,8 @@ export const enMembershipHeadlines = {
   'lacks-new': '{node} has a majority of the old voters, but not of the new.',
   'wins-among': '{node} leads term {term}: it counts votes from {share}.',
   'commits-among': '{node} commits up to entry {to}: it counts copies on {share}.',
-  'withholds-among': '{node} does not mark {command} as committed, despite copies on {share}.',
+  'withholds-among':
+    '{node} does not mark {command} as committed, although it counts copies on {share}.',
   'denies-non-voter': '{node} checks its own list of voters and denies {candidate} its vote.',
   'not-a-voter': '{node} is not a voter.',
 

@@ -32,7 +32,7 @@ export const enStepReasons = {
   'awaits-copies':
     '{leader} has not committed entry {from} yet, because it must first hear that a majority has it.',
   'overwrites-uncommitted':
-    '{command} was never committed. The leader has a different entry at index {index}, and its log decides.',
+    '{command} was never committed. The leader has a different entry in its place, and its log decides.',
   'returns-wiped':
     '{node}’s disk was wiped, so it starts as a follower without its term, vote or log.',
   'was-lost': '{node}’s {parts} did not survive the crash. It starts as a follower.',

@@ -57,8 +57,7 @@ export const zhFactHeadlines = {
   'commits-alone': '{node} 提交条目 {to}：它是唯一的服务器',
   'commits-all':
     '{node} 提交条目 {to} 及之前的全部条目：{clusterSize} 台服务器中已确认 {copies} 份副本',
-  'does-not-commit':
-    '{node} 不把 {command} 标记为已提交，尽管 {clusterSize} 台服务器中已确认 {copies} 份副本',
+  'does-not-commit': '{node} 不把 {command} 标记为已提交，尽管多数派已存有它',
   'learns-commit': '{node} 得知{range} 已提交',
   'marks-committed': '{node} 把{range} 标记为已提交',
   applies: '{node} 应用{range}',
