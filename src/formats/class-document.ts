@@ -52,6 +52,13 @@ export const CLASS_ITEM_KINDS = ['run', 'logs', 'lesson', 'scenario', 'compariso
 
 /** The maximum length of a class's name and of an item's title. */
 export const MAX_TITLE_LENGTH = 80;
+export const MAX_CLASS_ITEMS = 1000;
+
+/** Returns the problem with a class of this many items, if it has one. It is the one that a file gets. */
+export const findItemCountProblems = (count: number): readonly ValidationProblem[] =>
+  count > MAX_CLASS_ITEMS
+    ? [{ kind: 'too-many', path: 'items', of: 'items', count, most: MAX_CLASS_ITEMS }]
+    : [];
 
 export const CLASS_SCENARIO_NAMES: readonly ScenarioName[] = SCENARIO_NAMES.filter(
   (name) => !isBuiltInChallenge(name),

@@ -32,6 +32,7 @@ import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';
 import {
   CLASS_ITEM_KINDS,
   CLASS_SCENARIO_NAMES,
+  MAX_CLASS_ITEMS,
   MAX_TITLE_LENGTH,
   logSheetOfItem,
   runItemOf,
@@ -46,7 +47,6 @@ const CLASS_FILE_VERSION = 12;
 const ONE_TITLE_VERSION = 13;
 /** Earlier releases refuse a class with the introduction among its lessons. */
 const INTRODUCTION_VERSION = 14;
-const MAX_CLASS_ITEMS = 1000;
 
 /** Returns the fields of an item's run, if that can take its title from the item. A challenge needs its own. */
 function runWithPagesOf(item: ClassItem): Record<string, unknown> | null {

@@ -10,6 +10,7 @@ import {
   MAX_TITLE_LENGTH,
   builtInItemName,
   findBuiltInItem,
+  findItemCountProblems,
   type ClassDocument,
   type ClassItem,
   type LogsItem,
@@ -54,6 +55,8 @@ export async function decodeClassLink(text: string): Promise<LinkedClass> {
   const [list = '', ...rest] = (announcesName ? cleaned : decodeIfEncoded(text)).split('&');
   const options = new URLSearchParams(withoutMailDamage(rest.join('&')));
   const parts = list.split(',').filter((part) => part.trim() !== '');
+  const tooMany = findItemCountProblems(parts.length);
+  if (tooMany.length > 0) return { document: { name: '', items: [] }, at: 0, problems: tooMany };
   const results = await Promise.all(parts.map(decodeClassItem));
   const isCut = announcesName
     ? !options.has('name')

@@ -158,3 +158,14 @@ it.each([
   const file = formatClassFile({ name: 'A', items: [{ scenario }] });
   expect(JSON.parse(file)).toMatchObject({ raftarium });
 });
+
+const linkOf = (length: number) => Array.from({ length }, () => 'lesson/leader').join();
+
+it('reads a link of 1,000 items, and refuses one more as it does in a file', async () => {
+  const full = await decodeClassLink(linkOf(1000));
+  expect([full.document.items.length, full.problems]).toEqual([1000, []]);
+  const { document, problems } = await decodeClassLink(linkOf(1001));
+  expect(document.items).toEqual([]);
+  const items = [...full.document.items, { lesson: 'leader' }];
+  expect(problemsOf({ items })).toEqual({ ok: false, problems });
+});

@@ -1,5 +1,6 @@
 /* What the editor's controls do to the items of the class on the screen. */
 import {
+  findItemCountProblems,
   logSlideOfItem,
   type ClassItem,
   type LogsItem,
@@ -44,6 +45,8 @@ export async function addItem(
   item: ClassItem,
   notice: EditorNotice | null = null,
 ): Promise<void> {
+  const problems = findItemCountProblems(editor.class.order.length + 1);
+  if (problems.length > 0) return editor.page.showProblems(problems);
   const itemId = createId();
   await editor.change(withItem(editor.class, itemId, item), { itemId, stop: 0, notice });
   if ('run' in item || 'logs' in item) editor.store.setState({ itemToName: itemId });

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { openClassEditor } from '../../../../../src/app/features/teacher-tools/class-editor/class-actions.js';
+import {
+  importClass,
+  openClassEditor,
+} from '../../../../../src/app/features/teacher-tools/class-editor/class-actions.js';
 import {
   addCurrentRun,
   continueRun,
@@ -254,4 +257,15 @@ it('redoes several changes in their original order', async () => {
   expect(typedHeadlines(editor)).toEqual(['A']);
   await editor.step('redo');
   expect(typedHeadlines(editor)).toEqual(['A', 'B']);
+});
+
+it('adds no item to a class that is at the limit, and says why', { tags: 'slow' }, async () => {
+  const editor = await editRun();
+  const item = { lesson: 'leader' } as const;
+  await importClass(editor, { name: 'Long', items: Array.from({ length: 999 }, () => item) });
+  await addItem(editor, item);
+  expect(editor.page.store.getState().problems).toEqual([]);
+  await addItem(editor, item);
+  expect(editor.entries).toHaveLength(1000);
+  expect(editor.page.store.getState().problems).toMatchObject([{ kind: 'too-many', most: 1000 }]);
 });
