@@ -1,7 +1,15 @@
+import type { ValidationProblem } from '../core/history/validation-problem.js';
 import { readStreamUpTo } from './deflate-base64url.js';
 
 /** Why a file cannot be decoded. `packed` means that its gzip data is damaged. */
 export type TextFileDecodeFailure = 'too-large' | 'packed';
+
+export const toDecodeProblem = (
+  why: TextFileDecodeFailure,
+  file: string,
+  maxBytes: number,
+): ValidationProblem =>
+  why === 'packed' ? { kind: 'no-trace', file, why } : { kind: 'too-large', most: maxBytes };
 
 /**
  * Decodes UTF-8, or UTF-16 as PowerShell writes it, with or without a byte order mark, and unpacks gzip. `maxBytes`

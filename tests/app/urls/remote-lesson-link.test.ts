@@ -6,6 +6,7 @@ import { openLessonByName } from '../../../src/app/features/course/lesson/resume
 import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { openRemoteLesson } from '../../../src/app/features/explore/open-files/open-files.js';
 import { createRunLink } from '../../../src/app/urls/create-run-link.js';
+import { fetchFile } from '../../../src/app/urls/fetch-file.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -29,4 +30,17 @@ it('A remote lesson opens if the name of its file has a stray percent sign', asy
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(file)));
   const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   expect(await openRemoteLesson(raftarium, 'https://course.example/100%.json')).toBe(true);
+});
+
+it('A download stops when it passes the limit, and the problem names that limit', async () => {
+  let chunks = 0;
+  const endless = new ReadableStream({
+    pull: (controller) => (chunks++, controller.enqueue(new Uint8Array(60))),
+  });
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(endless)));
+  expect(await fetchFile('https://course.example/a.json', 100)).toEqual({
+    ok: false,
+    problems: [{ kind: 'too-large', most: 100 }],
+  });
+  expect(chunks).toBeLessThan(5);
 });

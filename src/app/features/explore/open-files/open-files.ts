@@ -1,6 +1,6 @@
 import type { ValidationResult } from '../../../../core/history/validation.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
-import { decodeTextFile } from '../../../../formats/decode-text-file.js';
+import { decodeTextFile, toDecodeProblem } from '../../../../formats/decode-text-file.js';
 import {
   parseRunFile,
   looksLikeRunFile,
@@ -97,12 +97,7 @@ export async function openUserFiles(
       MAX_OPENED_BYTES,
     );
     if ('why' in decoded) {
-      const { why } = decoded;
-      raftarium.showProblems([
-        why === 'packed'
-          ? { kind: 'no-trace', file: file.name, why }
-          : { kind: 'too-large', most: MAX_OPENED_BYTES },
-      ]);
+      raftarium.showProblems([toDecodeProblem(decoded.why, file.name, MAX_OPENED_BYTES)]);
       return false;
     }
     files.push({ name: file.name, text: decoded.text });
@@ -141,16 +136,14 @@ export async function openFilesFromUrls(
   raftarium: Raftarium,
   urls: readonly string[],
 ): Promise<boolean> {
-  const inputs = await Promise.all(urls.map(fetchFile));
-  const missing = urls.filter((_, i) => inputs[i] === null);
-  if (missing.length > 0) {
-    raftarium.showProblems(missing.map((address) => ({ kind: 'not-fetched', address })));
-    return false;
-  }
-  return openUserFiles(
-    raftarium,
-    inputs.filter((one) => one !== null),
-  );
+  const results = await Promise.all(urls.map((url) => fetchFile(url, MAX_OPENED_BYTES)));
+  if (results.every((result) => result.ok))
+    return openUserFiles(
+      raftarium,
+      results.map(({ value }) => value),
+    );
+  raftarium.showProblems(results.flatMap((result) => (result.ok ? [] : result.problems)));
+  return false;
 }
 
 /** Opens the file after `?lesson=`. */

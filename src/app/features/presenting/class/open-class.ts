@@ -1,4 +1,5 @@
 /* Opens a class from the editor, a link, a file or a web server. */
+import type { ValidationResult } from '../../../../core/history/validation.js';
 import type { ClassDocument } from '../../../../formats/class-document.js';
 import { formatClassFile, parseClassFile } from '../../../../formats/class-file.js';
 import {
@@ -6,7 +7,7 @@ import {
   encodeClassLink,
   type LinkedClass,
 } from '../../../../formats/class-link.js';
-import { decodeTextFile } from '../../../../formats/decode-text-file.js';
+import { decodeTextFile, toDecodeProblem } from '../../../../formats/decode-text-file.js';
 import { findUndecodableCharacter } from '../../../../formats/diagnose-json-errors.js';
 import { MAX_RUN_FILE_BYTES, looksLikeClassFile } from '../../../../formats/run-file.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
@@ -96,9 +97,9 @@ export async function openPastedClassLink(raftarium: Raftarium, pasted: string):
     return true;
   }
   const url = hostedFileIn(address);
-  const file = url === null ? undefined : await fetchText(url);
-  if (file === undefined || !looksLikeClassFile(file)) return false;
-  await openClassFiles(raftarium, [file]);
+  const file = url === null ? null : await fetchText(url);
+  if (file?.ok !== true || !looksLikeClassFile(file.value)) return false;
+  await openClassFiles(raftarium, [file.value]);
   return true;
 }
 
@@ -120,21 +121,22 @@ async function readHash(hash: string): Promise<LinkedClass & { readonly link: st
 
 async function openHostedClass(raftarium: Raftarium, url: string, at: number): Promise<boolean> {
   const file = await fetchText(url);
-  if (file === undefined) raftarium.showProblems([{ kind: 'not-fetched', address: url }]);
-  return file !== undefined && openClassFiles(raftarium, [file], url, at);
+  if (!file.ok) raftarium.showProblems(file.problems);
+  return file.ok && openClassFiles(raftarium, [file.value], url, at);
 }
 
 async function fetchClass(url: string): Promise<ReturnType<typeof parseClassFile>> {
   const file = await fetchText(url);
-  if (file === undefined) return { ok: false, problems: [{ kind: 'not-fetched', address: url }] };
-  return parseClassFile(file);
+  return file.ok ? parseClassFile(file.value) : file;
 }
 
-async function fetchText(url: string): Promise<string | undefined> {
-  const file = await fetchFile(url);
-  const decoded =
-    file && (await decodeTextFile(new Uint8Array(await file.arrayBuffer()), MAX_RUN_FILE_BYTES));
-  return decoded !== null && 'text' in decoded ? decoded.text : undefined;
+async function fetchText(url: string): Promise<ValidationResult<string>> {
+  const file = await fetchFile(url, MAX_RUN_FILE_BYTES);
+  if (!file.ok) return file;
+  const { name, arrayBuffer } = file.value;
+  const decoded = await decodeTextFile(new Uint8Array(await arrayBuffer()), MAX_RUN_FILE_BYTES);
+  if ('text' in decoded) return { ok: true, value: decoded.text };
+  return { ok: false, problems: [toDecodeProblem(decoded.why, name, MAX_RUN_FILE_BYTES)] };
 }
 
 function classInFile(file: string | undefined): ClassDocument | null {
