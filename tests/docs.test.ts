@@ -141,6 +141,12 @@ describe.each(pages)('%s', (page) => {
     expect(missing.map(([command]) => command)).toEqual([]);
   });
 
+  it('has examples only in the current file version', () => {
+    const examples = text.match(/```[^]*?```/g)?.join() ?? '';
+    const versions = [...examples.matchAll(/raftarium"?: (\d+)/g)].map(([, one]) => Number(one));
+    expect(versions.filter((version) => version !== RUN_FILE_VERSION)).toEqual([]);
+  });
+
   it('links only to pages and headings that exist', () => {
     const links = text.matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g);
     const broken = [...links].filter(([, path = '', heading]) => {

@@ -1,4 +1,5 @@
 import { ownField, isJsonObject } from '../core/history/json-validators.js';
+import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
 import type { ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
 import {
@@ -31,7 +32,10 @@ export function parseVersionedJson(text: string, size: number): ValidationResult
   if (!hasRunFields(parsed.value) || hasVersion(parsed.value)) return parsed;
   const version = ownField(parsed.value, 'raftarium');
   const isQuoted = typeof version === 'string' && /^[1-9]\d*$/.test(version);
-  return { ok: false, problems: [{ kind: isQuoted ? 'quoted-version' : 'no-version' }] };
+  const problem: ValidationProblem = isQuoted
+    ? { kind: 'quoted-version' }
+    : { kind: 'no-version', current: RUN_FILE_VERSION };
+  return { ok: false, problems: [problem] };
 }
 
 /** The fields that identify a JSON object as a run file, even if its version number is missing. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { RUN_FILE_VERSION } from '../../src/core/history/run-versions.js';
 import { toRunFileJson, type RunWithSavedView } from '../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { JsonSyntaxErrorKind } from '../../src/core/history/validation-problem.js';
@@ -153,13 +154,15 @@ const firstProblemOf = async (text: string) => {
 };
 
 describe('A link of version 1', () => {
-  it('opens the documented run from the documented example', async () => {
+  it('opens the same run as the documented example and its link', async () => {
     const page = readFileSync('docs/reference/run-file.md', 'utf8');
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
-    const link = /#run=([\w-]+)/.exec(page)?.[1] ?? '';
-    const result = await decodeRunLink(link);
+    const result = await decodeRunLink(
+      'TY6xDsIwDER_JfJ8qnxuQ8LAyBe0m5UBiY2qSJQK-HuUlIHFst9ZT-dEgkcs2zzDo-5LG9ppLAXu8hAMppDxPIV3OAVK4zTW9CZIRKSCBS6boB_AYz3rG63_OXLGQf80VjU5oyKG9Xn5rOF6fy3NTmYkWhfBvQ5L-QI',
+    );
     expect(result.ok).toBe(true);
-    expect(result).toEqual(parseRunFile(example, example.length));
+    expect(parseRunFile(example, example.length)).toEqual(result);
+    expect(await decodeRunLink(/#run=([\w-]+)/.exec(page)?.[1] ?? '')).toEqual(result);
   });
 
   it('decodes command letters, and times that are stored as differences', async () => {
@@ -243,7 +246,7 @@ describe('An invalid link', () => {
     (value) => {
       expect(parseRunFile(JSON.stringify(value), 0)).toEqual({
         ok: false,
-        problems: [{ kind: 'no-version' }],
+        problems: [{ kind: 'no-version', current: RUN_FILE_VERSION }],
       });
     },
   );

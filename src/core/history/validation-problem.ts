@@ -80,7 +80,8 @@ export type ValidationProblem =
   | { readonly kind: 'empty-class' }
   /** The end of a class's link is missing. This many whole items were opened. */
   | { readonly kind: 'cut-class'; readonly items: number }
-  | { readonly kind: 'no-version' }
+  /** `current` is the version that a new file should have. */
+  | { readonly kind: 'no-version'; readonly current: number }
   | { readonly kind: 'quoted-version' }
   /** Written by a later version in an unknown format. */
   | { readonly kind: 'newer'; readonly version: number }

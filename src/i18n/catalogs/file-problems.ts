@@ -21,10 +21,11 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
     case 'not-a-run':
     case 'not-a-class':
     case 'empty-class':
-    case 'no-version':
     case 'quoted-version':
     case 'damaged':
       return words[problem.kind];
+    case 'no-version':
+      return words.noVersion(problem.current);
     case 'no-json':
       return words.noJson(problem.line, problem.column, problem.mistake);
     case 'cut-class':

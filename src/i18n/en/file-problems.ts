@@ -52,7 +52,8 @@ export const enFileProblems = {
         items
       ] ?? `Only the first ${items} items of the class were opened.`
     } Ask for the whole link, or for the class’s file.`,
-  'no-version': 'This file has no valid version number. Add "raftarium": 1 as its first field.',
+  noVersion: (current: number) =>
+    `This file has no valid version number. Add "raftarium": ${current} as its first field.`,
   'quoted-version': 'The version after "raftarium" must be a number. Remove its quotation marks.',
   damaged: 'This run cannot be read: it is damaged or incomplete.',
   noJson: (line: number, column: number, error?: JsonSyntaxErrorKind) =>

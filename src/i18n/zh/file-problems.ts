@@ -39,7 +39,7 @@ export const zhFileProblems: FileProblemWords = {
   'empty-class': '这个链接或文件中没有可演示的内容。请向作者索取这堂课的文件。',
   cutClass: (items) =>
     `这个链接的末尾缺失了，${items === 0 ? '其中没有一项是完整的' : `只打开了这堂课的前 ${items} 项`}。请索取完整的链接，或这堂课的文件。`,
-  'no-version': '文件缺少有效的版本号。请在开头加上字段 "raftarium": 1。',
+  noVersion: (current) => `文件缺少有效的版本号。请在开头加上字段 "raftarium": ${current}。`,
   'quoted-version': '"raftarium" 后面的版本号必须是数字，请去掉它两边的引号。',
   damaged: '无法读取：内容已损坏，或者不完整。',
   noJson: (line, column, error) =>
