@@ -27,6 +27,23 @@ export function findUndecodableCharacter(text: string): LineAndColumn | null {
   return at < 0 ? null : lineAndColumnAt(text, at);
 }
 
+/** Finds a field that one object of a valid JSON text has twice. `JSON.parse` silently drops the first value. */
+export function findRepeatedField(
+  text: string,
+): (LineAndColumn & { readonly name: string }) | null {
+  const openObjects: Set<string>[] = [];
+  for (const match of text.matchAll(/("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g)) {
+    const [token, name = '', colon] = match;
+    if (token === '{') openObjects.push(new Set());
+    if (token === '}') openObjects.pop();
+    if (colon === undefined) continue;
+    const names = openObjects.at(-1)!;
+    if (names.has(name)) return { name, ...lineAndColumnAt(text, match.index) };
+    names.add(name);
+  }
+  return null;
+}
+
 /** Characters that word processors and Chinese keyboards produce in place of JSON's. */
 const WRONG_CHARACTERS: readonly (readonly [JsonSyntaxErrorKind, RegExp])[] = [
   ['fence', /^``/],

@@ -1,23 +1,12 @@
-import { statSync } from 'node:fs';
 import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { ValidationResult } from '../../core/history/validation.js';
-import type { ValidationProblem } from '../../core/history/validation-problem.js';
-import { contentOfItem, kindOfItem, type ClassDocument } from '../../formats/class-document.js';
-import { parseClassFile } from '../../formats/class-file.js';
+import { contentOfItem, kindOfItem } from '../../formats/class-document.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
-import {
-  formatFileWarnings,
-  formatFileProblem,
-  fileProblemWords,
-} from '../../i18n/catalogs/file-problems.js';
+import { formatFileWarnings, fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { counterNameOf } from '../../teaching/scenarios/claim.js';
 import type { Lesson } from '../../teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../teaching/scenarios/scenario-document.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import type { Expectation, ExpectationStatus } from '../../teaching/scenarios/expectation.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import { commandLabel } from '../../i18n/command-labels.js';
@@ -29,12 +18,7 @@ import {
   validateLesson,
   type LessonStepProblem,
 } from '../../teaching/scenarios/validate-lesson.js';
-import { expectationsFromMetadata, loadScenario } from '../../teaching/scenarios/load-scenario.js';
-import {
-  LESSON_LOADERS,
-  QUESTION_SET_LOADERS,
-  COURSE_EXAM_LOADERS,
-} from '../../teaching/scenarios/lesson-loaders.js';
+import { expectationsFromMetadata } from '../../teaching/scenarios/load-scenario.js';
 import { actionsLeadingTo } from '../../core/history/run-commands.js';
 import { CHALLENGE_GOALS } from '../../teaching/scenarios/challenge-goals.js';
 import { judgeChallengeAttempt } from '../../teaching/scenarios/challenge-verdict.js';
@@ -44,18 +28,11 @@ import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';
 import { computeStepRanges } from '../../teaching/scenarios/lesson-step-ranges.js';
 import { toMessageRef } from '../../core/simulation/world-draft.js';
-import {
-  parseRunFile,
-  looksLikeRunFile,
-  looksLikeClassFile,
-  MAX_RUN_FILE_BYTES,
-} from '../../formats/run-file.js';
-import { findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
 import { SimulationTraceWriter } from '../../external/traces/trace-writer.js';
-import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';
 import type { CliOutput } from './output.js';
 import { parseArguments } from './parse-arguments.js';
 import { findDiskProblems } from '../../core/safety/disk-problems.js';
+import { findScenario, formatProblem } from './find-scenario.js';
 
 /*
  * `raftarium scenario FILE`: plays a scenario without a page. Prints its events as lines of JSON, and the results of
@@ -269,54 +246,6 @@ function printNotes(name: string, notes: LoadWarnings, err: CliOutput['err']): v
     err(`${name}: ${sentence}`);
 }
 
-/** A loaded scenario, or the errors that prevented loading it. */
-type ScenarioLookup =
-  | ({ readonly document: ScenarioDocument } & Partial<LoadWarnings>)
-  | { readonly errors: readonly string[] };
-
-/** Finds a file, or a lesson or scenario by its name. */
-async function findScenario(
-  name: string,
-): Promise<ScenarioLookup | (ClassDocument & Partial<LoadWarnings>)> {
-  const isFile = statSync(name, { throwIfNoEntry: false })?.isFile() === true;
-  if (!isFile && name !== STDIN_FILE_NAME) {
-    const builtIn = SCENARIO_NAMES.find((candidate) => candidate === name);
-    if (builtIn !== undefined) return { document: loadScenario(builtIn) };
-    const lesson = Object.entries({
-      ...LESSON_LOADERS,
-      ...COURSE_EXAM_LOADERS,
-      ...QUESTION_SET_LOADERS,
-    }).find(([candidate]) => candidate === name);
-    return lesson === undefined
-      ? { errors: [words.noFile] }
-      : toLookup(parseScenario((await lesson[1]()).default));
-  }
-  const file = await readInputFile(name, {
-    maxBytes: MAX_RUN_FILE_BYTES,
-    refusal: formatProblem({ kind: 'too-large', most: MAX_RUN_FILE_BYTES }),
-  });
-  if ('error' in file) return { errors: [file.error] };
-  const { text, size } = file;
-  if (!looksLikeRunFile(text)) {
-    const why = text.trim() === '' ? 'empty' : 'unknown';
-    return { errors: [fileProblemWords.en.unreadable[why]] };
-  }
-  const garbled = findUndecodableCharacter(text);
-  if (!looksLikeClassFile(text)) return { ...toLookup(parseRunFile(text, size)), garbled };
-  const parsed = parseClassFile(text);
-  if (!parsed.ok) return toLookup(parsed);
-  const { value, ignored = [], doubleTitles } = parsed;
-  return { ...value, ignored, garbled, doubleTitles };
-}
-
-const toLookup = (parsed: ValidationResult<ScenarioDocument>): ScenarioLookup =>
-  parsed.ok
-    ? { document: parsed.value, ...(parsed.ignored && { ignored: parsed.ignored }) }
-    : { errors: parsed.problems.map(formatProblem) };
-
-const formatProblem = (problem: ValidationProblem) =>
-  formatFileProblem(problem, fileProblemWords.en);
-
 function toEventJson({ world: { time, events, event } }: Moment) {
   const { facts, ...rest } = event;
   const { exchange, ...kind } = { exchange: null, ...rest };
@@ -354,7 +283,6 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if the file can
 because a field is misspelt.`,
   oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
   until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
-  noFile: 'there is no file or scenario with this name. --list lists the scenarios.',
   notPlayed: (name: string) => `${name}: nothing was checked. Correct the file, and try again.`,
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,

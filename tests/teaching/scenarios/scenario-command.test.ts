@@ -157,6 +157,15 @@ describe('npm run scenario', () => {
     });
   });
 
+  it('refuses a field that appears twice in one object, but not one in a text or another object', async () => {
+    const start = String.raw`{"raftarium":16,"seed":1,"title":"\"seed\": } \\","expect":[{"at":5,"leader":null},{"at":6,"leader":null}]`;
+    expect((await run(file(`${start}}`))).code).toBe(0);
+    expect(await run(file(`${start},\n"expect" : []}`))).toMatchObject({
+      code: 2,
+      errors: [expect.stringContaining('Line 2: "expect" appears twice')],
+    });
+  });
+
   it('plays a run with impossible disks, and warns with the problem’s location', async () => {
     const disks = [{ log: [1, 3, 2] }, { currentTerm: 3 }];
     const { code, errors } = await run(file({ raftarium: 1, seed: 1, cluster: { disks } }));
