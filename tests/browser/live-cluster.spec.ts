@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -186,6 +186,49 @@ test.describe('The page attached to a real cluster', () => {
       await expect(app.cluster).toContainText(words.page.stage.neverSeen);
     });
   });
+});
+
+test('A saved run marks a cluster with new folders, and opens in the page', async ({
+  app,
+  page,
+  baseURL,
+}) => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
+  const options = ['--election=10-10', `--cors=${baseURL}`];
+  const real = new LocalCluster(await buildCli(), await reserveEndpoints(1), options, folder);
+  const write = async (command: string, entries: number) => {
+    await real.waitForLeader();
+    await createNodeClient(real.urlOf('S1')).post('/request', { command });
+    await expect(app.entries('S1')).toHaveCount(entries);
+    await real.stopAll();
+  };
+  try {
+    await real.startAll();
+    await attach(page, real);
+    await write('SET x = 1', 1);
+    await real.startAll();
+    await write('SET x = 2', 2);
+    rmSync(join(folder, 'S1'), { recursive: true });
+    await real.startAll();
+    await write('SET x = 3', 1);
+    await app.openShare('file');
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: words.attached.share.save }).click();
+    const file = await (await download).path();
+    const starts = readFileSync(file, 'utf8').match(/^data: .*"input":\{"kind":"start".*$/gm) ?? [];
+    expect(starts.map((event) => /"cluster":(\d+)/.exec(event)?.[1])).toEqual([
+      undefined,
+      undefined,
+      '2',
+    ]);
+    await page.goto('/');
+    await app.openScenarioList();
+    await page.getByLabel(words.scenarios.gallery.openFile).setInputFiles(file);
+    await expect(app.modeName).toContainText(words.page.modes.recording);
+  } finally {
+    await real.stopAll();
+    rmSync(folder, { recursive: true });
+  }
 });
 
 test('The page shows a snapshot, a new member, a leadership transfer and a read in a real cluster', async ({

@@ -75,6 +75,8 @@ export const enLiveCluster = {
     note: 'Anyone who can reach these addresses sees the same servers.',
     save: 'Save this run',
     saveNote: 'Anyone can load the file into this page; the servers aren’t needed.',
+    dropped: (count: number, until: Date) =>
+      `This run is too long for one file. The file omits the first ${count.toLocaleString('en')} events, which the page received up to ${until.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'medium' })}.`,
   },
   notices: {
     title: 'Not possible',

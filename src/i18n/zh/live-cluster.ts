@@ -74,6 +74,8 @@ export const zhLiveCluster: LiveClusterWords = {
     note: '能访问这些地址的人，都能通过链接看到这些服务器。',
     save: '保存这次运行',
     saveNote: '任何人都可以在本页面打开这个文件，不需要连接服务器。',
+    dropped: (count, until) =>
+      `这次运行太长，一个文件存不下。文件不含最早的 ${count.toLocaleString('en')} 个事件，也就是页面在 ${until.toLocaleString('zh', { dateStyle: 'short', timeStyle: 'medium' })} 及之前收到的事件。`,
   },
   notices: {
     title: '未执行',

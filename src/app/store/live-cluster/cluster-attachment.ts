@@ -27,6 +27,7 @@ import { fetchNodeInfo, LiveRequestSender, type LivePostResult } from './http-re
 import { NodeConnection } from './node-connection.js';
 import { faultRequestsFor, type LiveFaultName } from './fault-requests.js';
 import { ATTACH_HASH_PREFIX } from './attach-hash-prefix.js';
+import { ClusterMarker } from './cluster-marker.js';
 import { LiveEventRecorder } from './event-recorder.js';
 import { replaceHash } from '../util/browser-address.js';
 
@@ -89,6 +90,7 @@ export class ClusterAttachment implements LiveClusterSource {
   readonly store;
   readonly #raftarium: Raftarium;
   readonly #connections: NodeConnection[];
+  readonly #clusterMarker = new ClusterMarker();
   readonly #senders = new Map<NodeId, LiveRequestSender>();
   readonly #timer: ReturnType<typeof setInterval>;
   #publishedTip;
@@ -127,17 +129,19 @@ export class ClusterAttachment implements LiveClusterSource {
     const listener = {
       onConnected: (info: LiveNodeInfo) => {
         run.recordConnection(id, info, performance.now());
+        this.#clusterMarker.recordConnection(id, info.disk);
         const { nodes } = this.store.getState();
         const changed = nodes.map((node) => (node.id === id ? { ...node, info } : node));
         this.store.setState({ nodes: changed });
       },
       onStep: (step: NodeStepEvent) => {
-        this.recording.add(step);
+        this.recording.add(this.#clusterMarker.mark(step));
         const partners = peersInStep(step, this.store.getState().nodes.some(isEtcd));
         if (partners.some((id) => !this.#findNode(id))) void this.#discoverMembers(origin);
         run.enqueue({ kind: 'step', step }, performance.now());
       },
       onDisconnected: () => {
+        this.#clusterMarker.recordDisconnection(id);
         const now = performance.now();
         run.enqueue({ kind: 'gone', node: id, at: now }, now);
       },

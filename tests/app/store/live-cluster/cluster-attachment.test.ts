@@ -113,7 +113,7 @@ describe('Attaching to one server', () => {
     await streamSteps(300);
     const { servers } = page.store.getState().branch.tip.world;
     expect(servers.map(({ node }) => node.currentTerm)).toEqual([1, 1, 1]);
-    expect([...attachment.recording.lines()].join('')).toContain('became-leader');
+    expect(await attachment.recording.toFile().text()).toContain('became-leader');
   });
 
   it('adds a server that a step mentions later', async () => {
