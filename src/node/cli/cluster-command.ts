@@ -1,4 +1,5 @@
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
   checkStoredPorts,
@@ -51,8 +52,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   }
   const nodes = parseIntegerFlag('--nodes', values.nodes, 1, 9);
   const { nodes: savedNodeCount } = parseFlags(...savedArgs);
-  const hasResumed = savedArgs.length > 0;
-  if (hasResumed && nodes !== Number(savedNodeCount))
+  if (savedArgs.length > 0 && nodes !== Number(savedNodeCount))
     throw new UsageError(httpNodeTexts.disk.otherSize(savedNodeCount));
   const port = parseIntegerFlag('--port', values.port, 1, 65_536 - nodes);
   const endpoints = markJoiningNodes(consecutiveEndpoints(port, nodes), values.members);
@@ -70,6 +70,7 @@ export async function runClusterCommand(args: readonly string[], cliFile: string
   const nodeArgs = [...toArgs(NODE_FLAG_NAMES), '--allow-faults', ...corsArgs];
   const folder = createClusterFolder(data);
   checkStoredPorts(folder, endpoints);
+  const hasResumed = endpoints.some(({ id }) => existsSync(join(folder, id)));
   const cluster = new LocalCluster(cliFile, endpoints, nodeArgs, folder);
 
   const input = createInterface({ input: process.stdin });

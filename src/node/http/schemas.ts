@@ -163,7 +163,7 @@ const sessionlessCommandSchema = v.pipe(
     ...plainCommandSchema.entries,
     sequence: v.optional(v.null(httpNodeTexts.noSessions)),
   }),
-  v.transform(({ sequence: _, ...request }) => request),
+  v.transform(({ sequence: _sequence, ...request }) => request),
 );
 
 /** The schema of a client's request. */

@@ -98,7 +98,7 @@ export const httpNodeTexts = {
   noOrigin: 'A page must name its origin to call this process. Use fetch without no-cors.',
   noPages: 'Web pages cannot call this address.',
   forbiddenOrigin: (origin: string, option: string) =>
-    origin === 'null'
+    origin === 'null' || origin === ''
       ? 'Files and sandboxed frames cannot call this process. Open the page from a web server.'
       : `Pages from ${origin} cannot call this process. Start it with ${option} ${origin} to allow that.`,
 

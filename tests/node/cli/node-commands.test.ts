@@ -53,6 +53,20 @@ const waitUntilDown = (url: string) =>
     }
   });
 
+/** Runs the lone node A in a directory for one command, and stops it with Ctrl-C. */
+async function serveOnce(cwd: string, command: string | null, ...options: readonly string[]) {
+  const [endpoint] = await reserveEndpoints(1);
+  const node = createNodeClient(endpoint?.url as string);
+  const args = ['node', '--id=A', `--listen=${new URL(node.url).host}`, ...options];
+  const { child, said, ended } = await start([resolve(await buildCli()), ...args], {}, cwd);
+  await expect.poll(() => said.out).toContain(`A listens on ${node.url}`);
+  if (command !== null) await pollUntil('a leader', async () => (await node.state()).leaderId);
+  const reply = command === null ? null : (await node.post('/request', { command })).body;
+  child.kill('SIGINT');
+  expect(await ended).toMatchObject({ code: 0, err: '' });
+  return { reply, out: said.out };
+}
+
 describe('raftarium node', () => {
   it('prints one sentence and exits with 1 when an option is invalid', async () => {
     const { code, out, err } = await run('node', '--id', 'S1', '--peers', 'S2');
@@ -93,20 +107,6 @@ describe('raftarium node', () => {
       expect(out).toContain(option);
     }
   });
-
-  /** Runs the lone node A in a directory for one command, and stops it with Ctrl-C. */
-  async function serveOnce(cwd: string, command: string | null, ...options: readonly string[]) {
-    const [endpoint] = await reserveEndpoints(1);
-    const node = createNodeClient(endpoint?.url as string);
-    const args = ['node', '--id=A', `--listen=${new URL(node.url).host}`, ...options];
-    const { child, said, ended } = await start([resolve(await buildCli()), ...args], {}, cwd);
-    await expect.poll(() => said.out).toContain(`A listens on ${node.url}`);
-    if (command !== null) await pollUntil('a leader', async () => (await node.state()).leaderId);
-    const reply = command === null ? null : (await node.post('/request', { command })).body;
-    child.kill('SIGINT');
-    expect(await ended).toMatchObject({ code: 0, err: '' });
-    return { reply, out: said.out };
-  }
 
   it('keeps a write through a restart, in a folder that it names and git ignores', async () => {
     const cwd = realpathSync(createTempFolder());
