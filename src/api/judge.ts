@@ -7,8 +7,9 @@ import {
 import type { Validator } from '../core/history/validation.js';
 import { fileProblemWords } from '../i18n/catalogs/file-problems.js';
 import { formatFinding, traceFindingWords } from '../i18n/catalogs/trace-findings.js';
-import { isAnythingChecked, judgeTrace } from '../external/judge/judge-trace.js';
+import { judgeTrace } from '../external/judge/judge-trace.js';
 import { parseTrace } from '../external/traces/parse-trace.js';
+import { MAX_RECORDING_BYTES } from '../external/traces/trace-format.js';
 import { splitLocationsOf } from '../external/traces/split-clusters.js';
 import type { TraceFileLocation } from '../external/traces/trace.js';
 import { parseArgument } from './parse-argument.js';
@@ -41,17 +42,28 @@ export interface Report {
   /** The number of lines about Raft in a log file that could not be used. It is absent if there are none. */
   readonly unused?: number;
   /**
-   * The steps that a log file cannot decide: a leader without a term, a restart in a lower term, or a second vote. It is
-   * absent if there are none.
+   * The places that could hide two leaders or a lost commit. It is absent if there are none, as it is whenever `checked`
+   * is true and nothing is wrong.
    */
   readonly unchecked?: readonly {
     readonly file: string;
     readonly line: number;
-    readonly what: 'leader' | 'restart' | 'vote';
+    readonly what:
+      | 'cluster'
+      | 'damage'
+      | 'gap'
+      | 'server'
+      | 'state'
+      | 'commit'
+      | 'stopped'
+      | 'unused'
+      | 'leader'
+      | 'restart'
+      | 'vote';
   }[];
   /** The number of steps that were not checked because their server had stopped. It is absent if there are none. */
   readonly skipped?: number;
-  /** The lines at which a new cluster is assumed to begin. It is absent if there are none. */
+  /** The lines at which a new cluster begins. It is absent if there are none. */
   readonly splits?: readonly {
     readonly file: string;
     readonly line: number;
@@ -59,8 +71,16 @@ export interface Report {
   }[];
   /** The wrong steps, in the order in which they happened. */
   readonly wrong: readonly WrongStep[];
-  /** False if the run has too little detail for any check. `wrong` is then empty, and proves nothing. */
+  /** False if there is no verdict: no error was proved, but no check could run, or something is `unchecked`. */
   readonly checked: boolean;
+}
+
+/** What it means if several servers start again with empty state. Without either option, only the recording decides. */
+interface SplitOptions {
+  /** A new cluster begins there. */
+  readonly split?: boolean;
+  /** They have lost their state. */
+  readonly noSplit?: boolean;
 }
 
 const anyText = boundedStringValidator(Infinity);
@@ -77,21 +97,19 @@ const traceFilesValidator: Validator<readonly TraceFile[]> = (value, path, ctx) 
 /**
  * Compares each step of a recorded run with what Figure 2 would do. It reads the formats of
  * docs/reference/recordings.md, and takes the text of one file or several files of the same run. Throws a TypeError if
- * a file holds no trace. It can be a callback, as in `texts.map(judge)`.
+ * a file holds no trace, or if the recording exceeds a limit. It can be a callback, as in `texts.map(judge)`.
  */
 export function judge(trace: string | readonly TraceFile[]): Report;
-/** With `noSplit`, the files are checked as one cluster, even if several servers restart with empty state. */
-export function judge(
-  trace: string | readonly TraceFile[],
-  options?: { readonly noSplit?: boolean },
-): Report;
-export function judge(
-  trace: string | readonly TraceFile[],
-  options: { readonly noSplit?: boolean } = {},
-): Report {
+export function judge(trace: string | readonly TraceFile[], options?: SplitOptions): Report;
+export function judge(trace: string | readonly TraceFile[], options: SplitOptions = {}): Report {
   const traceFiles = parseArgument('trace', traceFilesValidator, trace);
   const noSplit = parseArgument('options.noSplit', booleanValidator, options.noSplit ?? false);
-  const parsed = parseTrace(traceFiles, { noSplit });
+  const split = parseArgument('options.split', booleanValidator, options.split ?? false);
+  if (split && noSplit)
+    throw new TypeError('options.split and options.noSplit contradict each other.');
+  if (traceFiles.reduce((sum, { text }) => sum + text.length, 0) > MAX_RECORDING_BYTES)
+    throw new TypeError(`judge takes at most ${MAX_RECORDING_BYTES / 1e6} million characters.`);
+  const parsed = parseTrace(traceFiles, { split: split || noSplit ? split : undefined });
   if (!parsed.ok) {
     const { file, why } = parsed.problem;
     throw new TypeError(`${file}: ${fileProblemWords.en.unreadable[why]}`);
@@ -114,7 +132,7 @@ export function judge(
     line: place.line,
     warning: traceFindingWords.en.splits([formatLocation({ place })]),
   }));
-  const unchecked = verdict.unchecked.map(({ step: { place }, what }) => ({
+  const unchecked = verdict.unchecked.map(({ place, what }) => ({
     file: fileNameOf(place),
     line: place.line,
     what,
@@ -127,6 +145,6 @@ export function judge(
     ...(skipped.length > 0 && { skipped: skipped.length }),
     ...(splits.length > 0 && { splits }),
     wrong,
-    checked: isAnythingChecked(parsed.trace, verdict),
+    checked: verdict.outcome !== 'undecided',
   };
 }

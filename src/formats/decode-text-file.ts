@@ -20,8 +20,7 @@ export async function decodeTextFile(
   maxBytes: number,
 ): Promise<{ readonly text: string } | { readonly why: TextFileDecodeFailure }> {
   if (bytes.length > maxBytes) return { why: 'too-large' };
-  const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
-  if (!isGzip) return { text: decodeText(bytes) };
+  if (!isGzip(bytes)) return { text: decodeText(bytes) };
   const decompressed = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
   try {
     const unpacked = await readStreamUpTo(maxBytes, decompressed);
@@ -32,6 +31,8 @@ export async function decodeTextFile(
     return { why: 'packed' };
   }
 }
+
+export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 const decodeText = (bytes: Uint8Array) => new TextDecoder(detectEncoding(bytes)).decode(bytes);
 

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { FIRST_TEST, SECOND_TEST, toRecording } from '../support/recording-lines.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
 import { factPattern, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';
@@ -43,13 +44,13 @@ test('Incomplete recordings can be pasted or dropped', async ({ app, page }) => 
 
   await test.step('A pasted trace opens, and stays open when a dropped file is rejected', async () => {
     await dropOrPaste(page, 'paste', [['', '{"node":1,"ev":"start"}\n{"node":1,"ev":"timeo']]);
-    await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+    await expect(app.panel).toContainText(textPattern(words.judge.torn(1, ANY_VALUE)));
 
     await dropOrPaste(page, 'drop', [['notes.txt', 'Remember the milk.']]);
     await expect(page.getByRole('alert')).toContainText(
       words.fileProblems.noTrace('notes.txt', words.fileProblems.unreadable.unknown),
     );
-    await expect(app.panel).toContainText(textPattern(words.judge.unread(1, ANY_VALUE)));
+    await expect(app.panel).toContainText(textPattern(words.judge.torn(1, ANY_VALUE)));
     await page.getByRole('button', { name: words.fileProblems.dismiss }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
   });
@@ -98,4 +99,24 @@ test('A dropped trace shows its first wrong step, and what should have happened'
   await app.exitButton.click();
   await expect(app.headline).toContainText(deletes);
   await expect(first).toHaveAttribute('aria-current', 'step');
+});
+
+test('A recording whose servers start again gets no verdict until the user says why', async ({
+  app,
+  page,
+}) => {
+  const { splitQuestion, newCluster, sameCluster, first } = words.traceReport.verdict;
+  const question = page.getByRole('group', { name: splitQuestion });
+  await openReadyForFiles(app);
+  await dropOrPaste(page, 'drop', [['run.ndjson', toRecording(...FIRST_TEST, ...SECOND_TEST)]]);
+  await expect(app.panel).toContainText(words.judge.undecided);
+  await expect(page.getByText(words.page.safety.hold)).toHaveCount(0);
+  await expectNoAxeViolations(page, 'the question');
+
+  await question.getByRole('button', { name: newCluster }).press('Enter');
+  await expect(page.getByText(words.page.safety.hold)).toBeVisible();
+  await expect(question.getByRole('button', { name: newCluster, pressed: true })).toBeFocused();
+
+  await question.getByRole('button', { name: sameCluster }).press('Enter');
+  await expect(app.panel).toContainText(first.promise);
 });

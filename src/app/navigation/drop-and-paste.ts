@@ -1,6 +1,9 @@
-import { selectRecordings } from '../../external/traces/folder-files.js';
 import type { Raftarium } from '../store/store.js';
-import { openPastedText, openUserFiles } from '../features/explore/open-files/open-files.js';
+import {
+  MAX_OPENED_BYTES,
+  openPastedText,
+  openUserFiles,
+} from '../features/explore/open-files/open-files.js';
 
 /** Opens files and folders that are dropped on the page, and text that is pasted outside a text field. */
 export function listenForDropAndPaste(raftarium: Raftarium): void {
@@ -35,8 +38,11 @@ async function openDropped(
     files.map(async (file, i) => {
       const entry = entries[i];
       if (entry?.isDirectory !== true) return [file];
-      const recordings = selectRecordings(
+      const { findRecordings } = await import('../../formats/find-recordings.js');
+      const recordings = await findRecordings(
         await readFolder(entry as FileSystemDirectoryEntry).catch(() => []),
+        (one, length) => one.slice(0, length).arrayBuffer(),
+        MAX_OPENED_BYTES,
       );
       // A folder without recordings is reported like an empty file.
       return recordings.length > 0 ? recordings : [new File([], file.name)];

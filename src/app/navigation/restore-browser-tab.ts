@@ -106,7 +106,7 @@ export async function restoreSavedBrowserTab(
  */
 async function restoreTraceFiles(
   raftarium: Raftarium,
-  { names, packed, cluster, branches, branch, events, noDisk }: StoredTraceFiles,
+  { names, packed, cluster, branches, branch, events, noDisk, split }: StoredTraceFiles,
   detour: SavedBrowserTab['detour'],
 ): Promise<boolean> {
   const texts = await Promise.all(
@@ -121,9 +121,10 @@ async function restoreTraceFiles(
     return false;
   }
   if (!(await openUserFiles(raftarium, files))) return false;
-  const { goToTraceCluster, setTraceNoDisk } = await import('../store/runs/open-traces.js');
-  const withDisk = raftarium.run();
-  if (noDisk && isRecordedRun(withDisk)) await setTraceNoDisk(raftarium, withDisk, true);
+  const { goToTraceCluster, judgeTraceAgain } = await import('../store/runs/open-traces.js');
+  const unanswered = raftarium.run();
+  if ((noDisk ?? split) !== undefined && isRecordedRun(unanswered))
+    await judgeTraceAgain(raftarium, unanswered, { noDisk, split });
   const opened = raftarium.run();
   if (!isRecordedRun(opened)) return false;
   await goToTraceCluster(raftarium, opened, cluster);

@@ -138,7 +138,14 @@ export type ValidationProblem =
   | {
       readonly kind: 'no-trace';
       readonly file: string;
-      readonly why: 'empty' | 'unknown' | 'unidentified' | 'packed' | 'damaged' | 'unanswered';
+      readonly why:
+        | 'empty'
+        | 'unknown'
+        | 'unidentified'
+        | 'packed'
+        | 'damaged'
+        | 'unanswered'
+        | 'crowded';
     }
   | {
       readonly kind: 'too-many-servers';
@@ -150,6 +157,8 @@ export type ValidationProblem =
        */
       readonly wrong: number;
       readonly line: number | null;
+      /** True if no step is known to be wrong, but the check is incomplete. */
+      readonly isUndecided: boolean;
     }
   /** Files that were open before a reload, but could not be kept in the tab. */
   | { readonly kind: 'not-kept'; readonly files: string }

@@ -6,30 +6,43 @@
  *
  * Checks whose fields the trace lacks are skipped and reported as gaps. Finally, the most severe finding is matched
  * against the known bugs.
+ *
+ * The command, the module and the page all take their result from `TraceVerdict.outcome`.
  */
 import type { BugName } from '../../core/edits/bugs.js';
-import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
-import type { Trace } from '../traces/trace.js';
+import { runGeneratorToEnd, scaleProgress } from '../../core/util/progress-generators.js';
+import {
+  isLogFile,
+  type ClusterQuestion,
+  type SingleClusterTrace,
+  type Trace,
+} from '../traces/trace.js';
 import { FINDING_SEVERITIES, type JudgeFinding, type FindingSeverity } from './finding.js';
 import { findCoverageGaps, isTraceJudgeable, type TraceCoverageGap } from './coverage-gaps.js';
 import type { TraceViolation } from './violation.js';
 import { TraceStepChecker } from './step-checker.js';
-import { findLeadersWithoutTerm, type UncheckedStep } from './unchecked-steps.js';
+import { asUnchecked, findUncheckedSteps, type UncheckedStep } from './unchecked-steps.js';
 import { findMatchingBugs } from './match-known-bugs.js';
 
 /** The result of judging a trace. */
-export interface TraceVerdict {
+export interface TraceVerdict extends ClusterFindings {
+  /** `undecided` means that nothing is known to be wrong, but that no check could run or that steps are `unchecked`. */
+  readonly outcome: 'right' | 'wrong' | 'undecided';
+  readonly gaps: readonly TraceCoverageGap[];
+  readonly noDisk: boolean;
+}
+
+/** The result of judging one reading of a trace. */
+interface ClusterFindings {
   /** Wrong steps, in the order of the run. */
   readonly findings: readonly JudgeFinding[];
   /** Broken properties, each at its first occurrence. */
   readonly violations: readonly TraceViolation[];
   /** Known bugs that explain the most severe finding; usually one at most. */
   readonly matchingBugs: readonly BugName[];
-  readonly gaps: readonly TraceCoverageGap[];
   readonly unchecked: readonly UncheckedStep[];
-  /** The number of steps that were compared with correct Raft. */
-  readonly comparedSteps: number;
-  readonly noDisk: boolean;
+  /** The most that any cluster allowed: checking `steps`, checking only the terms of `leaders`, or `nothing`. */
+  readonly scope: 'steps' | 'leaders' | 'nothing';
   /** True if a server restarted with nothing, which suggests that it has no disk. */
   readonly hasEmptyRestart: boolean;
 }
@@ -47,71 +60,107 @@ export function judgeTrace(trace: Trace, options: JudgeOptions = {}): TraceVerdi
 
 /** Like `judgeTrace`, but yields the progress from 0 to 1 after each step. */
 export function* judgeTraceWithProgress(
-  { recordings, recordedFields, sources }: Trace,
+  trace: Trace,
   { noDisk = false }: JudgeOptions = {},
 ): Generator<number, TraceVerdict> {
-  const options = {
-    recordedFields,
-    logsBeforeSaving: sources.includes('etcd') || sources.includes('etcd-server'),
-    isJudgeable: isTraceJudgeable(recordedFields),
-    hasExactMessages:
-      !recordedFields.has('estimates') &&
-      sources.every((source) => source === 'own' || source === 'events'),
-    noDisk,
+  const { recordings, question, recordedFields } = trace;
+  const found = yield* question === null || question.split !== undefined
+    ? judgeClusters(recordings, noDisk)
+    : judgeBothReadings(question, noDisk);
+  const unchecked = [...found.unchecked, ...findUncheckedSteps(trace)];
+  const isComplete = found.scope !== 'nothing' && unchecked.length === 0;
+  const outcome = countErrors(found.findings) > 0 ? 'wrong' : isComplete ? 'right' : 'undecided';
+  return { ...found, outcome, unchecked, gaps: findCoverageGaps(recordedFields), noDisk };
+}
+
+/** True if the verdict depends on the answer to the trace's `ClusterQuestion`. */
+export const needsClusterAnswer = ({ unchecked }: TraceVerdict): boolean =>
+  unchecked.some(({ what }) => what === 'cluster');
+
+export const countErrors = (findings: readonly JudgeFinding[]): number =>
+  findings.filter(({ weight }) => weight !== 'remark').length;
+
+/** Keeps what is wrong under both readings. The question stays open if either reading has further errors or losses. */
+function* judgeBothReadings(
+  { ifLost, ifSplit, places }: ClusterQuestion,
+  noDisk: boolean,
+): Generator<number, ClusterFindings> {
+  const lost = yield* scaleProgress(judgeClusters(ifLost, noDisk), 0, 0.5);
+  const split = yield* scaleProgress(judgeClusters(ifSplit, noDisk), 0.5, 1);
+  // Compare kinds instead of steps, because some errors are reported only for their first few steps.
+  const kinds = new Set(lost.findings.map(({ divergence }) => divergence.kind));
+  const isAlsoBroken = ({ property }: TraceViolation) =>
+    lost.violations.some((violation) => violation.property === property);
+  const findings = split.findings.filter(({ divergence }) =>
+    divergence.kind === 'promise-broken'
+      ? isAlsoBroken(divergence.violation)
+      : kinds.has(divergence.kind),
+  );
+  const commonSteps = new Set(findings.map(({ step }) => step));
+  const isOpen =
+    countErrors(
+      [...lost.findings, ...split.findings].filter(({ step }) => !commonSteps.has(step)),
+    ) > 0 ||
+    // The checks forgive what a server loses just before a crash, which can be all of a very short run.
+    (lost.hasEmptyRestart && !noDisk);
+  if (!isOpen) return lost;
+  const keepsWorst = mostSevereFinding(findings) === mostSevereFinding(split.findings);
+  return {
+    ...split,
+    findings,
+    violations: split.violations.filter(isAlsoBroken),
+    matchingBugs: keepsWorst ? split.matchingBugs : [],
+    unchecked: [...asUnchecked('cluster', places), ...lost.unchecked],
+    hasEmptyRestart: lost.hasEmptyRestart,
   };
+}
+
+function* judgeClusters(
+  recordings: readonly SingleClusterTrace[],
+  noDisk: boolean,
+): Generator<number, ClusterFindings> {
   const stepCount = recordings.reduce((sum, { steps }) => sum + steps.length, 0);
   const checkers: TraceStepChecker[] = [];
   let checkedCount = 0;
   for (const recording of recordings) {
-    const work = TraceStepChecker.checkRecording(recording, options);
+    const { recordedFields, sources } = recording;
+    const work = TraceStepChecker.checkRecording(recording, {
+      recordedFields,
+      logsBeforeSaving: sources.includes('etcd') || sources.includes('etcd-server'),
+      isJudgeable: isTraceJudgeable(recordedFields),
+      hasExactMessages:
+        !recordedFields.has('estimates') &&
+        sources.every((source) => source === 'own' || source === 'events'),
+      noDisk,
+    });
     let step = work.next();
     for (; step.done !== true; step = work.next()) yield checkedCount++ / stepCount;
     checkers.push(step.value);
   }
   const findings = checkers.flatMap((checker) => checker.findings);
   const mostSevere = mostSevereFinding(findings);
-  const failedChecker = checkers.find(
+  const failed = checkers.findIndex(
     (checker) => mostSevere !== null && checker.findings.includes(mostSevere),
+  );
+  const hasCheckedSteps = checkers.some(
+    (checker) => checker.comparedSteps.length > 0 || checker.hasCheckedLoggedStep,
   );
   return {
     findings,
     violations: checkers.flatMap((checker) => checker.violations),
     matchingBugs:
-      failedChecker === undefined || mostSevere === null
+      mostSevere === null
         ? []
-        : findMatchingBugs(mostSevere, failedChecker, recordedFields),
-    gaps: findCoverageGaps(recordedFields),
-    unchecked: [
-      // The gaps already tell the author of a recording to add the term.
-      ...(sources.includes('own') ? [] : recordings).flatMap(({ steps }) =>
-        findLeadersWithoutTerm(steps),
-      ),
-      ...checkers.flatMap((checker) => checker.unchecked),
-    ],
-    comparedSteps: checkers.reduce(
-      (sum, one) => sum + one.comparedSteps.length + one.checkedLines,
-      0,
-    ),
-    noDisk,
+        : findMatchingBugs(mostSevere, checkers[failed]!, recordings[failed]!.recordedFields),
+    unchecked: checkers.flatMap((checker) => checker.unchecked),
+    scope: hasCheckedSteps ? 'steps' : recordings.some(showsLeaderInLog) ? 'leaders' : 'nothing',
     hasEmptyRestart: checkers.some((checker) => checker.hasEmptyRestart),
   };
 }
 
-/** True if the trace had enough detail for at least one check. Otherwise, an empty list of findings proves nothing. */
-export function isAnythingChecked(trace: Trace, verdict: TraceVerdict): boolean {
-  return hasWrongStep(verdict) || verdict.comparedSteps > 0 || showsOnlyLeaders(trace);
-}
-
-export const hasWrongStep = ({ findings }: TraceVerdict): boolean =>
-  findings.some(({ weight }) => weight !== 'remark');
-
-/**
- * True if the trace is another program's log output and shows at least one leader. Such a trace can still be checked
- * for two leaders in one term.
- */
-const showsOnlyLeaders = ({ sources, recordings }: Trace): boolean =>
-  !sources.includes('own') &&
-  recordings.some(({ steps }) => steps.some(({ state }) => state.role === 'leader'));
+/** True for a log file that shows a leader. Even without any other detail, it can show two leaders in one term. */
+const showsLeaderInLog = (recording: SingleClusterTrace): boolean =>
+  isLogFile(recording) && recording.steps.some(({ state }) => state.role === 'leader');
 
 /** The first finding of the highest severity; null if there is none. */
 export function mostSevereFinding(findings: readonly JudgeFinding[]): JudgeFinding | null {

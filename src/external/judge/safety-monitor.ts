@@ -40,7 +40,7 @@ export class TraceSafetyMonitor {
   /** Adds a server's state after a step. */
   observeStep(step: TraceStep, node: RaftNode): void {
     this.#checkOneVote(step);
-    this.#checkElectionSafety(step);
+    this.checkElectionSafety(step);
     const position = this.#ids.indexOf(node.id);
     const known = this.#cluster.servers[position]?.node;
     const { log, unknownUpTo } = step.state;
@@ -121,7 +121,7 @@ export class TraceSafetyMonitor {
   }
 
   /** Checks for two leaders in one term, using only the roles that servers record for themselves. */
-  #checkElectionSafety(step: TraceStep): void {
+  checkElectionSafety(step: TraceStep): void {
     const { node, state } = step;
     const { role, currentTerm: term } = state;
     if (role !== 'leader' || term === undefined) return;

@@ -24,10 +24,10 @@ import { DutyMonitor } from './duty-monitor.js';
 import { findRecordingHabits } from './recording-habits.js';
 import { RestartBounds } from './restart-bounds.js';
 import { SavedStateEvidence } from './saved-state-evidence.js';
-import type { UncheckedStep } from './unchecked-steps.js';
+import { asUnchecked, placesOf, type UncheckedStep } from './unchecked-steps.js';
 import { checkNextIndex, checkReplyTerm } from './reply-checks.js';
 
-/** Properties shared by all recordings of a trace. */
+/** What is known about a recording's format and servers. */
 export interface TraceStepCheckerOptions {
   readonly recordedFields: ReadonlySet<TraceFieldName>;
   /** True if servers record their steps before saving them to disk. */
@@ -51,8 +51,8 @@ export class TraceStepChecker {
   hasEmptyRestart = false;
   /** Comparable steps, with the state known before each. */
   readonly comparedSteps: TraceStepWithPriorState[] = [];
-  /** The number of lines from servers' log files that were checked, each without the line before it. */
-  checkedLines = 0;
+  /** True once a vote or a restart in a server's log file has been checked. */
+  hasCheckedLoggedStep = false;
   readonly #options: TraceStepCheckerOptions;
   readonly #servers: readonly NodeId[];
   readonly #known = new Map<NodeId, KnownTraceNodeState>();
@@ -142,8 +142,8 @@ export class TraceStepChecker {
 
   get unchecked(): readonly UncheckedStep[] {
     return [
-      ...this.#uncheckedRestarts.map((step) => ({ what: 'restart', step }) as const),
-      ...this.#safety.uncheckedVotes.map((step) => ({ what: 'vote', step }) as const),
+      ...asUnchecked('restart', placesOf(this.#uncheckedRestarts)),
+      ...asUnchecked('vote', placesOf(this.#safety.uncheckedVotes)),
     ];
   }
 
@@ -153,12 +153,15 @@ export class TraceStepChecker {
    */
   #checkLoggedStep(step: TraceStep): void {
     const { node, event, reply } = step;
-    const { isJudgeable, recordedFields } = this.#options;
-    if (isJudgeable) this.checkedLines++;
+    const { recordedFields } = this.#options;
     const earlier = this.#stepsSinceStart.get(node) ?? [];
     // Without times, the parts of an excerpt can be in any order.
     const isInOrder = recordedFields.has('time') && step.at > (earlier.at(-1)?.at ?? 0);
     if (event === 'start' && isInOrder) this.#checkRestart(step, earlier);
+    const { currentTerm } = step.state;
+    const isCheckable =
+      event === 'timeout' || reply !== null || (event === 'start' && earlier.length > 0);
+    this.hasCheckedLoggedStep ||= isCheckable && currentTerm !== undefined;
     earlier.push(step);
     this.#stepsSinceStart.set(node, event === 'start' ? [step] : earlier);
     const known = initialKnownState(step, this.#peersOf(node));
@@ -201,6 +204,7 @@ export class TraceStepChecker {
       this.#report(step, checkSentRequest(step, this.#options.recordedFields, hasLed));
       this.#found.push(...this.#repetitions.checkLeader(step, before));
       this.#duties?.observeSend(step);
+      if (!this.#hasLostState) this.#safety.checkElectionSafety(step);
     } else this.#remember(this.#compare({ before, step }));
   }
 
@@ -212,7 +216,9 @@ export class TraceStepChecker {
   #checkRestart(step: TraceStep, earlierSteps: readonly TraceStep[]): void {
     const { logsBeforeSaving, noDisk } = this.#options;
     const termBefore = earlierSteps.at(-1)?.state.currentTerm ?? 0;
-    this.hasEmptyRestart ||= termBefore > 0 && (step.state.currentTerm ?? 0) === 0;
+    // A log file may not give the term at a start.
+    const term = step.state.currentTerm ?? (step.logged ? termBefore : 0);
+    this.hasEmptyRestart ||= termBefore > 0 && term === 0;
     if (noDisk) return;
     if (step.logged) return this.#checkLoggedRestart(step, earlierSteps, termBefore);
     const lost = findLostPersistentState(

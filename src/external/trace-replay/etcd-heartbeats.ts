@@ -1,5 +1,5 @@
 import type { RaftFact } from '../../core/raft/facts.js';
-import type { TraceRpcRequest, Trace } from '../traces/trace.js';
+import type { SingleClusterTrace, TraceRpcRequest } from '../traces/trace.js';
 
 /*
  * etcd's heartbeats have no prevLogIndex, so a follower does not check its log. The page shows each heartbeat as an
@@ -13,7 +13,7 @@ export function markLogCheckSkipped(fact: RaftFact): RaftFact {
   return { ...(snapshot === fact.prevLogIndex ? rest : fact), uncompared: true };
 }
 
-export const isEtcdTrace = ({ sources, recordedFields }: Trace): boolean =>
+export const isEtcdTrace = ({ sources, recordedFields }: SingleClusterTrace): boolean =>
   recordedFields.has('estimates') || sources.includes('etcd') || sources.includes('etcd-server');
 
 /**

@@ -29,6 +29,14 @@ const DISPLAYED_FIELDS = [
   'matchIndex',
 ] as const satisfies readonly PossiblyUnknownField[];
 
+const isSafetyFullyChecked = ({
+  scope,
+  unchecked,
+  noDisk,
+  hasEmptyRestart,
+}: TraceVerdict): boolean =>
+  scope === 'steps' && unchecked.length === 0 && !(noDisk && hasEmptyRestart);
+
 /** A run whose first branch is a recording. Its other branches continue with simulated, correct Raft. */
 export class RecordedRun extends Run {
   readonly report: TraceFilesAndVerdict;
@@ -41,15 +49,14 @@ export class RecordedRun extends Run {
     recording: SingleClusterTrace,
     builder: TraceMomentBuilder,
   ) {
-    const { trace, verdict } = report;
+    const { verdict } = report;
     const unknownFields = new Set<PossiblyUnknownField>(
-      DISPLAYED_FIELDS.filter((field) => !trace.recordedFields.has(field)),
+      DISPLAYED_FIELDS.filter((field) => !recording.recordedFields.has(field)),
     );
     // Safety is unknown without logs, because most safety properties are about them.
-    if (unknownFields.has('log') || verdict.gaps.some(({ aspect }) => aspect === 'everything')) {
+    if (!recording.recordedFields.has('log') || !isSafetyFullyChecked(verdict))
       unknownFields.add('promises');
-    }
-    builder.isEtcd = isEtcdTrace(trace);
+    builder.isEtcd = isEtcdTrace(recording);
     const { first, end } = builder;
     const after = (moment: Moment) => builder.after(moment);
     const resume = (moment: Moment, at: number) => toSimulatedMoment(moment, at, after(moment));

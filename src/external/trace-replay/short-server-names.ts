@@ -1,7 +1,6 @@
 import type { NodeId } from '../../core/raft/node.js';
-import { serverIdsInSteps } from '../traces/split-clusters.js';
 import { renameServersInStep, type ServerRenames } from '../traces/rename-servers.js';
-import type { Trace } from '../traces/trace.js';
+import { serverIdsInSteps, type SingleClusterTrace, type Trace } from '../traces/trace.js';
 
 /** The longest server name that fits into the diagrams. */
 const MAX_NAME_LENGTH = 4;
@@ -23,11 +22,23 @@ export function shortenServerNames(trace: Trace): {
   const numbers = trailingNumbers(tooLong, shortEnough) ?? freeNumbers(tooLong.length, shortEnough);
   const names = new Map(tooLong.map((name, i) => [name, `S${numbers[i]}`]));
   if (names.size === 0) return { trace, names };
-  const recordings = trace.recordings.map((recording) => {
-    const steps = recording.steps.map((step) => renameServersInStep(step, names));
-    return { servers: serverIdsInSteps(steps), steps };
-  });
-  return { trace: { ...trace, recordings }, names };
+  // Rename each step only once, because both readings of a trace must share their steps.
+  const renamed = new Map(
+    trace.recordings.flatMap(({ steps }) =>
+      steps.map((step) => [step, renameServersInStep(step, names)] as const),
+    ),
+  );
+  const rename = (recording: SingleClusterTrace): SingleClusterTrace => {
+    const steps = recording.steps.map((step) => renamed.get(step)!);
+    return { ...recording, servers: serverIdsInSteps(steps), steps };
+  };
+  const recordings = trace.recordings.map(rename);
+  const question = trace.question && {
+    ...trace.question,
+    ifLost: recordings,
+    ifSplit: trace.question.ifSplit.map(rename),
+  };
+  return { trace: { ...trace, recordings, question }, names };
 }
 
 /** An etcd member's ID or the end of a UUID, whose last digits are random. */

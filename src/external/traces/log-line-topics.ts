@@ -14,3 +14,9 @@ const TITLE = /^(?:Test\b|[-=#]|[\w ]+:$)/;
 /** True if a line of a log file comes from a Raft library's logger, or mentions roles, votes or terms. */
 export const isAboutRaft = (line: string): boolean =>
   RAFT_LOGGER.test(line) || (RAFT_WORDS.test(line) && !TITLE.test(line));
+
+/** The words of etcd, hashicorp/raft and a course's log for a new leader, also in a line that is cut off. */
+const NEW_LEADER =
+  /(?:\b[\da-f]{13,16}|INFO: \w+|raft: \w+) became(?: l|\s*$)|entering(?: l|\s*$)|election w|\b[A-Z]{4} S\d+ .*\bleader\b/i;
+
+export const mayShowLeader = (line: string): boolean => NEW_LEADER.test(line);

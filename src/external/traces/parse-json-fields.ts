@@ -15,10 +15,6 @@ export function parseJsonLine(line: string): ParsedJsonObject | null {
   return isParsedJsonObject(value) ? value : null;
 }
 
-/** True for JSON that cannot be parsed, for example because it was cut off. */
-export const isDamagedJsonLine = (line: string): boolean =>
-  line.startsWith('{') && parseJsonLine(line) === null;
-
 function tryParseJson(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);

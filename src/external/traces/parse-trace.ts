@@ -6,19 +6,19 @@
  * what it can check.
  */
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
+import { combineOutputs, type ParsedOutput } from './combine-outputs.js';
 import { detectFormat } from './detect-format.js';
-import { isAboutRaft } from './log-line-topics.js';
-import { splitIntoOrderedStreams } from './align-clocks.js';
-import { splitIntoClusters, toSingleCluster } from './split-clusters.js';
-import { withInferredCrashes } from './infer-crashes.js';
-import { hasMisindexedLogs, withoutLogs } from './drop-misindexed-logs.js';
-import { mergeTraceFiles } from './merge-files.js';
+import { isAboutRaft, mayShowLeader } from './log-line-topics.js';
 import { TraceBuilder } from './trace-builder.js';
 import { renameServersInStep, resolveRenameChains, type ServerRenames } from './rename-servers.js';
 import { splitOutputByProgram, type ProgramOutput } from './split-output-by-program.js';
 import type { TraceFormat, TraceParseOptions } from './trace-format.js';
 import {
+  namesInSteps,
   prevLogIndexIfPastLogEnd,
+  TRACE_EVENT_NAMES,
+  type TraceFileLocation,
+  type UnreadLine,
   isZeroValueReply,
   type TraceFieldName,
   type TraceFormatName,
@@ -36,8 +36,11 @@ export interface TraceInputFile {
 /** The reason why a file cannot be used. */
 export interface UnreadableTraceFile {
   readonly file: string;
-  readonly why: 'empty' | 'unknown' | 'unidentified' | 'damaged' | 'unanswered';
+  readonly why: 'empty' | 'unknown' | 'unidentified' | 'damaged' | 'unanswered' | 'crowded';
 }
+
+/** The limit for the servers that a recording names, because memory grows with the square of their number. */
+const MAX_RECORDED_SERVERS = 300;
 
 /** The content of the files, or the reason why there is none. */
 export type ParseTraceResult =
@@ -57,10 +60,10 @@ export function* parseTraceWithProgress(
   files: readonly TraceInputFile[],
   options: TraceParseOptions = {},
 ): Generator<number, ParseTraceResult> {
-  const recordedFields = new Set<TraceFieldName>();
-  const builders: TraceBuilder[] = [];
-  const sources = new Set<TraceFormatName>();
-  const unused: UnusedLine[][] = [];
+  const fieldsByFormat = new Map<TraceFormat, Set<TraceFieldName>>();
+  const builders = new Map<TraceBuilder, TraceFormatName>();
+  const unread: (readonly UnreadLine[])[] = [];
+  const unused: (readonly UnusedLine[])[] = [];
   const outputsByFile = files.map(({ text }) => splitOutputByProgram(text));
   const statedNames = new Map<TraceFormat, ServerRenames>();
   for (const [i, { name, text }] of files.entries()) {
@@ -77,8 +80,9 @@ export function* parseTraceWithProgress(
       if (format === undefined) continue;
       readOutputs.push(output);
       const place = (line: number) => ({ file: i + 1, ...(places?.[line - 1] ?? { line }) });
-      const id = builders.length + fileBuilders.length + 1;
-      const builder = new TraceBuilder(id, place, recordedFields);
+      const recordedFields = fieldsByFormat.get(format) ?? new Set();
+      fieldsByFormat.set(format, recordedFields);
+      const builder = new TraceBuilder(builders.size + 1, place, recordedFields);
       const names = statedNames.get(format) ?? findStatedNames(format, outputsByFile.flat());
       statedNames.set(format, names);
       for (const [from, to] of names) builder.names.set(from, to);
@@ -86,63 +90,82 @@ export function* parseTraceWithProgress(
       for (const _ of format.read(lines, builder, options, originals)) {
         yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
       }
-      sources.add(format.name);
+      builders.set(builder, format.name);
       fileBuilders.push(builder);
     }
     const why = findProblem(text, fileBuilders);
     if (why !== null) return { ok: false, problem: { file: name, why } };
-    builders.push(...fileBuilders);
-    const outside = linesOutside(readOutputs).map((line) => ({ file: i + 1, line }));
-    unused.push(
-      [...fileBuilders.flatMap((builder) => builder.unused), ...outside].toSorted(
-        (a, b) => a.line - b.line,
-      ),
-    );
+    const outside = linesOutside(readOutputs, i + 1);
+    unread.push(inLineOrder([...fileBuilders.flatMap((one) => one.unread), ...outside.unread]));
+    unused.push(inLineOrder([...fileBuilders.flatMap((one) => one.unused), ...outside.unused]));
   }
-  const steps = withInferredCrashes(
-    mergeTraceFiles(withUnifiedNames(builders).flatMap(splitIntoOrderedStreams)),
-  );
-  if (hasOnlyBlankReplies(steps))
-    return { ok: false, problem: { file: files[0]?.name ?? '', why: 'unanswered' } };
-  const dropsLogs = hasMisindexedLogs(steps);
-  if (dropsLogs) {
-    recordedFields.delete('log');
-    recordedFields.add('snapshot');
-  }
-  const keptSteps = dropsLogs ? withoutLogs(steps) : steps;
-  const skipped = builders.flatMap((builder) => builder.skipped);
+  const outputs = withUnifiedNames(builders);
+  const steps = outputs.flatMap((output) => output.steps);
+  const refuse = (why: UnreadableTraceFile['why']): ParseTraceResult => ({
+    ok: false,
+    problem: { file: files[0]?.name ?? '', why },
+  });
+  if (namesInSteps(steps).size > MAX_RECORDED_SERVERS) return refuse('crowded');
+  if (hasOnlyBlankReplies(steps)) return refuse('unanswered');
+  const all = [...builders.keys()];
+  const outlived = new Set(all.flatMap((builder) => [...builder.outlived]));
+  const { recordings, question } = combineOutputs(outputs, outlived, options.split);
   return {
     ok: true,
     trace: {
-      sources: [...sources],
-      recordings: options.noSplit
-        ? [toSingleCluster(keptSteps)]
-        : splitIntoClusters(keptSteps, new Set(skipped.map(({ node }) => node))),
-      lines: builders.reduce((sum, { lines }) => sum + lines, 0),
-      recordedFields,
-      unread: builders.flatMap(({ unread }) => unread),
+      sources: [...new Set(builders.values())],
+      recordings,
+      question,
+      lines: all.reduce((sum, { lines }) => sum + lines, 0),
+      recordedFields: new Set(recordings.flatMap(({ recordedFields }) => [...recordedFields])),
+      unread: unread.flat(),
       unused: unused.flat(),
-      skipped: skipped.map(({ place }) => place),
+      skipped: all.flatMap(({ skipped }) => skipped),
     },
   };
 }
+
+const inLineOrder = <Line extends TraceFileLocation>(lines: readonly Line[]): readonly Line[] =>
+  lines.toSorted((a, b) => a.line - b.line);
 
 const findStatedNames = (
   { findNames }: TraceFormat,
   outputs: readonly ProgramOutput[],
 ): ServerRenames => new Map(findNames && outputs.flatMap(({ lines }) => lines.flatMap(findNames)));
 
-/** The lines about Raft that belong to none of these outputs, because they lack the prefix or come from another program. */
-function linesOutside(outputs: readonly ProgramOutput[]): readonly number[] {
+/**
+ * Finds the records and the lines about Raft that belong to none of these outputs, because they lack the prefix or come
+ * from another program.
+ */
+function linesOutside(
+  outputs: readonly ProgramOutput[],
+  file: number,
+): Pick<Trace, 'unread' | 'unused'> {
   const originals = outputs[0]?.originals ?? [];
-  if (originals.length === 0) return [];
+  const unread: UnreadLine[] = [];
+  const unused: UnusedLine[] = [];
+  if (originals.length === 0) return { unread, unused };
   const inside = new Set(
     outputs.flatMap(({ lines, places }) =>
       lines.flatMap((line, i) => (line === '' ? [] : (places?.[i]?.line ?? i + 1))),
     ),
   );
-  return originals.flatMap((line, i) => (!inside.has(i + 1) && isAboutRaft(line) ? i + 1 : []));
+  for (const [i, text] of originals.entries()) {
+    const line = i + 1;
+    if (inside.has(line)) continue;
+    if (PART_OF_RECORD.test(text)) unread.push({ file, line, isTorn: false });
+    else if (isAboutRaft(text)) unused.push({ file, line, mayShowLeader: mayShowLeader(text) });
+  }
+  return { unread, unused };
 }
+
+/** Matches a field that is typical of our own format, `GET /events`, etcd-raft or CCF, even in a damaged line. */
+const PART_OF_RECORD = new RegExp(
+  `"ev": ?"(?:${TRACE_EVENT_NAMES.join('|')})"|\\{"seq":\\d+,"boot":|"event":\\{"name":|"leadership_state":`,
+);
+
+const hasDamagedRecord = (text: string): boolean =>
+  text.match(/^(?:data: )?\{".*/gm)?.some((line) => PART_OF_RECORD.test(line)) === true;
 
 /** Words that any implementation of Raft may print. */
 const ROLE_CHANGE = /\b(?:became|entering) (?:follower|candidate|leader)\b|timeout reached/i;
@@ -152,15 +175,21 @@ function findProblem(
   fileBuilders: readonly TraceBuilder[],
 ): UnreadableTraceFile['why'] | null {
   if (text.trim() === '') return 'empty';
-  if (fileBuilders.length === 0) return ROLE_CHANGE.test(text) ? 'unidentified' : 'unknown';
-  return fileBuilders.every(({ steps }) => steps.length === 0) ? 'damaged' : null;
+  if (fileBuilders.some(({ steps }) => steps.length > 0)) return null;
+  if (fileBuilders.length > 0 || hasDamagedRecord(text)) return 'damaged';
+  return ROLE_CHANGE.test(text) ? 'unidentified' : 'unknown';
 }
 
-/** The steps of each builder. Server names learned from one file apply to all. */
-function withUnifiedNames(builders: readonly TraceBuilder[]): readonly (readonly TraceStep[])[] {
-  const names = resolveRenameChains(new Map(builders.flatMap((builder) => [...builder.names])));
-  if (names.size === 0) return builders.map(({ steps }) => steps);
-  return builders.map(({ steps }) => steps.map((step) => renameServersInStep(step, names)));
+/** The output of each builder. Server names learned from one file apply to all. */
+function withUnifiedNames(
+  builders: ReadonlyMap<TraceBuilder, TraceFormatName>,
+): readonly ParsedOutput[] {
+  const names = resolveRenameChains(new Map([...builders.keys()].flatMap((one) => [...one.names])));
+  return [...builders].map(([{ steps, recordedFields }, source]) => ({
+    source,
+    recordedFields,
+    steps: names.size === 0 ? steps : steps.map((step) => renameServersInStep(step, names)),
+  }));
 }
 
 /** The minimum number of replies needed to conclude that a trace records only blank replies. */
@@ -185,6 +214,13 @@ const DETECTION_CHARS = 1_000_000;
 
 /** Recognizes traces by their first lines. */
 export const looksLikeTrace = (text: string): boolean =>
-  splitOutputByProgram(text.slice(0, DETECTION_CHARS)).some(
+  hasKnownFormat(text.slice(0, DETECTION_CHARS));
+
+/** True if a text has a line of a trace anywhere, even if that line is damaged. */
+export const containsTrace = (text: string): boolean =>
+  hasKnownFormat(text) || hasDamagedRecord(text);
+
+const hasKnownFormat = (text: string): boolean =>
+  splitOutputByProgram(text).some(
     ({ lines, originals }) => runGeneratorToEnd(detectFormat(lines, originals)) !== undefined,
   );

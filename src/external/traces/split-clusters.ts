@@ -1,70 +1,134 @@
 import type { NodeId } from '../../core/raft/node.js';
-import type { SingleClusterTrace, Trace, TraceFileLocation, TraceStep } from './trace.js';
+import type { Trace, TraceFileLocation, TraceStep } from './trace.js';
+
+type Clusters = readonly (readonly TraceStep[])[];
+
+/** A position in the steps at which a new cluster may begin. */
+interface Boundary {
+  readonly position: number;
+  /**
+   * A new `cluster` value is a `mark`, and a `boot` that was used before is evidence too. Servers that start with `blank`
+   * disks may instead have lost their state, and another `file` about the same servers may continue the first.
+   */
+  readonly sign: 'mark' | 'boot' | 'blank' | 'file';
+}
 
 /**
- * Splits a file into clusters, because a test program creates a new cluster for each test. A cluster begins where
- * several servers in a row start with empty disks, unless an old server shows that it is still the same cluster. The
- * first of these servers must have run before. An old server that keeps running stays in its own cluster.
+ * Splits consecutive runs into clusters, because a test program creates a new cluster for each test. `certain` is split
+ * only on evidence, or as the user's `split` says. `possible` is split wherever a cluster may begin, and is null if
+ * there is no such place left.
  *
  * `outlived` lists the servers that wrote lines after their incarnation had ended.
  */
 export function splitIntoClusters(
+  runs: Clusters,
+  outlived: ReadonlySet<NodeId>,
+  split: boolean | undefined,
+): { readonly certain: Clusters; readonly possible: Clusters | null } {
+  const steps = runs.length === 1 ? runs[0]! : runs.flat();
+  const boundaries = findBoundaries(runs);
+  const accepted = boundaries.filter(({ sign }) => sign === 'mark' || (split ?? sign === 'boot'));
+  const isOpen = split === undefined && accepted.length < boundaries.length;
+  return {
+    certain: splitAt(accepted, steps, outlived),
+    possible: isOpen ? splitAt(boundaries, steps, outlived) : null,
+  };
+}
+
+/**
+ * Begins a cluster at each boundary, unless an old server shows that it is still the same cluster. An old server that
+ * keeps running stays in its own cluster.
+ */
+function splitAt(
+  boundaries: readonly Boundary[],
   steps: readonly TraceStep[],
   outlived: ReadonlySet<NodeId>,
-): readonly SingleClusterTrace[] {
-  const starts = findPossibleClusterStarts(steps);
+): Clusters {
+  if (boundaries.length === 0) return [steps];
   let cluster: TraceStep[] = [];
   const clusters = [cluster];
   const clusterOf = new Map<NodeId, TraceStep[]>();
   const lastSteps = new Map<NodeId, TraceStep>();
-  for (const [i, from] of starts.entries()) {
-    const section = steps.slice(from, starts[i + 1]);
+  for (const [i, { position, sign }] of [{ position: 0, sign: null }, ...boundaries].entries()) {
+    const section = steps.slice(position, boundaries[i]?.position);
     const members = [...lastSteps.values()].filter(({ node }) => clusterOf.get(node) === cluster);
+    const isNew: NewServerTest = (step, last) =>
+      sign === 'file' || (sign === 'mark' && step.event === 'start') || isNewServer(step, last);
     const isSameCluster =
-      i === 0 ||
-      leavesServerRunning(section, members) ||
-      hasContactWithOldServer(section, lastSteps, outlived);
+      sign === null ||
+      (sign === 'blank' && leavesServerRunning(section, members)) ||
+      (sign !== 'file' && hasContactWithOldServer(section, lastSteps, outlived, isNew));
     if (!isSameCluster) {
       cluster = [];
       clusters.push(cluster);
     }
     for (const step of section) {
-      if (isNewServer(step, lastSteps.get(step.node))) clusterOf.set(step.node, cluster);
+      if (isNew(step, lastSteps.get(step.node))) clusterOf.set(step.node, cluster);
       clusterOf.get(step.node)?.push(step);
       lastSteps.set(step.node, step);
     }
   }
-  return clusters.map(toSingleCluster);
+  return clusters;
 }
-
-export const toSingleCluster = (steps: readonly TraceStep[]): SingleClusterTrace => ({
-  servers: serverIdsInSteps(steps),
-  steps,
-});
 
 /** The locations at which the second and later clusters of a trace begin. */
 export const splitLocationsOf = ({ recordings }: Trace): readonly TraceFileLocation[] =>
   recordings.slice(1).flatMap(({ steps }) => steps[0]?.place ?? []);
 
-/** Position 0, and each position at which a server that has run before begins a series of blank starts. */
-function findPossibleClusterStarts(steps: readonly TraceStep[]): readonly number[] {
-  const starts = [0];
-  const active = new Set<NodeId>();
-  let startsEndAt = 0;
-  for (const [i, step] of steps.entries()) {
-    const mayBeginCluster = i >= startsEndAt && active.has(step.node) && isBlankStart(step);
-    const end = mayBeginCluster ? endOfBlankStarts(steps, i) : null;
-    if (end !== null) {
-      startsEndAt = end;
-      starts.push(i);
-      active.clear();
-    }
-    // Do not count a server in term 0 as active. It may be waiting to be added, so its restart with an empty disk does
-    // not indicate a new cluster.
-    if (step.state.currentTerm !== 0) active.add(step.node);
-  }
-  return starts;
+/** Applies the user's answer to a trace's `ClusterQuestion`. */
+export function withClusterAnswer(trace: Trace, split: boolean): Trace {
+  const { question } = trace;
+  if (question === null) return trace;
+  const recordings = split ? question.ifSplit : question.ifLost;
+  return { ...trace, recordings, question: { ...question, split } };
 }
+
+/**
+ * Finds the beginning of each further run, each new mark, and each series of blank starts that begins with a server that
+ * has run before.
+ */
+function findBoundaries(runs: Clusters): readonly Boundary[] {
+  const boundaries: Boundary[] = [];
+  let offset = 0;
+  let mark: string | undefined;
+  for (const steps of runs) {
+    const known = new Set<NodeId>();
+    const active = new Set<NodeId>();
+    let startsEndAt = 0;
+    let hasOnlyStarts = true;
+    for (const [i, step] of steps.entries()) {
+      const isMarked = step.cluster !== undefined && step.cluster !== mark;
+      mark = step.cluster ?? mark;
+      const mayBeginCluster = i >= startsEndAt && active.has(step.node) && isBlankStart(step);
+      const end = mayBeginCluster ? endOfBlankStarts(steps, i, known.size) : null;
+      let sign: Boundary['sign'] | null = null;
+      if (i === 0 && offset > 0) sign = isMarked ? 'mark' : 'file';
+      // Servers that start together belong together, even if only a later one has the mark.
+      else if (isMarked && !hasOnlyStarts) sign = 'mark';
+      else if (end !== null) sign = signOfBlankStarts(steps.slice(i, end), mark);
+      if (sign !== null) {
+        boundaries.push({ position: offset + i, sign });
+        startsEndAt = end ?? 0;
+        active.clear();
+        hasOnlyStarts = true;
+      }
+      hasOnlyStarts &&= step.event === 'start';
+      known.add(step.node);
+      // Do not count a server in term 0 as active. It may be waiting to be added, so its restart with an empty disk does
+      // not indicate a new cluster.
+      if (step.state.currentTerm !== 0) active.add(step.node);
+    }
+    offset += steps.length;
+  }
+  return boundaries;
+}
+
+function signOfBlankStarts(series: readonly TraceStep[], mark?: string): Boundary['sign'] {
+  if (series.some(({ cluster = mark }) => cluster !== mark)) return 'mark';
+  return series.some(({ repeatsBoot }) => repeatsBoot) ? 'boot' : 'blank';
+}
+
+type NewServerTest = (step: TraceStep, last: TraceStep | undefined) => boolean;
 
 /** True if a step does not continue from the same server's last step, either directly or through its disk. */
 function isNewServer(step: TraceStep, last: TraceStep | undefined): boolean {
@@ -83,8 +147,7 @@ function leavesServerRunning(
   const starts = section.filter(({ event }) => event === 'start');
   const started = new Set(starts.map(({ node }) => node));
   const running = members.filter(({ event }) => event !== 'stop');
-  if (running.length === 0 || starts.some(({ repeatsBoot }) => repeatsBoot)) return false;
-  return running.every(({ node }) => !started.has(node));
+  return running.length > 0 && running.every(({ node }) => !started.has(node));
 }
 
 /** True if a message passes between a server that starts again in `section` and a server from before it. */
@@ -92,13 +155,14 @@ function hasContactWithOldServer(
   section: readonly TraceStep[],
   lastOldSteps: ReadonlyMap<NodeId, TraceStep>,
   outlived: ReadonlySet<NodeId>,
+  startsAnew: NewServerTest,
 ): boolean {
   const lastNewSteps = new Map<NodeId, TraceStep>();
   for (const step of section) {
     const { node, event, peer, request } = step;
-    const isNew = lastNewSteps.has(node) || isNewServer(step, lastOldSteps.get(node));
+    const isNew = lastNewSteps.has(node) || startsAnew(step, lastOldSteps.get(node));
     if (isNew) lastNewSteps.set(node, step);
-    if (peer === null || (event !== 'request' && event !== 'reply')) continue;
+    if (peer === null || !getsMessage(step)) continue;
     const sender = lastNewSteps.get(peer)?.state;
     if (isNew && sender === undefined && lastOldSteps.has(peer)) return true;
     if (isNew || sender === undefined || event !== 'request' || request === null) continue;
@@ -115,8 +179,15 @@ function hasContactWithOldServer(
 /** Number of steps within which the servers of a new cluster start. */
 const MAX_STARTUP_STEPS = 1000;
 
-/** The position after a series of servers that start with empty disks; null if there is none. */
-function endOfBlankStarts(steps: readonly TraceStep[], from: number): number | null {
+/**
+ * The position after a series of servers that start with empty disks, before any of them gets a message. Returns null
+ * if only one of several servers starts.
+ */
+function endOfBlankStarts(
+  steps: readonly TraceStep[],
+  from: number,
+  serverCount: number,
+): number | null {
   const started = new Set<NodeId>();
   let end = from;
   for (let i = from; i < Math.min(steps.length, from + MAX_STARTUP_STEPS); i++) {
@@ -124,28 +195,16 @@ function endOfBlankStarts(steps: readonly TraceStep[], from: number): number | n
     if (isBlankStart(step) && !started.has(step.node)) {
       started.add(step.node);
       end = i + 1;
-    } else if (step.event === 'start' || started.has(step.node)) break;
+    } else if (step.event === 'start' || (started.has(step.node) && getsMessage(step))) break;
   }
-  return started.size > 1 ? end : null;
+  return started.size > 1 || serverCount === 1 ? end : null;
 }
+
+const getsMessage = ({ event }: TraceStep): boolean => event === 'request' || event === 'reply';
 
 /** True if a server starts without any state from an earlier incarnation in the file. */
 function isBlankStart({ event, state, repeatsBoot }: TraceStep): boolean {
   if (repeatsBoot) return true;
   const { currentTerm = 0, log } = state;
   return event === 'start' && currentTerm === 0 && (log?.length ?? 0) === 0;
-}
-
-/** All servers that act or are mentioned, sorted by name. */
-export function serverIdsInSteps(steps: readonly TraceStep[]): readonly NodeId[] {
-  const names = new Set<NodeId>();
-  for (const { node, peer, event, state, logged } of steps) {
-    names.add(node);
-    if (logged && state.votedFor) names.add(state.votedFor);
-    for (const voter of state.voters?.flat() ?? []) names.add(voter);
-    for (const learner of state.learners ?? []) names.add(learner);
-    // Leave out the sender of a command, because it may be a client.
-    if (peer !== null && event !== 'command') names.add(peer);
-  }
-  return [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 }

@@ -26,7 +26,13 @@ import { TIME_UNITS_PER_MS, parseTimestamp } from './parse-timestamps.js';
 import type { TraceFieldName, TraceRpcReply, TraceRpcRequest, TraceNodeState } from './trace.js';
 
 /** The part of a line that is about its server's state. */
-export type ParsedStateFields = Pick<ParsedTraceLine, 'changes' | 'snapshot' | 'rewrites'>;
+export interface ParsedStateFields extends Pick<
+  ParsedTraceLine,
+  'changes' | 'snapshot' | 'rewrites'
+> {
+  /** True if the term, commitIndex or log has a value that cannot be read. */
+  readonly isDamaged?: boolean;
+}
 
 /**
  * Parses a recorded program's states and RPCs, and records which fields occur. Field names are those of Figure 2, in
@@ -154,6 +160,7 @@ export class TraceStateAndRpcParser {
     let from: number | undefined;
     let log: unknown;
     let snapshot = takenSnapshot;
+    let isDamaged = false;
     for (const key in raw) {
       const value = raw[key];
       switch (normalizeFieldName(key)) {
@@ -180,12 +187,14 @@ export class TraceStateAndRpcParser {
           break;
         case 'currentterm':
           changes.currentTerm = parseNonNegativeInteger(value);
+          isDamaged ||= value != null && changes.currentTerm === undefined;
           break;
         case 'votedfor':
           changes.votedFor = parseVotedFor(value);
           break;
         case 'commitindex':
           changes.commitIndex = this.index(value);
+          isDamaged ||= value != null && changes.commitIndex === undefined;
           break;
         case 'lastapplied':
           changes.lastApplied = this.index(value);
@@ -207,7 +216,9 @@ export class TraceStateAndRpcParser {
           break;
       }
     }
-    return { changes, snapshot, ...this.#locateEntries(log, from, snapshot) };
+    const located = this.#locateEntries(log, from, snapshot);
+    isDamaged ||= Array.isArray(log) && located.rewrites === undefined;
+    return { changes, snapshot, isDamaged, ...located };
   }
 
   /**

@@ -1,5 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { binarySearch } from '../../core/util/binary-search.js';
+import type { LineDamage } from './damaged-lines.js';
+import { mayShowLeader } from './log-line-topics.js';
 import {
   replaceLogSuffix,
   SnapshotContentResolver,
@@ -8,10 +10,12 @@ import {
 } from './reconstruct-logs.js';
 import {
   UNKNOWN_TRACE_NODE_STATE,
+  type SkippedLine,
   type TraceFieldName,
   type TraceFileLocation,
   type TraceNodeState,
   type TraceStep,
+  type UnreadLine,
   type UnusedLine,
 } from './trace.js';
 
@@ -25,8 +29,7 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'log
   readonly reply?: TraceStep['reply'];
   readonly command?: TraceStep['command'];
   readonly earlierVote?: NodeId | undefined;
-  /** True if the file marks omitted lines since this server's previous step. */
-  readonly isAfterOmission?: boolean;
+  readonly cluster?: string | undefined;
   readonly hasPanicked?: boolean;
   readonly countsFromZero?: boolean;
   /** The trace's ID for this incarnation of the server. Each `start` also begins a new one. */
@@ -60,10 +63,11 @@ interface ServerRecord {
 export class TraceBuilder {
   readonly steps: TraceStep[] = [];
   readonly recordedFields: Set<TraceFieldName>;
-  readonly unread: TraceFileLocation[] = [];
+  readonly unread: UnreadLine[] = [];
   readonly unused: UnusedLine[] = [];
-  /** The lines that were skipped because their incarnation had ended. */
-  readonly skipped: Pick<TraceStep, 'node' | 'place'>[] = [];
+  readonly skipped: SkippedLine[] = [];
+  /** The servers that wrote the skipped lines. */
+  readonly outlived = new Set<NodeId>();
   /** New names for servers in the file. */
   readonly names = new Map<NodeId, NodeId>();
   /** The number of lines with content. */
@@ -73,7 +77,10 @@ export class TraceBuilder {
   readonly #placeOf: (line: number) => TraceFileLocation;
   readonly #servers = new Map<NodeId, ServerRecord>();
   readonly #snapshots = new SnapshotContentResolver();
-  readonly #endedBoots = new Map<NodeId, Set<string>>();
+  /** The last state of each server's earlier boots. */
+  readonly #endedBoots = new Map<NodeId, Map<string, TraceNodeState>>();
+  /** The servers of which steps may be missing since their latest line. */
+  readonly #interrupted = new Set<NodeId>();
   /** The lines that could not be read, in order. */
   readonly #unreadLines: number[] = [];
 
@@ -101,7 +108,9 @@ export class TraceBuilder {
     const repeatsBoot = event === 'start' && this.#hasSeenBoot(node, parsed.boot);
     const record = this.#recordFor(node, event, parsed.boot);
     if (record === null) {
-      this.skipped.push({ node, place: this.#placeOf(line) });
+      const last = this.#endedBoots.get(node)?.get(parsed.boot ?? '') ?? this.stateOf(node);
+      this.skipped.push({ ...this.#placeOf(line), showsProgress: showsProgress(parsed, last) });
+      this.outlived.add(node);
       return;
     }
     const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
@@ -118,7 +127,7 @@ export class TraceBuilder {
       at: parsed.at ?? line,
       node,
       incarnation,
-      isAfterGap: isAfterGap || parsed.isAfterOmission === true,
+      isAfterGap: this.#interrupted.delete(node) || isAfterGap,
       event,
       peer: parsed.peer ?? null,
       request: parsed.request ?? null,
@@ -128,20 +137,27 @@ export class TraceBuilder {
       ...(parsed.logged && { logged: parsed.logged }),
       ...(parsed.earlierVote !== undefined && { earlierVote: parsed.earlierVote }),
       ...(repeatsBoot && { repeatsBoot }),
+      ...(parsed.cluster !== undefined && { cluster: parsed.cluster }),
       ...(parsed.hasPanicked === true && { hasPanicked: true }),
       ...(parsed.countsFromZero === true && { countsFromZero: true }),
     });
   }
 
   /** Records a line that should have content but cannot be read. */
-  addUnreadableLine(line: number): void {
-    this.unread.push(this.#placeOf(line));
+  addUnreadableLine(line: number, damage: LineDamage): void {
+    this.unread.push({ ...this.#placeOf(line), isTorn: damage === 'torn' });
     this.#unreadLines.push(line);
   }
 
   /** Records a line about Raft that a log file's parser cannot use. */
-  addUnusedLine(line: number, reason?: Pick<UnusedLine, 'lacksAuthor'>): void {
-    this.unused.push({ ...this.#placeOf(line), ...reason });
+  addUnusedLine(line: number, text: string, reason?: Pick<UnusedLine, 'lacksAuthor'>): void {
+    this.unused.push({ ...this.#placeOf(line), mayShowLeader: mayShowLeader(text), ...reason });
+  }
+
+  /** Records that the file leaves out steps here, of one server or of all. */
+  markOmission(node?: NodeId): void {
+    for (const one of node === undefined ? this.#servers.keys() : [node])
+      this.#interrupted.add(one);
   }
 
   #hasSeenBoot(node: NodeId, boot: string | undefined): boolean {
@@ -171,7 +187,7 @@ export class TraceBuilder {
     // The boots of an earlier run say nothing about this one.
     if (this.#hasSeenBoot(node, boot)) this.#endedBoots.delete(node);
     else if (record?.boot !== undefined)
-      this.#endedBoots.set(node, (endedBoots ?? new Set()).add(record.boot));
+      this.#endedBoots.set(node, (endedBoots ?? new Map()).set(record.boot, record.state));
     const incarnationCount = (record?.incarnationCount ?? 0) + 1;
     const incarnation = `${this.id}/${incarnationCount}`;
     return {
@@ -203,6 +219,16 @@ export class TraceBuilder {
     const logState = replaceLogSuffix(state, rewrites);
     return { ...state, ...changes, ...logState, ...logState.log?.configured?.configuration };
   }
+}
+
+/**
+ * True if a line of an ended incarnation shows more than a killed instance does. Such an instance may still commit with
+ * the replies that it already has, but without `boot` it looks like a restart that was not recorded.
+ */
+function showsProgress({ boot, changes = {} }: ParsedTraceLine, last: TraceNodeState): boolean {
+  const { role = last.role, currentTerm = last.currentTerm, commitIndex = 0 } = changes;
+  if (role === 'leader' && (last.role !== role || last.currentTerm !== currentTerm)) return true;
+  return boot === undefined && commitIndex > (last.commitIndex ?? 0);
 }
 
 /** True if a line about a message contains everything needed to understand it. */

@@ -2,6 +2,9 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { TraceBuilder } from './trace-builder.js';
 import type { TraceFormatName } from './trace.js';
 
+/** The limit for all files of a recording together. Node's longest string is a little longer. */
+export const MAX_RECORDING_BYTES = 500_000_000;
+
 /** A file format that can be parsed as a trace. */
 export interface TraceFormat {
   readonly name: TraceFormatName;
@@ -25,8 +28,8 @@ export interface TraceFormat {
 export interface TraceParseOptions {
   /** Custom patterns for a text log with unusual wording. */
   readonly patterns?: Partial<RoleChangeRegexes>;
-  /** True if the files hold a single cluster, even if several servers restart with empty disks. */
-  readonly noSplit?: boolean | undefined;
+  /** Says whether a new cluster begins where servers restart with empty disks and no new `cluster` value. */
+  readonly split?: boolean | undefined;
 }
 
 /**

@@ -91,6 +91,20 @@ export interface TraceFileLocation {
 export interface UnusedLine extends TraceFileLocation {
   /** True if its message is known, but the server that wrote it is not. */
   readonly lacksAuthor?: true;
+  /** True if it may say that a server has become leader. */
+  readonly mayShowLeader: boolean;
+}
+
+/** A line of the trace's own format that cannot be read. */
+export interface UnreadLine extends TraceFileLocation {
+  /** True for a last record that was cut off. Any other unread line is damage. */
+  readonly isTorn: boolean;
+}
+
+/** A line that a server wrote after it had stopped or been replaced. */
+export interface SkippedLine extends TraceFileLocation {
+  /** True if the server goes on to lead or commit, so that it may not have stopped at all. */
+  readonly showsProgress: boolean;
 }
 
 /** One line of a file: a server's action, and its state afterwards. */
@@ -102,7 +116,7 @@ export interface TraceStep {
   /** Identifies the server's process. It changes each time the server starts. */
   readonly incarnation: string;
   /**
-   * True if the file has an unreadable line or marks omitted lines since this server's previous step, so one of the
+   * True if the file has an unreadable line or leaves out steps since this server's previous step, so one of the
    * server's steps may be missing.
    */
   readonly isAfterGap: boolean;
@@ -118,6 +132,8 @@ export interface TraceStep {
   readonly hasPanicked?: true;
   /** True for a `start` whose boot ID has occurred before, as it does when several runs are joined in one file. */
   readonly repeatsBoot?: true;
+  /** The `cluster` value of a `start`, which changes when a new cluster begins. */
+  readonly cluster?: string;
   /** True if the file counts entries from 0. All indexes here are then one higher than in the file. */
   readonly countsFromZero?: true;
   /** Set for a line of a real server's log file, before which any number of lines may be missing. */
@@ -150,6 +166,20 @@ export interface SingleClusterTrace {
   /** All servers that act or are mentioned. */
   readonly servers: readonly NodeId[];
   readonly steps: readonly TraceStep[];
+  readonly sources: readonly TraceFormatName[];
+  /** The fields that occur at least once in its files. All others were not recorded. */
+  readonly recordedFields: ReadonlySet<TraceFieldName>;
+}
+
+/** The two readings of a trace that does not show whether its servers lose their state, or a new cluster begins. */
+export interface ClusterQuestion {
+  /** The places at which a new cluster may begin. */
+  readonly places: readonly TraceFileLocation[];
+  readonly ifLost: readonly SingleClusterTrace[];
+  /** The same step objects, in more clusters. */
+  readonly ifSplit: readonly SingleClusterTrace[];
+  /** The user's answer, if there is one. */
+  readonly split?: boolean;
 }
 
 /**
@@ -188,19 +218,40 @@ export type TraceFormatName =
 export interface Trace {
   readonly sources: readonly TraceFormatName[];
   readonly recordings: readonly SingleClusterTrace[];
+  readonly question: ClusterQuestion | null;
   /** The number of lines with content. */
   readonly lines: number;
   /** The fields that occur at least once. All others were not recorded. */
   readonly recordedFields: ReadonlySet<TraceFieldName>;
-  /** Lines that should have content but cannot be read. */
-  readonly unread: readonly TraceFileLocation[];
+  readonly unread: readonly UnreadLine[];
   readonly unused: readonly UnusedLine[];
-  /** Lines that a server wrote after it had stopped or been replaced. They count in `lines`, but are not checked. */
-  readonly skipped: readonly TraceFileLocation[];
+  /** These count in `lines`, but are not checked. */
+  readonly skipped: readonly SkippedLine[];
 }
-
-/** The number of steps that the judge gets to see. */
-export const countKeptSteps = ({ lines, skipped }: Trace): number => lines - skipped.length;
 
 /** True if the steps come from the log files of real servers. */
 export const isServerLog = (steps: readonly TraceStep[]): boolean => steps[0]?.logged !== undefined;
+
+/** The same as `namesInSteps`, sorted by name. */
+export const serverIdsInSteps = (steps: readonly TraceStep[]): readonly NodeId[] =>
+  [...namesInSteps(steps)].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+/** All servers that act or are mentioned. */
+export function namesInSteps(steps: readonly TraceStep[]): ReadonlySet<NodeId> {
+  const names = new Set<NodeId>();
+  for (const { node, peer, event, state, logged } of steps) {
+    names.add(node);
+    if (logged && state.votedFor) names.add(state.votedFor);
+    for (const voter of state.voters?.flat() ?? []) names.add(voter);
+    for (const learner of state.learners ?? []) names.add(learner);
+    // Leave out the sender of a command, because it may be a client.
+    if (peer !== null && event !== 'command') names.add(peer);
+  }
+  return names;
+}
+
+const LOG_FILE_FORMATS: readonly TraceFormatName[] = ['etcd-server', 'hashicorp', 'course'];
+
+/** True if the steps come from text that was written for people, and not from a recorder. */
+export const isLogFile = ({ sources }: Pick<SingleClusterTrace, 'sources'>): boolean =>
+  sources.every((source) => LOG_FILE_FORMATS.includes(source));

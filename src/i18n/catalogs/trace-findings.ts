@@ -66,23 +66,43 @@ export const formatTraceViolation = (
 ): string =>
   traceFindingWords[language].violation(violationWithFileIndexes(violation), formatPlace);
 
-/** Lists the lines of a log file that could not be used, and the steps that it cannot decide. */
+/** States the verdict in one sentence. Returns null if the findings state it. */
+export function formatConclusion(
+  { lines, skipped }: Pick<Trace, 'lines' | 'skipped'>,
+  { outcome, scope, findings }: TraceVerdict,
+  language: Language,
+): string | null {
+  const words = traceFindingWords[language];
+  if (outcome === 'undecided')
+    return scope === 'nothing' ? words.tooLittleDetail(lines) : words.undecided;
+  if (findings.length > 0) return null;
+  return scope === 'leaders' ? words.onlyLeaders : words.nothing(lines - skipped.length);
+}
+
+/** Lists the steps that a trace cannot decide, and the lines that were skipped. */
 export function formatUncheckedLines(
-  { unused }: Pick<Trace, 'unused'>,
-  { unchecked }: Pick<TraceVerdict, 'unchecked'>,
+  { unused, unread, skipped, sources }: Trace,
+  { unchecked, scope }: Pick<TraceVerdict, 'unchecked' | 'scope'>,
   language: Language,
   formatLocation: (location: TraceFileLocation) => string,
 ): readonly string[] {
   const words = traceFindingWords[language];
   const note = (format: typeof words.unused, places: readonly TraceFileLocation[]) =>
     places[0] === undefined ? [] : [format(places.length, formatLocation(places[0]))];
+  const mayBeOverwritten = scope === 'nothing' && unread.length > 0 && sources.includes('own');
   return [
     ...[...new Set(unchecked.map(({ what }) => what))].flatMap((kind) =>
       note(
         words.unchecked[kind],
-        unchecked.flatMap(({ what, step }) => (what === kind ? step.place : [])),
+        unchecked.flatMap(({ what, place }) => (what === kind ? place : [])),
       ),
     ),
+    ...(mayBeOverwritten ? [words.overwritten] : []),
+    ...note(
+      words.torn,
+      unread.filter(({ isTorn }) => isTorn),
+    ),
+    ...note(words.skipped, skipped),
     ...note(words.unused, unused),
     ...note(
       words.withoutAuthor,

@@ -11,6 +11,7 @@ export interface DiskLogComparisonWords {
   readonly damaged: (name: string) => string;
   readonly unreadable: (folder: string) => string;
   readonly notCompared: string;
+  readonly uncompared: (name: string) => string;
   readonly alone: string;
   readonly agree: (first: number, last: number) => string;
   readonly agreeAsRead: (first: number, last: number) => string;
@@ -33,6 +34,8 @@ export const enDiskLogComparison: DiskLogComparisonWords = {
   unreadable: (folder) =>
     `No log could be read in ${folder}. Check that it has one, and that you have permission to read it. If this member was started with --wal-dir, pass that folder instead.`,
   notCompared: 'Nothing was compared, because no index was found in more than one log.',
+  uncompared: (name) =>
+    `${name}’s log was not compared, because no other log has any of its indexes.`,
   alone: 'To compare logs, pass the other members’ data directories too.',
   agree: (first, last) =>
     `All logs agree ${first === 1 ? '' : `from index ${first} `}up to index ${last}.`,

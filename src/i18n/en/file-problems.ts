@@ -82,12 +82,16 @@ export const enFileProblems = {
     damaged: 'This looks like a trace, but none of its lines can be read.',
     unanswered:
       'Every reply in this trace is empty. Either each call is recorded before its handler runs, or no handler fills in its reply.',
+    crowded:
+      'This recording names more than 300 servers, which is the limit. Check that "node" and "peer" are the same in every line about one server.',
   },
-  tooManyServers: ({ count, most, wrong, line }: TooManyServers) =>
-    `This run has ${count} servers, but the page can draw at most ${most}. It was still checked: ${
-      line === null
-        ? 'nothing contradicts Figure 2.'
-        : `${wrong === 1 ? 'one step is' : `${wrong} steps are`} wrong. Start with line ${line}; npm run judge explains it.`
+  tooManyServers: ({ count, most, wrong, line, isUndecided }: TooManyServers) =>
+    `This run has ${count} servers, but the page can draw at most ${most}. ${
+      isUndecided
+        ? 'Its check gave no verdict; npm run judge explains why.'
+        : line === null
+          ? 'It was still checked: nothing contradicts Figure 2.'
+          : `It was still checked: ${wrong === 1 ? 'one step is' : `${wrong} steps are`} wrong. Start with line ${line}; npm run judge explains it.`
     }`,
   notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
   noRoom:

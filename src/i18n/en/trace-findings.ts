@@ -44,6 +44,9 @@ export interface TraceFindingWords {
   readonly consequences: string;
   readonly violation: (harm: TraceViolation, formatPlace: FormatTraceLocation) => string;
   readonly nothing: (steps: number) => string;
+  /** Concludes that a log file, which allows no other check, has no term with two leaders. */
+  readonly onlyLeaders: string;
+  readonly undecided: string;
   /** Reports that a file has too little detail to be checked. */
   readonly tooLittleDetail: (steps: number) => string;
   /**
@@ -55,7 +58,10 @@ export interface TraceFindingWords {
     record: readonly TraceFieldName[],
     sources: readonly TraceFormatName[],
   ) => string;
-  readonly unread: (lines: number, first: string) => string;
+  /** Reports the last lines of files that were cut off. */
+  readonly torn: (lines: number, first: string) => string;
+  /** Names what a folder contains besides recordings. */
+  readonly ignoredFiles: (names: readonly string[]) => string;
   /** Reports the lines about Raft that could not be used, and those among them whose author is unknown. */
   readonly unused: (lines: number, first: string) => string;
   readonly withoutAuthor: (lines: number, first: string) => string;
@@ -65,13 +71,14 @@ export interface TraceFindingWords {
   >;
   /** Reports the lines that servers wrote after they had stopped. */
   readonly skipped: (lines: number, first: string) => string;
-  /** Names the places at which a new cluster is assumed to begin. */
+  /** Names the places at which a new cluster begins. */
   readonly splits: (places: readonly string[]) => string;
   readonly excerpt: string;
   /** Suggests a likely cause when a recording has unreadable lines and nothing in it can be checked. */
   readonly overwritten: string;
   readonly noDisk: string;
   readonly suggestNoDisk: string;
+  readonly suggestSplit: string;
 }
 
 const formatEntryRange = (from: number, to: number) =>
@@ -338,14 +345,17 @@ export const enTraceFindings: TraceFindingWords = {
   violation: formatSafetyViolation,
   nothing: (steps) =>
     `Nothing contradicts Figure 2 in ${steps === 1 ? 'the only step' : `${steps.toLocaleString('en')} steps`}. Another run may still show a bug.`,
+  onlyLeaders: 'No term has two leaders. This log file allows no other check.',
+  undecided:
+    'No verdict: no error was proved, but what could not be checked may hide two leaders or a lost commit.',
   tooLittleDetail: (steps) =>
     `${steps === 1 ? 'The only line contains' : `The ${steps.toLocaleString('en')} lines contain`} too little detail to be checked against Figure 2.`,
   gap: (of, record, sources) =>
     `Not checked: ${UNCHECKED[of]}. ${sources.includes('own') ? `To check this, record ${list(record)}.` : 'This kind of log file doesn’t record that.'}`,
-  unread: (lines, first) =>
-    lines === 1
-      ? `One line could not be read and was skipped: ${first}.`
-      : `${lines} lines could not be read and were skipped, starting with ${first}.`,
+  torn: (lines, first) =>
+    `Skipped: ${countFrom(lines, 'unfinished last line', first)}. This is normal if a server was killed.`,
+  ignoredFiles: (names) =>
+    `Skipped, because only the recordings directly in a folder are read: ${list(names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names)}.`,
   unused: (lines, first) =>
     lines === 1
       ? `Not checked: one line about Raft that could not be used (${first}).`
@@ -353,6 +363,22 @@ export const enTraceFindings: TraceFindingWords = {
   withoutAuthor: (lines, first) =>
     `The file does not show which server wrote ${countFrom(lines, 'line', first)}. Use one file for each server.`,
   unchecked: {
+    cluster: (places, first) =>
+      `Servers start again in ${countFrom(places, 'place', first)}. The recording does not show whether a new cluster begins there, or the servers have lost their state.`,
+    damage: (lines, first) =>
+      `Not checked: ${countFrom(lines, 'damaged line', first)}. Repair the file, or record the run again.`,
+    gap: (gaps, first) =>
+      `Not checked: what happened before ${countFrom(gaps, 'step', first)}. Steps are missing there, in which the server may have led or lost entries.`,
+    server: (servers, first) =>
+      `Not checked: ${countFrom(servers, 'server', first)}. A message comes from a server that has no step of its own. Add the recordings of all servers.`,
+    state: (servers, first) =>
+      `Not checked: the state after ${countFrom(servers, 'step', first)}. The server’s role, term or entries remain unknown. Record its whole state when it starts, and where its snapshot ends.`,
+    commit: (_, first) =>
+      `Not checked: whether committed entries survive. The first entry appears on ${first}, but this check needs both log and commitIndex.`,
+    stopped: (steps, first) =>
+      `A server leads or commits after it has stopped, in ${countFrom(steps, 'step', first)}. If it has restarted, record its start.`,
+    unused: (lines, first) =>
+      `Not checked: ${countFrom(lines, 'line', first)}. The text seems to announce a leader, but its server or term cannot be read.`,
     leader: (steps, first) =>
       `Not checked: ${countFrom(steps, 'leader', first)}. The log does not give the term, so another server may have led the same term.`,
     restart: (steps, first) =>
@@ -364,12 +390,12 @@ export const enTraceFindings: TraceFindingWords = {
     lines === 1
       ? `Not checked: one step that a server recorded after it had stopped (${first}).`
       : `Not checked: ${lines.toLocaleString('en')} steps that servers recorded after they had stopped, starting with ${first}.`,
-  splits: (places) =>
-    `Several servers start afresh at ${list(places)}, so a new cluster is assumed to begin there. Servers that lose their state in a restart would look the same. To check the recording as one cluster, run the judge command with --no-split.`,
+  splits: (places) => `A new cluster begins at ${list(places)}. Each is checked separately.`,
   excerpt:
     'Not checked: whether each step follows from the one before, because lines may be missing from a server’s log file.',
   overwritten:
     'If several processes wrote this file, they may have overwritten each other’s lines. Give each process its own file.',
+  suggestSplit: 'Add --split if it is a new cluster, or --no-split if it is the same one.',
   suggestNoDisk: 'If your servers are not meant to have a disk, add --no-disk.',
   noDisk:
     'Not checked: what survives a crash, and the safety properties after a server has lost its state. Raft cannot guarantee them without a disk.',

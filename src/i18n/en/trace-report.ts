@@ -23,6 +23,10 @@ export const enTraceReport = {
     called: (short: string, name: string) => `${short} is ${name}.`,
     countsFromZero:
       'The recording and this report count entries from 0. The rest of the page counts them from 1.',
+    /** The question about servers that start again, and its two answers. */
+    splitQuestion: 'What happens where the servers start again?',
+    newCluster: 'A new cluster begins',
+    sameCluster: 'The same cluster continues',
     noDisk: 'My servers have no disk',
     cluster: 'Cluster',
     clusterFrom: (number: number, line: number) => `${number}, from line ${line}`,

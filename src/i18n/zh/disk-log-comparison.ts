@@ -10,6 +10,7 @@ export const zhDiskLogComparison: DiskLogComparisonWords = {
   unreadable: (folder) =>
     `无法读取 ${folder} 中的日志。请确认其中有日志，而且你有读取权限。如果这个成员启动时使用了 --wal-dir，请改为指定那个目录。`,
   notCompared: '没有进行比较，因为没有哪个索引同时出现在两份日志中。',
+  uncompared: (name) => `没有比较 ${name} 的日志，因为其他日志都不包含它的任何索引。`,
   alone: '要比较日志，请同时指定其他成员的数据目录。',
   agree: (first, last) =>
     `${first === 1 ? '' : `从索引 ${first} `}到索引 ${last} 为止，所有日志一致。`,

@@ -66,12 +66,16 @@ export const zhFileProblems: FileProblemWords = {
     damaged: '这看起来是 Raft 的记录，但没有一行能读取。',
     unanswered:
       '这份记录中的应答全是空的：要么程序还没处理请求就写了记录，要么处理函数没有填写应答。',
+    crowded:
+      '这份记录中的服务器超过了 300 台的上限。请检查同一台服务器在每一行中的“node”和“peer”是否一致。',
   },
-  tooManyServers: ({ count, most, wrong, line }) =>
-    `这次运行有 ${count} 台服务器，超过了页面能显示的 ${most} 台。不过检查已完成：${
-      line === null
-        ? '没有与图 2 矛盾的地方。'
-        : `有 ${wrong} 步不对。请从第 ${line} 行看起，npm run judge 会说明原因。`
+  tooManyServers: ({ count, most, wrong, line, isUndecided }) =>
+    `这次运行有 ${count} 台服务器，超过了页面能显示的 ${most} 台。${
+      isUndecided
+        ? '检查没有得出结论，npm run judge 会说明原因。'
+        : line === null
+          ? '不过检查已完成：没有与图 2 矛盾的地方。'
+          : `不过检查已完成：有 ${wrong} 步不对。请从第 ${line} 行看起，npm run judge 会说明原因。`
     }`,
   notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
   noRoom: '浏览器无法保存，刷新页面会丢失你的内容。如需保留运行，请在“分享”中保存为文件。',

@@ -257,16 +257,38 @@ export const zhTraceFindings: TraceFindingWords = {
   violation: formatSafetyViolation,
   nothing: (steps) =>
     `${steps.toLocaleString('en')} 步中没有发现违反图 2 的地方，但换一次运行仍可能暴露错误。`,
+  onlyLeaders: '没有哪个任期有两个领导者。这个日志文件无法用于其他检查。',
+  undecided:
+    '无法下结论：没有确定的错误，但未能检查的部分可能隐藏着两个领导者，或者丢失的已提交条目。',
   tooLittleDetail: (steps) =>
     `共有 ${steps.toLocaleString('en')} 行，但信息不足，无法对照图 2 检查。`,
   gap: (of, record, sources) =>
     `未检查：${UNJUDGED[of]}。${sources.includes('own') ? `要检查这一项，请记录 ${list(record)}。` : '这类日志不包含相关信息。'}`,
-  unread: (lines, first) => `有 ${lines} 行无法读取，已跳过。第一处：${first}。`,
+  torn: (lines, first) =>
+    `已跳过 ${lines} 个没有写完的末行。第一处：${first}。服务器被终止时，这是正常的。`,
+  ignoredFiles: (names) =>
+    `只读取直接位于文件夹中的运行记录，已跳过：${names.slice(0, 5).join('、')}${names.length > 5 ? ` 等 ${names.length} 项` : ''}。`,
   unused: (lines, first) =>
     `未检查：${lines.toLocaleString('en')} 行与 Raft 有关但无法使用的日志。第一处：${first}。`,
   withoutAuthor: (lines, first) =>
     `其中 ${lines.toLocaleString('en')} 行无法确定是哪台服务器写的。第一处：${first}。请为每台服务器各用一个文件。`,
   unchecked: {
+    cluster: (places, first) =>
+      `服务器在 ${places} 处重新开始运行。第一处：${first}。从记录中看不出那里是一个新集群，还是服务器丢失了状态。`,
+    damage: (lines, first) =>
+      `未检查：${lines} 行已损坏的记录。第一处：${first}。请修复文件，或者重新记录。`,
+    gap: (gaps, first) =>
+      `未检查：${gaps} 段缺失的步骤。第一段在此之前：${first}。服务器可能在其间当选过，或者丢失过条目。`,
+    server: (servers, first) =>
+      `未检查：${servers} 台服务器。第一处：${first}。有消息来自没有记录任何步骤的服务器。请加入所有服务器的记录。`,
+    state: (servers, first) =>
+      `未检查：${servers} 个步骤之后的状态。第一处：${first}。服务器的角色、任期或条目始终未知。请记录它启动时的完整状态，以及快照结束的位置。`,
+    commit: (_, first) =>
+      `未检查：已提交的条目是否保留。第一个条目的位置：${first}。这项检查同时需要 log 和 commitIndex。`,
+    stopped: (steps, first) =>
+      `有 ${steps} 步显示服务器在停止之后当选或提交。第一处：${first}。如果它重启过，请记录 start。`,
+    unused: (lines, first) =>
+      `未检查：${lines} 行日志。第一处：${first}。它似乎表示有服务器当选，但读不出是哪台服务器或哪个任期。`,
     leader: (steps, first) =>
       `未检查：${steps} 次当选。第一处：${first}。日志没有给出任期，所以同一任期可能还有另一个领导者。`,
     restart: (steps, first) =>
@@ -276,10 +298,10 @@ export const zhTraceFindings: TraceFindingWords = {
   },
   skipped: (lines, first) =>
     `未检查：服务器停止之后才记录的 ${lines.toLocaleString('en')} 步。第一处：${first}。`,
-  splits: (places) =>
-    `多台服务器从头开始运行（${places.join('、')}），因此假定从那里开始是一个新集群。服务器重启时丢失了状态，看起来也是这样。要把整份记录当作一个集群检查，请在运行 judge 命令时加上 --no-split。`,
+  splits: (places) => `新集群从以下位置开始：${places.join('、')}。各集群分别检查。`,
   excerpt: '未检查：每一步是否由上一步得出，因为服务器的日志文件可能缺少一些行。',
   overwritten: '如果有多个进程写入这个文件，它们可能覆盖了彼此的内容。请让每个进程写入各自的文件。',
+  suggestSplit: '如果是新集群，请加上 --split；如果是同一个集群，请加上 --no-split。',
   suggestNoDisk: '如果你的服务器本来就不使用磁盘，请加上 --no-disk。',
   noDisk: '未检查：宕机后保留了什么，以及服务器丢失状态之后的安全性。没有磁盘，Raft 无法保证这些。',
 };

@@ -1,26 +1,36 @@
+import type { TraceVerdict } from '../../external/judge/judge-trace.js';
 import { compareEtcdLogs, type EtcdLogComparison } from '../etcd/compare-logs.js';
 import type { Language } from '../../i18n/languages.js';
 import { diskLogComparisonWords } from '../../i18n/catalogs/disk-log-comparison.js';
 
 interface EtcdDataReport {
+  readonly outcome: TraceVerdict['outcome'];
   readonly lines: readonly string[];
-  /** True if correct Raft can produce the logs, as far as they were read. */
-  readonly isConsistent: boolean;
-  /** True if every log was read to its end, and there were entries to compare. */
-  readonly isComplete: boolean;
+  readonly json: EtcdLogComparison;
 }
 
 /** Compares the logs in the data directories of etcd members. */
 export function judgeEtcdDataFolders(
   folders: readonly string[],
   language: Language,
-  { json = false, values = false },
+  withValues = false,
 ): EtcdDataReport {
-  const comparison = compareEtcdLogs(folders, values);
-  const isConsistent = comparison.isOneCluster && !comparison.isBroken;
-  const lines = json ? [JSON.stringify(comparison)] : formatComparison(comparison, language);
-  return { lines, isConsistent, isComplete: isFullyRead(comparison) && comparison.hasOverlap };
+  const json = compareEtcdLogs(folders, withValues);
+  const isComplete = isFullyRead(json) && json.hasOverlap && findUncompared(json).length === 0;
+  const isWrong = !json.isOneCluster || json.isBroken;
+  const outcome = isWrong ? 'wrong' : isComplete ? 'right' : 'undecided';
+  return { outcome, lines: formatComparison(json, language), json };
 }
+
+/** The names of the members that have entries, but share no index with another member. */
+const findUncompared = ({ logs }: EtcdLogComparison): readonly string[] =>
+  logs.flatMap((log) => {
+    const sharesIndex = logs.some(
+      (other) =>
+        other !== log && Math.max(log.first, other.first) <= Math.min(log.last, other.last),
+    );
+    return log.first <= log.last && !sharesIndex ? log.name : [];
+  });
 
 const isFullyRead = ({ logs, unreadable }: EtcdLogComparison) =>
   unreadable.length === 0 && !logs.some(({ isCorrupt }) => isCorrupt);
@@ -42,6 +52,7 @@ function formatComparison(comparison: EtcdLogComparison, language: Language): re
     lines.push(words.differ(differs.index, differs.entries));
     lines.push(isBroken ? words.broken : words.repairable);
   }
+  if (hasOverlap) lines.push(...findUncompared(comparison).map(words.uncompared));
   for (const { name, lacks } of logs) if (lacks !== null) lines.push(words.lacks(name, ...lacks));
   return lines;
 }

@@ -1,11 +1,9 @@
-import { createReadStream, fstatSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { createReadStream, fstatSync, statSync } from 'node:fs';
 import { stdin } from 'node:process';
 import { ReadableStream } from 'node:stream/web';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { decodeTextFile } from '../../formats/decode-text-file.js';
 import { readStreamUpTo } from '../../formats/deflate-base64url.js';
-import { selectRecordings } from '../../external/traces/folder-files.js';
 
 /** A file's text and its size in bytes, or a sentence that explains why it cannot be read. */
 export type InputFileResult =
@@ -42,21 +40,6 @@ async function readBytesUpTo(maxBytes: number, name: string): Promise<ArrayBuffe
   const isStdin = name === STDIN_FILE_NAME;
   if ((isStdin ? fstatSync(0) : statSync(name)).size > maxBytes) return null;
   return readStreamUpTo(maxBytes, ReadableStream.from(isStdin ? stdin : createReadStream(name)));
-}
-
-/** Returns the paths of the recordings in a folder, or null if `folder` is not a readable folder. */
-export function listRecordingsInFolder(folder: string): readonly string[] | null {
-  if (folder === STDIN_FILE_NAME) return null;
-  try {
-    const files = readdirSync(folder).flatMap((name) => {
-      const stats = statSync(join(folder, name), { throwIfNoEntry: false });
-      return stats?.isFile() === true ? { name, size: stats.size } : [];
-    });
-    return selectRecordings(files).map(({ name }) => join(folder, name));
-  } catch {
-    // The caller then reads the path as a file, which reports any error.
-    return null;
-  }
 }
 
 const OPEN_ERRORS: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { judge } from '../../../src/api/judge.js';
-import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
+import { runJudge } from '../../support/judge-command.js';
 
 const page = readFileSync('docs/reference/recordings.md', 'utf8');
 const blocks = (language: string) =>
@@ -23,17 +23,6 @@ function writeTrace(text: string, name = 'run.ndjson'): string {
   const path = join(folder, name);
   writeFileSync(path, text);
   return path;
-}
-
-/** The program's output and exit code. */
-async function runJudge(...args: readonly string[]) {
-  const lines: string[] = [];
-  const errors: string[] = [];
-  const status = await runJudgeCommand(args, {
-    out: (line) => lines.push(line),
-    err: (line) => errors.push(line),
-  });
-  return { status, lines, errors };
 }
 
 const sample = (name: string) => `tests/external/judge/samples/${name}.ndjson`;
@@ -134,7 +123,7 @@ describe('npm run judge', () => {
   it.each([
     [[], /^Which run\?/],
     [['nowhere.ndjson'], /^nowhere\.ndjson: there is no such file\.$/],
-    [['src'], /^src: this folder has no recordings/],
+    [['src'], /^src: no file in this folder is a recording/],
     [['README.md'], /^README\.md: This is neither a saved run nor a known kind/],
     [['--fast'], /--fast/],
     [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],

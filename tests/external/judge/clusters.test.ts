@@ -1,79 +1,149 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { judge } from '../../../src/api/judge.js';
 import { traceFindingWords } from '../../../src/i18n/catalogs/trace-findings.js';
-import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
+import { runJudgeOnText as runJudge } from '../../support/judge-command.js';
+import {
+  blank,
+  electAndCommit,
+  FIRST_TEST,
+  idle,
+  SECOND_TEST,
+  start,
+  stop,
+  toRecording,
+  vote,
+} from '../../support/recording-lines.js';
 
 const words = traceFindingWords.en;
-const blank = { role: 'follower', currentTerm: 0, votedFor: -1, log: [], commitIndex: 0 };
-const start = (...nodes: number[]) => nodes.map((node) => ({ node, ev: 'start', state: blank }));
-const idle = (...nodes: number[]) => nodes.map((node) => ({ node, ev: 'other' }));
-const stop = (...nodes: number[]) => nodes.map((node) => ({ node, ev: 'stop' }));
-
-const vote = (node: number, peer: number, term: number, lastLog = 0) => ({
-  node,
-  ev: 'request',
-  peer,
-  req: { term, candidateId: peer, lastLogIndex: lastLog, lastLogTerm: lastLog },
-  res: { term, voteGranted: true },
-  state: { role: 'follower', currentTerm: term, votedFor: peer },
-});
-
-/** `leader` wins term 1 with the vote of `voter`, and the two commit a command at index 1. */
-function electAndCommit(leader: number, voter: number, command: string): readonly object[] {
-  const log = [[1, command]];
-  const req = {
-    term: 1,
-    leaderId: leader,
-    prevLogIndex: 0,
-    prevLogTerm: 0,
-    entries: log,
-    leaderCommit: 0,
-  };
-  const res = { term: 1, success: true };
-  return [
-    { node: leader, ev: 'timeout', state: { role: 'candidate', currentTerm: 1, votedFor: leader } },
-    vote(voter, leader, 1),
-    {
-      ...vote(voter, leader, 1),
-      node: leader,
-      ev: 'reply',
-      peer: voter,
-      state: { role: 'leader' },
-    },
-    { node: leader, ev: 'command', req: command, state: { log } },
-    { node: voter, ev: 'request', peer: leader, req, res, state: { log } },
-    { node: leader, ev: 'reply', peer: voter, req, res, state: { commitIndex: 1 } },
-  ];
-}
 
 /** S1 and S2 commit an entry, and S2 and S3 restart blank on lines 12 and 13, without `stop` lines. */
 const afterBlankRestart = (...lines: readonly object[]) =>
-  [...start(1, 2, 3), ...electAndCommit(1, 2, 'x=1'), ...idle(2, 3), ...start(2, 3), ...lines]
-    .map((line) => JSON.stringify(line))
-    .join('\n');
+  toRecording(...FIRST_TEST, ...idle(2, 3), ...start(2, 3), ...lines);
 
-async function runJudge(text: string, ...flags: string[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'raftarium-clusters-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, 'run.ndjson');
-  writeFileSync(file, text);
-  const lines: string[] = [];
-  const print = (line: string) => lines.push(line);
-  return { status: await runJudgeCommand([file, ...flags], { out: print, err: print }), lines };
-}
+const marked = (cluster: unknown, lines: readonly object[]) =>
+  lines.map((line) => ({ ...line, cluster }));
+
+describe('a recording in which all servers start again with empty state', () => {
+  const text = toRecording(...FIRST_TEST, ...SECOND_TEST);
+  const question = { checked: false, wrong: [], unchecked: [{ line: 10, what: 'cluster' }] };
+
+  it('gets no verdict, and the command names both flags', async () => {
+    const { status, lines } = await runJudge(text);
+    expect([status, lines[0]]).toEqual([2, words.undecided]);
+    expect(lines.join()).toMatch(/--split .* --no-split/);
+    const json = await runJudge(text, '--json');
+    expect([json.status, JSON.parse(json.lines.join())]).toMatchObject([2, question]);
+    expect(json.errors).toContain(words.suggestSplit);
+    expect(judge(text)).toMatchObject(question);
+    expect(judge(text).splits).toBeUndefined();
+  });
+
+  it('is right with --split and wrong with --no-split, and takes only one of them', async () => {
+    const flags = [['--split'], ['--no-split'], ['--split', '--no-split']];
+    const results = await Promise.all(flags.map((some) => runJudge(text, ...some)));
+    expect(results.map(({ status }) => status)).toEqual([0, 1, 2]);
+    expect(() => judge(text, { split: true, noSplit: true })).toThrow(TypeError);
+  });
+
+  it('is wrong only where both readings agree', () => {
+    const { checked, wrong } = judge(toRecording(text, vote(3, 1, 1, 1)));
+    expect([checked, [...new Set(wrong.map(({ line }) => line))]]).toEqual([true, [19]]);
+  });
+
+  it('is wrong if its second part has two leaders that no single step explains', () => {
+    const usurper = {
+      node: 1,
+      boot: 9,
+      ev: 'other',
+      state: { ...blank, role: 'leader', currentTerm: 1 },
+    };
+    expect(judge(toRecording(text, usurper)).wrong).toMatchObject([{ line: 19 }]);
+  });
+
+  it('needs no answer if both readings are right', async () => {
+    expect(await runJudge(text, '--no-disk')).toMatchObject({ status: 0 });
+  });
+
+  it('gets no verdict even for a lone server whose loss no check notices', () => {
+    const lead = { node: 1, ev: 'timeout', state: { role: 'leader', currentTerm: 1, votedFor: 1 } };
+    const alone = toRecording(...start(1), lead, ...start(1), lead);
+    expect(judge(alone)).toMatchObject({ wrong: [], unchecked: [{ line: 3, what: 'cluster' }] });
+  });
+
+  it('is not accused if one server times out before the next one starts', () => {
+    const [one, two, three, timeout, ...rest] = SECOND_TEST;
+    const staggered = toRecording(...FIRST_TEST, two!, timeout!, one!, three!, ...rest);
+    expect(judge(staggered)).toMatchObject(question);
+  });
+});
+
+describe('the field `cluster`', () => {
+  const right = { checked: true, wrong: [], splits: [{ line: 10 }] };
+
+  it.each([
+    ['is on every line', [...marked('a', FIRST_TEST), ...marked('b', SECOND_TEST)]],
+    [
+      'is only on the first start',
+      [...FIRST_TEST, ...SECOND_TEST.with(0, marked(2, start(1))[0]!)],
+    ],
+    ['is only on the last start', [...FIRST_TEST, ...SECOND_TEST.with(2, marked(2, start(3))[0]!)]],
+    [
+      'names other servers',
+      [...FIRST_TEST, ...marked(2, [...start(4, 5, 6), ...electAndCommit(4, 5, 'x=2')])],
+    ],
+  ])('begins a new cluster if its new value %s', (_, lines) => {
+    expect(judge(toRecording(...lines))).toMatchObject(right);
+    expect(judge(toRecording(...lines), { noSplit: true })).toMatchObject(right);
+  });
+
+  it('decides nothing if its value stays the same', () => {
+    const text = toRecording(...marked('a', [...FIRST_TEST, ...SECOND_TEST]));
+    expect(judge(text).checked).toBe(false);
+  });
+
+  it('does not separate servers that talk to each other', () => {
+    const starts = [1, 2, 3].flatMap((node) => marked(node, start(node)));
+    const text = toRecording(
+      ...starts,
+      ...electAndCommit(1, 2, 'x=1'),
+      ...marked(4, start(2)),
+      vote(2, 3, 1),
+    );
+    expect(judge(text).wrong[0]).toMatchObject({ line: 10, rule: 'persistent-state' });
+  });
+});
+
+describe('two files that each show a whole cluster', () => {
+  it('are not interleaved, although their times overlap', () => {
+    const files = [FIRST_TEST, SECOND_TEST].map((lines, i) => ({
+      name: `${i}`,
+      text: toRecording(...lines.map((line, t) => ({ t, ...line }))),
+    }));
+    expect(judge(files)).toMatchObject({
+      wrong: [],
+      unchecked: [{ file: '1', line: 1, what: 'cluster' }],
+    });
+    expect(judge(files, { split: true })).toMatchObject({ checked: true, wrong: [] });
+  });
+
+  it('are checked separately if their formats differ', () => {
+    const files = [
+      { name: 'own', text: toRecording(...FIRST_TEST) },
+      { name: 'course', text: '000100 LEAD S3 Won T1, converting to leader' },
+    ];
+    expect(judge(files)).toMatchObject({ checked: true, wrong: [], splits: [{ file: 'course' }] });
+  });
+});
 
 describe('a recording in which two servers restart with empty state', () => {
   const overwriting = afterBlankRestart(...electAndCommit(3, 2, 'x=2'));
   const warning = words.splits(['line 12']);
 
-  it('names the split in the report, the JSON and the API', async () => {
-    expect((await runJudge(overwriting)).lines).toContain(warning);
-    const [json = ''] = (await runJudge(overwriting, '--json')).lines;
+  it('names the split in the report, the JSON and the API when told to split', async () => {
+    expect((await runJudge(overwriting, '--split')).lines).toContain(warning);
+    const [json = ''] = (await runJudge(overwriting, '--split', '--json')).lines;
     expect(JSON.parse(json)).toMatchObject({ splits: [{ line: 12, warning }], wrong: [] });
-    expect(judge(overwriting).splits).toMatchObject([{ line: 12, warning }]);
+    expect(judge(overwriting, { split: true }).splits).toMatchObject([{ line: 12, warning }]);
   });
 
   it('reports the lost state if splitting is turned off', async () => {
@@ -112,13 +182,14 @@ describe('a recording in which two servers restart with empty state', () => {
   it('checks the later steps of an old server that talks to nobody', () => {
     const { splits, wrong } = judge(
       afterBlankRestart({ node: 1, ev: 'other', state: { currentTerm: 0 } }),
+      { split: true },
     );
     expect([splits?.length, wrong]).toMatchObject([1, [{ line: 14, rule: 'all-servers-2' }]]);
   });
 
   it('does not count the steps that a stopped server records as checked', async () => {
     const text = afterBlankRestart(...stop(1), { node: 1, ev: 'other' });
-    const { lines } = await runJudge(text);
+    const { lines } = await runJudge(text, '--split');
     expect(lines).toEqual(expect.arrayContaining([words.nothing(14), words.skipped(1, 'line 15')]));
     expect(judge(text)).toMatchObject({ steps: 15, skipped: 1 });
   });
@@ -131,6 +202,7 @@ describe('two runs in one file that use the same values for `boot`', () => {
     const text = [...run, ...run].map((line) => JSON.stringify({ ...line, boot: 1 })).join('\n');
     const { skipped, splits, wrong } = judge(text);
     expect([skipped, splits?.[0]?.line, wrong]).toEqual([undefined, 6, []]);
+    expect(judge(text, { noSplit: true }).splits).toBeUndefined();
   });
 });
 
@@ -151,7 +223,7 @@ describe(
       ],
     ])('is read for %s', (_, other, election) => {
       expect(judge(`${other}\n`.repeat(4500) + election)).toMatchObject({
-        checked: true,
+        steps: 1,
         wrong: [],
       });
     });

@@ -72,8 +72,14 @@ describe('an incomplete trace', () => {
   it('hides a bug only when its evidence is missing', () => {
     const wrong = sample('half');
     expect(summarizeFindings(judgeTexts(withoutField(wrong, 'log')))[0]).toBe('25 S0 candidates-2');
-    expect(
-      summarizeFindings(judgeTexts(toNdjson(wrong.filter(({ ev }) => ev !== 'reply')))),
-    ).toEqual([]);
+    const unanswered = wrong.filter(({ ev }) => ev !== 'reply');
+    expect(summarizeFindings(judgeTexts(toNdjson(unanswered.slice(0, 24))))).toEqual([]);
+  });
+
+  it('shows two leaders that appear only when they send', () => {
+    const unanswered = sample('half').filter(({ ev }) => ev !== 'reply');
+    expect(judgeTexts(toNdjson(unanswered)).violations).toMatchObject([
+      { property: 'election-safety', step: { event: 'send' } },
+    ]);
   });
 });

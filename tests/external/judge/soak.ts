@@ -1,5 +1,5 @@
 /*
- * Measures how many mistakes the judge finds, and how often it accuses a correct server:
+ * Measures how many mistakes the judge finds, and how often it accuses a correct server or gives no verdict:
  * `node scripts/program.mjs tests/external/judge/soak.ts [RUNS] [FIRST_SEED]`.
  */
 import { argv } from 'node:process';
@@ -10,10 +10,11 @@ import { DESIGNS, OMISSIONS, WRONG_ACTIONS, type Trait } from './generated-serve
 const [runs = 10, firstSeed = 1] = argv.slice(2).map(Number);
 const seeds = Array.from({ length: runs }, (_, i) => firstSeed + i);
 
-/** Prints and returns the number of a trait's recordings that get exit code 1. */
+/** Prints and returns the number of a trait's recordings that get exit code 1 or, if the trait is correct, 2. */
 function countFailures(trait: Trait): number {
   const failures = seeds.flatMap((seed) => {
-    const { wrong } = judge(recordGeneratedRun(trait, seed));
+    const { wrong, checked } = judge(recordGeneratedRun(trait, seed));
+    if (!checked && DESIGNS.some((design) => design === trait)) return `seed ${seed}: no verdict`;
     const first = wrong.find(({ weight }) => weight !== 'remark');
     return first === undefined ? [] : `seed ${seed}, line ${first.line}: ${first.sentence}`;
   });

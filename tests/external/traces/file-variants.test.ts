@@ -91,7 +91,7 @@ describe('a reformatted trace', () => {
     const cut = lines.toSpliced(second + 3, lines.indexOf('  },', second) - second - 2).join('\n');
     const trace = parseTraceTexts(cut);
     expect(trace.recordings[0]?.steps.map(({ event }) => event)).toEqual(['start', 'timeout']);
-    expect(trace.unread).toEqual([{ file: 1, line: second + 1 }]);
+    expect(trace.unread).toEqual([{ file: 1, line: second + 1, isTorn: false }]);
   });
 });
 
@@ -111,7 +111,7 @@ const initState = (ts: unknown) =>
 it('Unreadable lines are counted if they look like steps', () => {
   const [first = '', second = '', third = ''] = plain;
   const text = [first, second.slice(0, 30), 'a test says: 1', `x ${third}`, '{"node":1,"ev":"z"}'];
-  expect(parseTraceTexts(text.join('\n')).unread.map(({ line }) => line)).toEqual([2, 4, 5]);
+  expect(parseTraceTexts(text.join('\n')).unread.map(({ line }) => line)).toEqual([2, 5]);
 });
 
 describe('timestamps', () => {

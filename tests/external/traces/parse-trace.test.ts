@@ -28,9 +28,9 @@ const logOf = (state: TraceNodeState | undefined) =>
 const cluster = (nodes: readonly number[], boot: number, term: number) =>
   nodes
     .flatMap((node) => [
-      { node, boot: boot + node, ev: 'start', state: { currentTerm: 0, log: [] } },
+      { node, boot: boot + node, ev: 'start', cluster: boot, state: { currentTerm: 0, log: [] } },
     ])
-    .concat([{ node: 0, boot, ev: 'other', state: { currentTerm: term, log: [] } }]);
+    .concat([{ node: 0, boot, ev: 'other', cluster: boot, state: { currentTerm: term, log: [] } }]);
 
 const parseWithCommand = (value: string) =>
   parseTraceTexts(
@@ -209,7 +209,7 @@ describe('a damaged file', () => {
   it('is read up to the point where it is cut off', () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8').slice(0, 5000);
     const trace = parseTraceTexts(text);
-    expect(trace.unread).toEqual([{ file: 1, line: text.split('\n').length }]);
+    expect(trace.unread).toEqual([{ file: 1, line: text.split('\n').length, isTorn: true }]);
     expect(judgeTrace(trace).findings[0]?.rule).toBe('candidates-2');
   });
 

@@ -64,6 +64,11 @@ async function judgeWithout(locked: readonly string[], ...args: readonly string[
   }
 }
 
+const checkedFor = async (path: string) =>
+  JSON.parse((await judge(path, '--json')).lines[0]!) as object;
+
+const leader = (id: string) => `000100 LEAD ${id} Won T1, converting to leader\n`;
+
 describe('raftarium judge with etcd’s data directories', () => {
   it('exits with 2 for one directory, even if it is named twice', async () => {
     const { folder } = writeCluster();
@@ -71,12 +76,30 @@ describe('raftarium judge with etcd’s data directories', () => {
     expect([code, lines.at(-1)]).toEqual([2, words.alone]);
   });
 
-  it('exits with 2 if no two logs share an index, and with 0 if two of three do', async () => {
+  it('exits with 2 if a log shares no index with another', async () => {
     const { root, first, folder } = writeCluster();
     writeWal(folder, [identityRecord(3), snapshotRecord(2, 1), putRecord(3, 1, 'three')]);
     expect(await judge(first, folder)).toMatchObject({ code: 2 });
     const { code, lines } = await judge(root);
-    expect([code, lines[3]]).toEqual([0, words.apart]);
+    expect([code, lines[3], lines[4]]).toEqual([2, words.apart, words.uncompared(folder)]);
+  });
+
+  it('says in the JSON whether there is a verdict', async () => {
+    const { root, first } = writeCluster();
+    expect([await checkedFor(root), await checkedFor(first)]).toMatchObject([
+      { checked: true },
+      { checked: false },
+    ]);
+  });
+
+  it('also checks the recordings beside the directories', async () => {
+    const { root } = writeCluster();
+    writeFileSync(join(root, 'output.txt'), leader('S1') + leader('S2'));
+    const { code, lines } = await judge(root, '--json');
+    expect([code, JSON.parse(lines.join(''))]).toMatchObject([
+      1,
+      { isBroken: false, wrong: [{ line: 2 }] },
+    ]);
   });
 
   it('exits with 0 wherever the writing of the log was interrupted', { tags: 'slow' }, async () => {
@@ -85,8 +108,8 @@ describe('raftarium judge with etcd’s data directories', () => {
       // The file either ends there, or continues with the zeros that etcd has preallocated.
       for (const size of [end, bytes.length]) {
         writeFileSync(file, Buffer.concat([bytes.subarray(0, end), Buffer.alloc(size - end)]));
-        const { isComplete } = judgeEtcdDataFolders([first, second, folder], 'en', {});
-        expect([end, size, isComplete]).toEqual([end, size, true]);
+        const { outcome } = judgeEtcdDataFolders([first, second, folder], 'en');
+        expect([end, size, outcome]).not.toEqual([end, size, 'undecided']);
       }
     }
     writeFileSync(file, Buffer.from(bytes).fill(0, bytes.lastIndexOf('two')));
@@ -225,7 +248,7 @@ describe.skipIf(process.platform === 'win32')('raftarium judge without permissio
 
   it('still reads the recordings beside an unreadable folder', async () => {
     const { root, first, second, folder } = writeCluster();
-    writeFileSync(join(root, 'run.ndjson'), 'This is not a run.');
+    writeFileSync(join(root, 'run.ndjson'), '{"node":1,"ev":"sleep"}');
     const { lines } = await judgeWithout([first, second, folder], root);
     expect(lines.join()).toContain('run.ndjson');
   });

@@ -17,10 +17,14 @@ const root = mkdtempSync(join(tmpdir(), 'raftarium-logs-'));
 afterAll(() => rmSync(root, { recursive: true }));
 const [A, B] = [join(root, 'a'), join(root, 'b')];
 
-function compareWals(a: readonly EncodedWalRecord[], b: readonly EncodedWalRecord[], options = {}) {
+function compareWals(
+  a: readonly EncodedWalRecord[],
+  b: readonly EncodedWalRecord[],
+  withValues = false,
+) {
   writeWal(A, [identityRecord(1), ...a]);
   writeWal(B, [identityRecord(2), ...b]);
-  return judgeEtcdDataFolders([A, B], 'en', options);
+  return judgeEtcdDataFolders([A, B], 'en', withValues);
 }
 
 const first = putRecord(1, 1, 'one');
@@ -28,39 +32,35 @@ const leaderRecords = [first, putRecord(2, 3, 'secret'), stateRecord(3, 2)];
 
 describe('comparing etcd data directories', () => {
   it('reports no conflict when one log is a prefix of another', () => {
-    const { lines, isConsistent } = compareWals(leaderRecords, [first]);
-    expect([isConsistent, ...lines.slice(2)]).toEqual([
-      true,
+    const { lines, outcome } = compareWals(leaderRecords, [first]);
+    expect([outcome, ...lines.slice(2)]).toEqual([
+      'right',
       words.agree(1, 1),
       words.lacks(B, 2, 2),
     ]);
   });
 
   it('reports no violation when an isolated leader has a longer log', () => {
-    const { lines, isConsistent } = compareWals(leaderRecords, [
+    const { lines, outcome } = compareWals(leaderRecords, [
       first,
       putRecord(2, 2, 'a'),
       putRecord(3, 2, 'b'),
       stateRecord(2, 1),
     ]);
-    expect([isConsistent, ...lines.slice(3)]).toEqual([
-      true,
-      words.repairable,
-      words.lacks(B, 2, 2),
-    ]);
+    expect([outcome, ...lines.slice(3)]).toEqual(['right', words.repairable, words.lacks(B, 2, 2)]);
   });
 
   it.each([
     ['both committed', [first, putRecord(2, 2, 'a'), stateRecord(2, 2)]],
     ['from one term', [first, putRecord(2, 3, 'a')]],
   ])('reports a violation if different entries are %s', (_, other) => {
-    const { lines, isConsistent } = compareWals(leaderRecords, other);
-    expect([isConsistent, lines[3]]).toEqual([false, words.broken]);
+    const { lines, outcome } = compareWals(leaderRecords, other);
+    expect([outcome, lines[3]]).toEqual(['wrong', words.broken]);
   });
 
-  it.each([false, true])('prints no values without --values (JSON: %s)', (json) => {
+  it.each(['lines', 'json'] as const)('prints no values in its %s without --values', (form) => {
     const outputFor = (value: string, values: boolean) =>
-      compareWals(leaderRecords, [first, putRecord(2, 2, value)], { json, values }).lines.join();
+      JSON.stringify(compareWals(leaderRecords, [first, putRecord(2, 2, value)], values)[form]);
     expect(outputFor('a', false)).toBe(outputFor('b', false));
     expect(outputFor('a', true)).toContain('SET x = secret');
   });
@@ -84,11 +84,8 @@ describe('comparing etcd data directories', () => {
   });
 
   it('rejects directories from different clusters', () => {
-    const { lines, isConsistent } = compareWals(leaderRecords, [
-      identityRecord(2, 9),
-      ...leaderRecords,
-    ]);
-    expect([isConsistent, lines.at(-1)]).toEqual([false, words.otherClusters]);
+    const { lines, outcome } = compareWals(leaderRecords, [identityRecord(2, 9), ...leaderRecords]);
+    expect([outcome, lines.at(-1)]).toEqual(['wrong', words.otherClusters]);
   });
 
   it('never misreads a log with a corrupt byte', { tags: 'slow' }, () => {
@@ -97,11 +94,11 @@ describe('comparing etcd data directories', () => {
     const bytes = readFileSync(file);
     for (const [i, byte] of bytes.entries()) {
       writeFileSync(file, bytes.with(i, byte ^ 255));
-      const { lines, isConsistent, isComplete } = judgeEtcdDataFolders([A, B], 'en', {});
+      const { lines, outcome } = judgeEtcdDataFolders([A, B], 'en');
       const isReported = lines.join() === whole || lines.includes(words.damaged(B));
-      expect([i, isConsistent, isReported]).toEqual([i, true, true]);
+      expect([i, outcome !== 'wrong', isReported]).toEqual([i, true, true]);
       // Only the last record, which holds no entry, can be mistaken for an unfinished one.
-      expect([i, isComplete && !lines.includes(words.agree(1, 2))]).toEqual([i, false]);
+      expect([i, outcome === 'right' && !lines.includes(words.agree(1, 2))]).toEqual([i, false]);
     }
   });
 });

@@ -1,5 +1,10 @@
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';
-import { mostSevereFinding, judgeTraceWithProgress } from '../../../external/judge/judge-trace.js';
+import {
+  countErrors,
+  mostSevereFinding,
+  needsClusterAnswer,
+  judgeTraceWithProgress,
+} from '../../../external/judge/judge-trace.js';
 import { scaleProgress } from '../../../core/util/progress-generators.js';
 import {
   RecordedRun,
@@ -12,9 +17,11 @@ import {
   parseTraceWithProgress,
   type TraceInputFile,
 } from '../../../external/traces/parse-trace.js';
+import { withClusterAnswer } from '../../../external/traces/split-clusters.js';
 import type { TraceStep } from '../../../external/traces/trace.js';
 import { describeFindingAt } from './describe-finding.js';
 import { loadWithProgress } from './load-with-progress.js';
+import type { TraceAnswers } from './stored-trace-files.js';
 import type { Raftarium } from '../store.js';
 
 /** Maximum number of servers that fit in the diagram. */
@@ -64,13 +71,14 @@ export async function goToTraceStep(
   raftarium.seekEvent(event);
 }
 
-/** Judges the open files again, for servers with or without a disk. */
-export async function setTraceNoDisk(
+/** Judges the open files again with the user's answers. An answer that is left out stays as it was. */
+export async function judgeTraceAgain(
   raftarium: Raftarium,
   { report }: RecordedRun,
-  noDisk: boolean,
+  { noDisk = report.verdict.noDisk, split }: TraceAnswers,
 ): Promise<void> {
-  const run = await loadWithProgress(raftarium, judgeAndReplay(report, noDisk));
+  const trace = split === undefined ? report.trace : withClusterAnswer(report.trace, split);
+  const run = await loadWithProgress(raftarium, judgeAndReplay({ ...report, trace }, noDisk));
   raftarium.showProblems(showRecordedRun(raftarium, run));
 }
 
@@ -105,6 +113,8 @@ function showRecordedRun(
   };
   raftarium.openRun(run, 0, { moment, time: moment.world.time }, runDescription);
   raftarium.selectTab('story');
+  // On a phone, the panel with the question would be closed.
+  if (needsClusterAnswer(run.report.verdict)) raftarium.setPanelExpanded(true);
   void replayRest(raftarium, run);
   return [];
 }
@@ -143,10 +153,11 @@ function* buildRecordedRun(
     recordings.find(({ steps }) => step !== undefined && steps.includes(step)) ?? longest;
   const count = recording.servers.length;
   if (count > MAX_SERVERS) {
-    const { findings } = report.verdict;
-    const wrong = findings.filter(({ weight }) => weight !== 'remark').length;
+    const { findings, outcome } = report.verdict;
+    const wrong = countErrors(findings);
     const line = wrong === 0 ? null : (mostSevereFinding(findings)?.step.place.line ?? null);
-    return { kind: 'too-many-servers', count, most: MAX_SERVERS, wrong, line };
+    const isUndecided = outcome === 'undecided';
+    return { kind: 'too-many-servers', count, most: MAX_SERVERS, wrong, line, isUndecided };
   }
   const replay = yield* scaleProgress(
     prepareTraceReplay(recording, report.verdict.violations),

@@ -2,13 +2,13 @@ import type { NodeId } from '../../../core/raft/node.js';
 import {
   parseNonNegativeInteger,
   parseJsonLine,
-  isDamagedJsonLine,
   isParsedJsonObject,
   parseServerName,
   parseRole,
   stringifyValue,
   type ParsedJsonObject,
 } from '../parse-json-fields.js';
+import { createDamageDetector } from '../damaged-lines.js';
 import type { TraceNodeStateChanges } from '../trace-builder.js';
 import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
@@ -24,11 +24,16 @@ export const ccfTraceFormat: TraceFormat = {
   matchesLine: (line) => parseEvent(line) !== null,
   *read(lines, builder) {
     const events: CcfEvent[] = [];
+    const damageAt = createDamageDetector(lines, ccfTraceFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
       const event = parseEvent(line, i + 1);
-      if (event !== null) events.push(event);
-      else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
+      if (event !== null) {
+        events.push(event);
+        continue;
+      }
+      const damage = resemblesEvent(line) ? 'damaged' : damageAt(i);
+      if (damage !== null) builder.addUnreadableLine(i + 1, damage);
     }
     const assembler = new TraceStepAssembler();
     for (const event of sortByWriterSequence(events)) addEvent(event, assembler);
@@ -69,6 +74,11 @@ interface CcfEvent {
 }
 
 const TAGS: readonly unknown[] = ['tla', 'raft_trace', 'ccf.raft_trace', 'ccf.cft'];
+
+function resemblesEvent(line: string): boolean {
+  const { tag, msg } = parseJsonLine(line) ?? {};
+  return TAGS.includes(tag) && isParsedJsonObject(msg) && 'function' in msg;
+}
 
 function parseEvent(text: string, line = 0): CcfEvent | null {
   const fields = parseJsonLine(text);

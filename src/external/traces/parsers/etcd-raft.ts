@@ -2,7 +2,6 @@ import { lastLogTerm, termAt, type Entry, type Log, type NodeId } from '../../..
 import {
   parseNonNegativeInteger,
   parseJsonLine,
-  isDamagedJsonLine,
   isParsedJsonObject,
   parseServerName,
   memoizeBounded,
@@ -14,6 +13,7 @@ import {
   type EtcdTraceEvent,
   type EtcdTraceMessage,
 } from './etcd-log-reconstructor.js';
+import { createDamageDetector } from '../damaged-lines.js';
 import type { TraceBuilder } from '../trace-builder.js';
 import { TraceStepAssembler } from '../step-assembler.js';
 import type { TraceFormat } from '../trace-format.js';
@@ -29,14 +29,18 @@ export const etcdRaftTraceFormat: TraceFormat = {
   matchesLine: (line) => parseEvent(line) !== null,
   *read(lines, builder) {
     const parser = new EtcdTraceParser();
+    const damageAt = createDamageDetector(lines, etcdRaftTraceFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
       const event = parseEvent(line);
-      if (event !== null) parser.addEvent(event, i + 1);
-      else if (isDamagedJsonLine(line) || line.includes('"event":')) {
-        builder.addUnreadableLine(i + 1);
-        parser.resetAfterGap();
+      if (event !== null) {
+        parser.addEvent(event, i + 1);
+        continue;
       }
+      const damage = resemblesEvent(line) ? 'damaged' : damageAt(i);
+      if (damage === null) continue;
+      builder.addUnreadableLine(i + 1, damage);
+      parser.resetAfterGap();
     }
     for (const detail of ALWAYS_RECORDED) builder.recordedFields.add(detail);
     parser.flushTo(builder);
@@ -51,6 +55,11 @@ const ALWAYS_RECORDED = [
   'prevLogTerm',
   'leaderCommit',
 ] as const;
+
+function resemblesEvent(line: string): boolean {
+  const event = parseJsonLine(line)?.['event'];
+  return isParsedJsonObject(event) && ('nid' in event || 'state' in event);
+}
 
 function parseEvent(line: string): EtcdTraceEvent | null {
   const fields = parseJsonLine(line);

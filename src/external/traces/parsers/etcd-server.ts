@@ -11,7 +11,8 @@ import {
 import { stepOfEtcdMessage } from './etcd-server-steps.js';
 import { withTimes, type NumberedMessage } from '../log-line-times.js';
 import { hasOmissionBetween, isAboutRaft } from '../log-line-topics.js';
-import { isDamagedJsonLine, parseServerName, stringifyValue } from '../parse-json-fields.js';
+import { createDamageDetector } from '../damaged-lines.js';
+import { parseServerName, stringifyValue } from '../parse-json-fields.js';
 import type { TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 
@@ -48,12 +49,13 @@ export const etcdServerLogFormat: TraceFormat = {
   },
   *read(lines, builder, _options, originals) {
     const parsed: NumberedMessage<Line>[] = [];
+    const damageAt = createDamageDetector(lines, etcdServerLogFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
       if (line === '') continue;
       const logged = parseEtcdLogLine(line, originals[i]);
-      if (logged.fields['msg'] === undefined && isDamagedJsonLine(line))
-        builder.addUnreadableLine(i + 1);
+      const damage = logged.fields['msg'] === undefined ? damageAt(i) : null;
+      if (damage !== null) builder.addUnreadableLine(i + 1, damage);
       else parsed.push([i + 1, { ...logged, message: findEtcdRaftMessage(logged.text) }]);
     }
     const all = withoutForeignMessages(parsed);
@@ -68,10 +70,12 @@ export const etcdServerLogFormat: TraceFormat = {
       // etcd logs "became follower" before it logs its start.
       const isStarting =
         role === 'follower' && next?.kind === 'start' && next.values['term'] === term;
-      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? number, number)) parser.markOmission();
+      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? number, number))
+        builder.markOmission();
       if (isStarting) continue;
       const isUnderstood = parser.addLine(number, line);
-      if (!isUnderstood && isAboutRaft(lines[number - 1] ?? '')) builder.addUnusedLine(number);
+      const text = lines[number - 1] ?? '';
+      if (!isUnderstood && isAboutRaft(text)) builder.addUnusedLine(number, text);
     }
   },
 };
@@ -126,16 +130,10 @@ class EtcdLogParser {
   /** The name of the server that is about to start. */
   #name: unknown;
   #at = 0;
-  /** The servers that have had a step since the file last marked omitted lines; null if it has marked none. */
-  #seenSinceOmission: Set<NodeId> | null = null;
 
   constructor(builder: TraceBuilder, onlyAuthor: NodeId | undefined) {
     this.#builder = builder;
     this.#onlyAuthor = onlyAuthor;
-  }
-
-  markOmission(): void {
-    this.#seenSinceOmission = new Set();
   }
 
   /** Returns false if the line's message is unknown. */
@@ -168,9 +166,7 @@ class EtcdLogParser {
       at,
       peer,
       changes: { ...known, ...step.changes },
-      isAfterOmission: this.#seenSinceOmission?.has(node) === false,
     });
-    this.#seenSinceOmission?.add(node);
   }
 
   /** Reads a line from outside the Raft library. Most of these do not name their server. */
@@ -189,7 +185,7 @@ class EtcdLogParser {
     }
     if (!stops && !peer) return name !== undefined;
     if (node === undefined || node === peer)
-      this.#builder.addUnusedLine(number, { lacksAuthor: true });
+      this.#builder.addUnusedLine(number, text, { lacksAuthor: true });
     else if (peer)
       this.#builder.addLine(number, {
         node,

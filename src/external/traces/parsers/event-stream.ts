@@ -7,6 +7,7 @@ import {
   stringifyValue,
   type ParsedJsonObject,
 } from '../parse-json-fields.js';
+import { isCutOffJson } from '../damaged-lines.js';
 import type { ParsedTraceLine, TraceBuilder } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc-parser.js';
@@ -18,22 +19,32 @@ export const eventStreamTraceFormat: TraceFormat = {
   matchesLine: (line) => /^data: \{.*"seq":/.test(line),
   *read(lines, builder) {
     const parser = new EventStreamParser(builder);
+    const lastData = lines.findLastIndex((line) => line.startsWith('data: '));
     let firstLine = 0;
     let data: string[] = [];
     for (const [i, line] of lines.entries()) {
       yield;
-      if (line.startsWith('data: ')) {
-        if (data.length === 0) firstLine = i + 1;
-        data.push(line.slice('data: '.length));
-      } else if (line === '' && data.length > 0) {
-        // A long event has several lines.
-        parser.addEvent(firstLine, data.join('\n'));
+      const isData = line.startsWith('data: ');
+      // A long event has several lines.
+      if (data.length > 0 && (!isData || eventStreamTraceFormat.matchesLine(line))) {
+        parser.addEvent(firstLine, data.join('\n'), i > lastData);
         data = [];
       }
+      if (isData) {
+        if (data.length === 0) firstLine = i + 1;
+        data.push(line.slice('data: '.length));
+      } else if (PART_OF_EVENT.test(line)) builder.addUnreadableLine(i + 1, 'damaged');
+      else if (OMISSION_COMMENT.test(line)) parser.markOmission();
     }
-    if (data.length > 0) parser.addEvent(firstLine, data.join('\n'));
+    if (data.length > 0) parser.addEvent(firstLine, data.join('\n'), true);
   },
 };
+
+/** Matches the comment with which a saved run says that its beginning did not fit. */
+const OMISSION_COMMENT = /^:.* events are missing/;
+
+/** Matches the rest of an event whose beginning is damaged. */
+const PART_OF_EVENT = /"sends":|"answers":|"machine":/;
 
 class EventStreamParser {
   readonly #builder: TraceBuilder;
@@ -41,33 +52,50 @@ class EventStreamParser {
   /** The request of each call, because replies don't repeat it. */
   readonly #calls = new Map<string, TraceRpcRequest | null>();
   /**
-   * The current incarnation (one uninterrupted run of a server) for each boot ID. A `snapshot` event also begins a new
-   * incarnation, because earlier steps are missing.
+   * The current incarnation (one uninterrupted run of a server) for each boot ID. A `snapshot` event or a gap also
+   * begins a new incarnation, because earlier steps are missing.
    */
   readonly #incarnations = new Map<string, string>();
+  /** The latest event of each server. */
+  readonly #latest = new Map<NodeId, { readonly boot: string; readonly seq: number }>();
+  #isAfterOmission = false;
 
   constructor(builder: TraceBuilder) {
     this.#builder = builder;
     this.#structs = new TraceStateAndRpcParser(builder.recordedFields);
   }
 
-  addEvent(line: number, data: string): void {
+  markOmission(): void {
+    this.#isAfterOmission = true;
+  }
+
+  addEvent(line: number, data: string, isLast: boolean): void {
     const event = parseJsonLine(data) ?? {};
     const { at, boot, seq, input, sends, answers, facts, state } = event;
     const node = parseServerName(event['node']);
     const isStep = isParsedJsonObject(input) && isParsedJsonObject(state) && typeof at === 'number';
-    if (node === undefined || !isStep) return this.#builder.addUnreadableLine(line);
+    if (node === undefined || !isStep)
+      return this.#builder.addUnreadableLine(
+        line,
+        isLast && isCutOffJson(data) ? 'torn' : 'damaged',
+      );
     const run = stringifyValue(boot);
+    const isAfterGap = this.#advance(node, run, Number(seq), input['kind'] === 'snapshot');
+    if (isAfterGap || this.#isAfterOmission) this.#builder.markOmission(node);
+    this.#isAfterOmission = false;
     // Also begin an incarnation at a `stop` or `start` fault, because a stream that outlives its node reports these
     // under the same boot ID.
     const begins =
+      isAfterGap ||
       input['kind'] === 'snapshot' ||
       input['fault'] === 'start' ||
       (input['fault'] === 'stop' && state['down'] === true);
     if (begins) this.#incarnations.set(run, `${run} ${stringifyValue(seq)}`);
     const common = { node, at, boot: this.#incarnations.get(run) ?? run };
     const parsed =
-      this.#parseInput(input, objectsOf(answers), state, node) ?? eventFromFacts(objectsOf(facts));
+      this.#parseInput(input, objectsOf(answers), state, node) ??
+      eventFromFacts(objectsOf(facts)) ??
+      (isAfterGap ? { event: 'other' } : null);
     if (parsed !== null)
       this.#builder.addLine(line, { ...common, ...parsed, ...this.#parseState(state) });
     for (const sent of objectsOf(sends)) {
@@ -78,6 +106,17 @@ class EventStreamParser {
       const peer = parseServerName(to) ?? null;
       this.#builder.addLine(line, { ...common, event: 'send', peer, request });
     }
+  }
+
+  /**
+   * Notes a server's event, and returns whether events are missing since its previous one. A snapshot has the number of
+   * the last event that it includes.
+   */
+  #advance(node: NodeId, boot: string, seq: number, isSnapshot: boolean): boolean {
+    const latest = this.#latest.get(node);
+    this.#latest.set(node, { boot, seq });
+    if (latest === undefined) return false;
+    return seq > (latest.boot === boot ? latest.seq : 0) + (isSnapshot ? 0 : 1);
   }
 
   #parseRequest({ path, body }: ParsedJsonObject, sender: NodeId | null): TraceRpcRequest | null {

@@ -1,5 +1,5 @@
 import type { NodeId, Role } from '../../../core/raft/node.js';
-import { isDamagedJsonLine } from '../parse-json-fields.js';
+import { createDamageDetector } from '../damaged-lines.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { withTimes, type NumberedMessage } from '../log-line-times.js';
@@ -36,12 +36,14 @@ export const hashicorpLogFormat: TraceFormat = {
   findNames: findMembers,
   *read(lines, builder, _options, originals) {
     const parsed: NumberedMessage<LogMessage>[] = [];
+    const damageAt = createDamageDetector(lines, hashicorpLogFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
-      const message = parseHashicorpLine(line);
+      const damage = damageAt(i);
+      const message = damage === null ? parseHashicorpLine(line) : null;
       if (message !== null) parsed.push([i + 1, message]);
-      else if (isDamagedJsonLine(line)) builder.addUnreadableLine(i + 1);
-      else if (isAboutRaft(line)) builder.addUnusedLine(i + 1);
+      else if (damage !== null) builder.addUnreadableLine(i + 1, damage);
+      else if (isAboutRaft(line)) builder.addUnusedLine(i + 1, line);
     }
     const timed = withTimes(parsed, originals, follows);
     const messages = identifyServers(timed, lines, builder.names);
@@ -50,15 +52,19 @@ export const hashicorpLogFormat: TraceFormat = {
     const elections = new ElectionParser(usesPreVote(messages, authors));
     for (const [i, message] of withOwnVotes(messages, authors, builder.names).entries()) {
       const [line] = timed[i]!;
-      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? line, line)) elections.forget();
+      if (hasOmissionBetween(originals, timed[i - 1]?.[0] ?? line, line)) {
+        elections.forget();
+        builder.markOmission();
+      }
       const node = authors[i];
       if (node === undefined || loneWins.get(i) === 'unclear')
-        builder.addUnusedLine(line, { lacksAuthor: true });
+        builder.addUnusedLine(line, message.text, { lacksAuthor: true });
       else {
         const step =
           elections.parse(node, message) ?? (loneWins.has(i) ? elections.lead(node) : null);
         if (step !== null) builder.addLine(line, { ...step, node, at: message.at });
-        else if (PEER_KINDS.has(message.kind) && !message.peer) builder.addUnusedLine(line);
+        else if (PEER_KINDS.has(message.kind) && !message.peer)
+          builder.addUnusedLine(line, message.text);
       }
     }
   },

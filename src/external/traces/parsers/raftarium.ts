@@ -5,11 +5,17 @@ import {
   stringifyValue,
   type ParsedJsonObject,
 } from '../parse-json-fields.js';
+import { createDamageDetector, objectAmidText } from '../damaged-lines.js';
 import type { ParsedTraceLine } from '../trace-builder.js';
 import type { TraceFormat } from '../trace-format.js';
 import { TraceStateAndRpcParser, type ParsedStateFields } from '../state-and-rpc-parser.js';
 import { TIME_UNITS_PER_MS, parseTimestamp } from '../parse-timestamps.js';
-import { TRACE_EVENT_NAMES, type TraceRpcRequest, type TraceNodeState } from '../trace.js';
+import {
+  TRACE_EVENT_NAMES,
+  type TraceEventName,
+  type TraceRpcRequest,
+  type TraceNodeState,
+} from '../trace.js';
 
 /**
  * Our own format (docs/reference/recordings.md): one JSON object per line, for each thing that a server has handled.
@@ -22,36 +28,48 @@ export const raftariumTraceFormat: TraceFormat = {
   },
   *read(lines, builder) {
     const structs = new TraceStateAndRpcParser(builder.recordedFields);
+    const damageAt = createDamageDetector(lines, raftariumTraceFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
-      // Skip lines that are not JSON, because tests print other text between the records.
-      if (!line.startsWith('{')) {
-        if (line.includes('"ev":')) builder.addUnreadableLine(i + 1);
+      // Tests print other text between the records, and not always on a line of its own.
+      const fields = parseJsonLine(line) ?? parseJsonLine(objectAmidText(line) ?? '');
+      const parsed = fields === null ? null : parseLine(fields, structs);
+      if (parsed !== null) {
+        builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
         continue;
       }
-      const fields = parseJsonLine(line);
-      const parsed = fields === null ? null : parseLine(fields, structs);
-      if (parsed === null) builder.addUnreadableLine(i + 1);
-      else builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
+      const damage = fields !== null && resemblesStep(fields) ? 'damaged' : damageAt(i);
+      if (damage !== null) builder.addUnreadableLine(i + 1, damage);
     }
   },
 };
+
+/** True if an object is meant as a step, even if its `node` or its `ev` is missing. */
+function resemblesStep({ t, node, ev, req, state }: ParsedJsonObject): boolean {
+  if (ev !== undefined) return node !== undefined || parseEventName(ev) !== undefined;
+  const hasContent = isParsedJsonObject(req) || isParsedJsonObject(state);
+  return t !== undefined && node !== undefined && hasContent;
+}
+
+const parseEventName = (ev: unknown): TraceEventName | undefined =>
+  TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
 
 function parseLine(
   fields: ParsedJsonObject,
   structs: TraceStateAndRpcParser,
 ): ParsedTraceLine | null {
-  const { t, node: id, boot, ev, peer: peerName, path, req, res, state, panic } = fields;
-  const event = TRACE_EVENT_NAMES.find((name) => name === stringifyValue(ev).toLowerCase());
+  const { t, node: id, boot, ev, peer: peerName, path, req, res, state, panic, cluster } = fields;
+  const event = parseEventName(ev);
   const node = parseServerName(id);
   if (node === undefined || event === undefined) return null;
   const peer = parseServerName(peerName) ?? null;
   const isCall = event === 'send' || event === 'request' || event === 'reply';
   const request = isCall ? structs.request(req, event === 'request' ? peer : node, path) : null;
   const takenSnapshot = event === 'snapshot' ? structs.snapshot(req) : undefined;
-  const parsedState = isParsedJsonObject(state)
+  const parsedState: ParsedStateFields = isParsedJsonObject(state)
     ? structs.state(state, takenSnapshot)
     : { snapshot: takenSnapshot };
+  if (parsedState.isDamaged || (state != null && !isParsedJsonObject(state))) return null;
   const finalState =
     event === 'request' ? withInstalledSnapshot(parsedState, request) : parsedState;
   // A handler that panics sends no reply.
@@ -61,6 +79,7 @@ function parseLine(
     event,
     at: parseTimestamp(t, TIME_UNITS_PER_MS.ms),
     boot: boot === undefined ? undefined : stringifyValue(boot),
+    cluster: event === 'start' && isClusterMark(cluster) ? String(cluster) : undefined,
     peer,
     request,
     reply: request === null || hasNoReply ? null : structs.reply(res, request),
@@ -72,6 +91,9 @@ function parseLine(
     rewrites: finalState.rewrites,
   };
 }
+
+const isClusterMark = (value: unknown): boolean =>
+  typeof value === 'number' || (typeof value === 'string' && value !== '');
 
 /**
  * Adds an installed snapshot that the line implies only through its log. A request of unknown kind may also have been

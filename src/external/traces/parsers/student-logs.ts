@@ -26,7 +26,7 @@ export const studentLogFormat: TraceFormat = {
       yield;
       const groups = LINE.exec(line)?.groups;
       if (groups === undefined) {
-        if (isAboutRaft(line)) builder.addUnusedLine(i + 1);
+        if (isAboutRaft(line)) builder.addUnusedLine(i + 1, line);
         continue;
       }
       const { time = '', node = '', text = '' } = groups;

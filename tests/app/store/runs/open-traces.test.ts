@@ -7,7 +7,7 @@ import {
   goToTraceCluster,
   goToTraceStep,
   openTraceFiles,
-  setTraceNoDisk,
+  judgeTraceAgain,
 } from '../../../../src/app/store/runs/open-traces.js';
 import { openCorrectedBranch } from '../../../../src/app/features/real-systems/recordings/open-corrected-branch.js';
 import { traceFilesToStore } from '../../../../src/app/store/runs/stored-trace-files.js';
@@ -15,6 +15,7 @@ import { openUserFiles } from '../../../../src/app/features/explore/open-files/o
 import { restoreSavedBrowserTab } from '../../../../src/app/navigation/restore-browser-tab.js';
 import type { SavedBrowserTab } from '../../../../src/app/store/runs/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
+import { FIRST_TEST, SECOND_TEST, toRecording } from '../../../support/recording-lines.js';
 import { recordedRunOf } from '../../../support/recorded-run.js';
 
 const createStore = () => createRaftarium({ seed: 1 }, returningVisitorPreferences);
@@ -140,9 +141,9 @@ describe('A trace of another Raft implementation', () => {
     async () => {
       const { raftarium, run } = await openTexts(sample('vote-forgotten'));
       const worstRule = () => recordedRunOf(raftarium).worstFinding?.rule;
-      await setTraceNoDisk(raftarium, run, true);
+      await judgeTraceAgain(raftarium, run, { noDisk: true });
       expect(worstRule()).toBeUndefined();
-      await setTraceNoDisk(raftarium, run, false);
+      await judgeTraceAgain(raftarium, run, { noDisk: false });
       expect(worstRule()).toBe('persistent-state');
     },
   );
@@ -232,6 +233,22 @@ describe('A trace of another Raft implementation', () => {
       expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
     },
   );
+
+  it('keeps the answer about a new cluster in a reload, even for servers with long names', async () => {
+    const before = createStore();
+    const text = toRecording(...FIRST_TEST, ...SECOND_TEST).replaceAll(
+      /("(?:node|peer|votedFor|candidateId|leaderId)":)(\d)/g,
+      '$1"member-$2"',
+    );
+    await openUserFiles(before, [new File([text], 'run.ndjson')]);
+    expect(recordedRunOf(before).report.verdict.outcome).toBe('undecided');
+    expect(before.store.getState().isPanelExpanded).toBe(true);
+    await judgeTraceAgain(before, recordedRunOf(before), { split: false });
+    await expect.poll(() => traceFilesToStore(before)?.packed).toHaveLength(1);
+    const after = createStore();
+    await restoreSavedBrowserTab(after, savedTab(traceFilesToStore(before)!));
+    expect(recordedRunOf(after).worstFinding?.rule).toBe('persistent-state');
+  });
 
   it('marks the fields that the file lacks as unrecorded', async () => {
     const { run } = await openTexts('000100 TERM S1 Converting to Leader at T1\n000200 TERM S2 T1');

@@ -14,6 +14,7 @@ import { fetchFile, type InputFile } from '../../../urls/fetch-file.js';
 import { loadClass } from '../../presenting/class/lazy.js';
 import { loadTraceReport } from '../../real-systems/recordings/lazy.js';
 import type { TraceInputFile } from '../../../../external/traces/parse-trace.js';
+import { MAX_RECORDING_BYTES } from '../../../../external/traces/trace-format.js';
 import { precompressTraceFiles } from '../../../store/runs/stored-trace-files.js';
 import { rememberRemoteLessonUrl } from '../../../urls/remote-lesson-link.js';
 import { loadLesson } from '../../course/lesson/lazy.js';
@@ -77,6 +78,15 @@ export async function openRunLink(raftarium: Raftarium, text: string): Promise<b
 /** The size limit for all opened files together. Their parsed content needs several times as much memory. */
 export const MAX_OPENED_BYTES = 100_000_000;
 
+/** Saved events need far less memory for their size, so they may be as large as a live run that the page saves. */
+async function sizeLimitFor(inputs: readonly InputFile[]): Promise<number> {
+  const beginnings = await Promise.all(
+    inputs.map(async (file) => (file instanceof Blob ? file.slice(0, 6).text() : '')),
+  );
+  const areEvents = beginnings.every((text) => /^(?:data|id|retry)?:/.test(text));
+  return areEvents ? MAX_RECORDING_BYTES : MAX_OPENED_BYTES;
+}
+
 /**
  * Opens any files from the user: a saved run, classes, or one or several files recorded by another Raft. Their content
  * decides which it is. Returns whether they were opened.
@@ -86,21 +96,21 @@ export async function openUserFiles(
   inputs: readonly InputFile[],
 ): Promise<boolean> {
   const size = inputs.reduce((sum, file) => sum + file.size, 0);
-  if (size > MAX_OPENED_BYTES) {
-    raftarium.showProblems([{ kind: 'too-large', most: MAX_OPENED_BYTES }]);
+  const maxBytes = size > MAX_OPENED_BYTES ? await sizeLimitFor(inputs) : MAX_OPENED_BYTES;
+  if (size > maxBytes) {
+    raftarium.showProblems([{ kind: 'too-large', most: maxBytes }]);
     return false;
   }
   const files: TraceInputFile[] = [];
+  let bytesLeft = maxBytes;
   for (const file of inputs) {
-    const decoded = await decodeTextFile(
-      new Uint8Array(await file.arrayBuffer()),
-      MAX_OPENED_BYTES,
-    );
+    const decoded = await decodeTextFile(new Uint8Array(await file.arrayBuffer()), bytesLeft);
     if ('why' in decoded) {
-      raftarium.showProblems([toDecodeProblem(decoded.why, file.name, MAX_OPENED_BYTES)]);
+      raftarium.showProblems([toDecodeProblem(decoded.why, file.name, maxBytes)]);
       return false;
     }
     files.push({ name: file.name, text: decoded.text });
+    bytesLeft -= decoded.text.length;
   }
   const [first] = files;
   if (first === undefined) return false;

@@ -1,6 +1,7 @@
 import { Suspense, type ReactNode } from 'react';
 import type { FormatTraceLocation } from '../../../../i18n/en/trace-findings.js';
 import {
+  formatConclusion,
   formatFindingWithRule,
   formatTraceViolation,
   formatUncheckedLines,
@@ -12,11 +13,10 @@ import {
   type JudgeFinding,
   type FindingSeverity,
 } from '../../../../external/judge/finding.js';
-import { groupFindingsByKind } from '../../../../external/judge/judge-trace.js';
+import { groupFindingsByKind, needsClusterAnswer } from '../../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../../external/trace-replay/recorded-run.js';
 import { splitLocationsOf } from '../../../../external/traces/split-clusters.js';
 import {
-  countKeptSteps,
   isServerLog,
   type TraceFileLocation,
   type TraceStep,
@@ -24,7 +24,7 @@ import {
 import {
   goToTraceCluster,
   goToTraceStep,
-  setTraceNoDisk,
+  judgeTraceAgain,
 } from '../../../store/runs/open-traces.js';
 import {
   useApp,
@@ -70,21 +70,16 @@ function TraceReport({ run }: RunProps) {
   const { verdict, trace } = report;
   const formatLocation = useTraceLocationFormatter(run);
   const language = useAppState((state) => state.preferences.language);
-  const [unread] = trace.unread;
-  const [skipped] = trace.skipped;
   const splits = splitLocationsOf(trace).map((place) => formatLocation(place));
-  const isUnjudged = verdict.comparedSteps === 0;
+  const conclusion = formatConclusion(trace, verdict, language);
   return (
     <section className="trace-report">
       <RecordingDescription />
+      <SplitQuestion run={run} />
       <ClusterPicker run={run} />
       <NoDiskSwitch run={run} />
       {worstFinding !== null && <FirstFinding run={run} finding={worstFinding} />}
-      {worstFinding === null && (
-        <p>
-          {isUnjudged ? words.tooLittleDetail(trace.lines) : words.nothing(countKeptSteps(trace))}
-        </p>
-      )}
+      {conclusion !== null && <p>{conclusion}</p>}
       {formatUncheckedLines(trace, verdict, language, formatLocation).map((note) => (
         <p key={note} className="note">
           {note}
@@ -95,15 +90,6 @@ function TraceReport({ run }: RunProps) {
       {FINDING_SEVERITIES.map((severity) => (
         <OtherFindings key={severity} run={run} severity={severity} />
       ))}
-      {unread !== undefined && (
-        <p className="note">{words.unread(trace.unread.length, formatLocation(unread))}</p>
-      )}
-      {unread !== undefined && isUnjudged && trace.sources.includes('own') && (
-        <p className="note">{words.overwritten}</p>
-      )}
-      {skipped !== undefined && (
-        <p className="note">{words.skipped(trace.skipped.length, formatLocation(skipped))}</p>
-      )}
       {verdict.noDisk && <p className="note">{words.noDisk}</p>}
       {isServerLog(run.recording.steps) && <p className="note">{words.excerpt}</p>}
       <UncheckedList run={run} />
@@ -123,6 +109,30 @@ function RecordingDescription() {
       <p className="note">{ownEntries[name]}</p>
       <h3 className="detail">{verdict.title}</h3>
     </>
+  );
+}
+
+/** Asks what the recording does not show: whether servers that start again belong to a new cluster. */
+function SplitQuestion({ run }: RunProps) {
+  const words = useLocalizedCatalog(traceReportWords).verdict;
+  const { raftarium } = useApp();
+  const { trace, verdict } = run.report;
+  const answer = trace.question?.split;
+  if (answer === undefined && !needsClusterAnswer(verdict)) return null;
+  return (
+    <fieldset className="split-question">
+      <legend>{words.splitQuestion}</legend>
+      {[true, false].map((split) => (
+        <button
+          key={String(split)}
+          type="button"
+          aria-pressed={answer === split}
+          onClick={() => void judgeTraceAgain(raftarium, run, { split })}
+        >
+          {split ? words.newCluster : words.sameCluster}
+        </button>
+      ))}
+    </fieldset>
   );
 }
 
@@ -162,7 +172,7 @@ function NoDiskSwitch({ run }: RunProps) {
   return (
     <ToggleSwitch
       checked={noDisk}
-      onChange={(checked) => void setTraceNoDisk(raftarium, run, checked)}
+      onChange={(checked) => void judgeTraceAgain(raftarium, run, { noDisk: checked })}
     >
       {words.noDisk}
     </ToggleSwitch>
@@ -173,10 +183,13 @@ function NoDiskSwitch({ run }: RunProps) {
 function FirstFinding({ run, finding }: RunProps & { readonly finding: JudgeFinding }) {
   const words = useLocalizedCatalog(traceReportWords).verdict;
   const { raftarium } = useApp();
-  const { matchingBugs } = run.report.verdict;
+  const { heading } = useLocalizedCatalog(traceFindingWords);
+  const { matchingBugs, unchecked } = run.report.verdict;
+  // The usual titles say that nothing worse has happened.
+  const titles = unchecked.length === 0 ? words.first : heading;
   return (
     <>
-      <h3 className="detail">{words.first[finding.weight]}</h3>
+      <h3 className="detail">{titles[finding.weight]}</h3>
       <FindingLink run={run} finding={finding} />
       <button
         type="button"

@@ -97,3 +97,13 @@ it('A lesson that loads late does not replace a run opened in the meantime', asy
   spy.mockRestore();
   expect(raftarium.run().origin.seed).toBe(5);
 });
+
+it.each([
+  ['data: {', 501, 500e6],
+  ['{"node"', 101, 100e6],
+])('refuses files that begin with %s and have %i MB together', async (beginning, count, most) => {
+  const raftarium = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  const file = new File([beginning.padEnd(1e6)], 'run');
+  await openUserFiles(raftarium, Array<File>(count).fill(file));
+  expect(raftarium.store.getState().problems).toEqual([{ kind: 'too-large', most }]);
+});

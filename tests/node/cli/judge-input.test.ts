@@ -1,0 +1,79 @@
+import { truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { judge } from '../../../src/api/judge.js';
+import { fileProblemWords } from '../../../src/i18n/catalogs/file-problems.js';
+import { runJudge, runJudgeOnText, writeFolder } from '../../support/judge-command.js';
+import { FIRST_TEST, start, toRecording, vote } from '../../support/recording-lines.js';
+
+const clean = toRecording(...FIRST_TEST);
+const twoLeaders = ['S1', 'S2']
+  .map((id) => `000100 LEAD ${id} Won T1, converting to leader\n`)
+  .join('');
+
+describe('raftarium judge with a folder', () => {
+  it.each([
+    ['raft-run.txt', twoLeaders],
+    ['.hidden', twoLeaders],
+    ['packed', gzipSync(twoLeaders)],
+    ['utf-16', Buffer.from(twoLeaders, 'utf16le')],
+    ['after-much-output', `${'ok'.repeat(150_000)}\n${twoLeaders}`],
+  ])('finds the error in the file %s', async (name, content) => {
+    const { status, lines } = await runJudge(writeFolder({ 'a.ndjson': clean, [name]: content }));
+    expect([status, lines[1]]).toEqual([1, expect.stringContaining(name)]);
+  });
+
+  it('skips and names the files that are no recordings, whatever their names', async () => {
+    const folder = writeFolder({ run: clean, 'build.log': 'compiled', core: new Uint8Array(9) });
+    expect(await runJudge(folder)).toMatchObject({
+      status: 0,
+      errors: [expect.stringMatching(/build\.log and .*core/)],
+    });
+  });
+
+  it.each([
+    ['has only damaged lines', JSON.stringify(vote(2, 3, 1)).slice(0, -9)],
+    ['cannot be unpacked', gzipSync(twoLeaders).subarray(0, 20)],
+  ])('exits with 2 if a file %s', async (_, broken) => {
+    const { status, errors } = await runJudge(writeFolder({ 'a.ndjson': clean, broken }));
+    expect([status, errors]).toEqual([2, [expect.stringContaining('broken: ')]]);
+  });
+
+  // The files are sparse, so they take neither time nor space.
+  it('refuses recordings that are too large together, but not a large file of another kind', async () => {
+    const folder = writeFolder({ a: clean, b: `${clean}\n`, c: `${clean}\n`, video: '' });
+    truncateSync(join(folder, 'video'), 600e6);
+    expect(await runJudge(folder, '--split')).toMatchObject({ status: 0 });
+    for (const name of ['b', 'c']) truncateSync(join(folder, name), 250e6);
+    expect(await runJudge(folder)).toMatchObject({
+      status: 2,
+      errors: [expect.stringContaining('at most 500 MB')],
+    });
+  });
+});
+
+describe('the limits of a recording', () => {
+  const { crowded } = fileProblemWords.en.unreadable;
+
+  it('allow 300 servers, and suggest checking `node` for more', async () => {
+    expect(judge(toRecording(...start(...range(300)))).steps).toBe(300);
+    const text = toRecording(...start(...range(301)));
+    expect(() => judge(text)).toThrow(crowded);
+    expect(await runJudgeOnText(text)).toMatchObject({
+      status: 2,
+      errors: [expect.stringMatching(/300 servers.*"node"/)],
+    });
+  });
+
+  it('count the servers that are only mentioned', () => {
+    const text = toRecording({ node: 1, ev: 'start', state: { voters: range(301) } });
+    expect(() => judge(text)).toThrow(crowded);
+  });
+
+  it('apply to all texts together in the module', () => {
+    const file = { name: 'a', text: ' '.repeat(1e6) };
+    expect(() => judge(range(501).map(() => file))).toThrow('at most 500 million characters');
+  });
+});
