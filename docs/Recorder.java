@@ -9,10 +9,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 class Recorder {
+    private static String cluster;
+
+    /** Call this before a test creates its servers, but not before it restarts them. */
+    static synchronized void recordNewCluster() {
+        cluster = UUID.randomUUID().toString();
+    }
+
     /** The messages can have any class with the fields of Figure 2. Pass -1 if there is no peer. */
     static synchronized void record(Raft raft, String ev, int peer, Object req, Object res) {
         var state = Map.of("role", raft.role, "currentTerm", raft.currentTerm, "votedFor", raft.votedFor, // -1: nobody
@@ -20,6 +28,7 @@ class Recorder {
         var t = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) / 1e3;
         var line = new HashMap<String, Object>(Map.of("t", t, "node", raft.id, "ev", ev, "state", state));
         if (peer >= 0) line.put("peer", peer);
+        line.put("cluster", cluster);
         line.put("req", req);
         line.put("res", res);
         try {

@@ -21,6 +21,9 @@ package raft
 //
 //	defer func() { rf.record("request", args.CandidateId, args, reply) }()
 //
+//     The servers that a test function starts count as a new cluster. If a test creates several clusters, or starts its
+//     servers in a subtest or another goroutine, call RecordNewCluster before it creates each cluster.
+//
 //  3. rm -rf run; RAFT_TRACE=run go test -run TestInitialElection3A
 //  4. Drop the folder `run` on Raftarium's page. It has one file for each process. If the name has an extension, as
 //     in run.ndjson, all processes append to that one file instead.
@@ -31,7 +34,9 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"time"
 	"unsafe"
@@ -73,15 +78,16 @@ func (rf *recordedServer) recordedLog() (first int, entries []recordedEntry) { r
 // Nothing below needs to be changed.
 
 type recordedLine struct {
-	T     float64                `json:"t"` // ms since 1970
-	Node  interface{}            `json:"node"`
-	Boot  int64                  `json:"boot"` // different after a restart, because the killed server may keep running for a while
-	Ev    string                 `json:"ev"`
-	Peer  interface{}            `json:"peer,omitempty"`
-	Req   interface{}            `json:"req,omitempty"`
-	Res   interface{}            `json:"res,omitempty"`
-	Panic bool                   `json:"panic,omitempty"`
-	State map[string]interface{} `json:"state,omitempty"` // only what has changed since this server's last line
+	T       float64                `json:"t"` // ms since 1970
+	Node    interface{}            `json:"node"`
+	Boot    int64                  `json:"boot"` // different after a restart, because the killed server may keep running for a while
+	Ev      string                 `json:"ev"`
+	Cluster string                 `json:"cluster,omitempty"`
+	Peer    interface{}            `json:"peer,omitempty"`
+	Req     interface{}            `json:"req,omitempty"`
+	Res     interface{}            `json:"res,omitempty"`
+	Panic   bool                   `json:"panic,omitempty"`
+	State   map[string]interface{} `json:"state,omitempty"` // only what has changed since this server's last line
 }
 
 // recordedLife contains the values written since a server was started.
@@ -94,11 +100,13 @@ type recordedLife struct {
 
 var recording = struct {
 	sync.Mutex
-	file  *os.File
-	now   func() time.Time
-	begun time.Time
-	lives map[*recordedServer]*recordedLife
-}{now: time.Now, begun: time.Now(), lives: map[*recordedServer]*recordedLife{}}
+	file    *os.File
+	now     func() time.Time
+	begun   time.Time
+	lives   map[*recordedServer]*recordedLife
+	cluster string
+	tests   map[string]bool // the goroutines of the test functions that have started a server
+}{now: time.Now, begun: time.Now(), lives: map[*recordedServer]*recordedLife{}, tests: map[string]bool{}}
 
 func init() {
 	name := os.Getenv("RAFT_TRACE")
@@ -131,6 +139,24 @@ func recordedTime(at time.Time) float64 {
 	return float64(recordedMicroseconds(at)) / 1000
 }
 
+// RecordNewCluster marks the servers that start from now on as a new cluster. Do not call it for a restart.
+func RecordNewCluster() {
+	recording.Lock()
+	defer recording.Unlock()
+	recording.cluster = time.Now().Format(time.RFC3339Nano)
+}
+
+var recordedTestStack = regexp.MustCompile(`(?s)^goroutine (\d+) .*\.(Test\w*)\([^\n]*\n[^\n]*\ntesting\.tRunner\(`)
+
+// recordedCluster names the cluster of a starting server. Each run of a test function begins a new one.
+func recordedCluster() string {
+	if test := recordedTestStack.FindStringSubmatch(string(debug.Stack())); test != nil && !recording.tests[test[1]] {
+		recording.tests[test[1]] = true
+		recording.cluster = fmt.Sprint(test[2], " ", len(recording.tests))
+	}
+	return recording.cluster
+}
+
 // record writes one line. The peer is a number or name, or -1 if there is none.
 func (rf *recordedServer) record(event string, peer, request, reply interface{}) {
 	recording.Lock()
@@ -147,6 +173,9 @@ func (rf *recordedServer) record(event string, peer, request, reply interface{})
 	line := recordedLine{
 		T: recordedTime(recording.now()), Node: rf.recordedID(), Boot: life.boot, Ev: event,
 		Req: request, Res: reply, Panic: isRecordingPanic(), State: map[string]interface{}{},
+	}
+	if event == "start" {
+		line.Cluster = recordedCluster()
 	}
 	if peer != -1 {
 		line.Peer = peer

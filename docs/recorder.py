@@ -3,8 +3,16 @@ import json
 import math
 import threading
 import time
+import uuid
 
 recording = threading.Lock()
+cluster = None
+
+
+def record_new_cluster():
+    """Call this before a test creates its servers, but not before it restarts them."""
+    global cluster
+    cluster = uuid.uuid4().hex
 
 
 def plain(one):
@@ -32,5 +40,6 @@ def record(raft, ev, peer=None, req=None, res=None):
     state = {name: getattr(raft, name) for name in ("role", "current_term", "voted_for", "commit_index")}
     state["log"] = [[entry.term, entry.command] for entry in raft.log]
     line = {"t": time.monotonic() * 1000, "node": raft.id, "ev": ev, "peer": peer, "req": req, "res": res, "state": state}
+    line["cluster"] = cluster
     with recording, open("run.ndjson", "a") as file:
         print(json.dumps(plain(line)), file=file)

@@ -1,6 +1,15 @@
 use crate::Raft;
 use std::fmt::Debug;
 use std::io::Write;
+use std::sync::Mutex;
+
+static CLUSTER: Mutex<Option<String>> = Mutex::new(None);
+
+/// Call this before a test creates its servers, but not before it restarts them.
+#[allow(dead_code)]
+pub fn record_new_cluster() {
+    *CLUSTER.lock().unwrap() = Some(std::time::UNIX_EPOCH.elapsed().unwrap().as_nanos().to_string());
+}
 
 /// Roles, entries and messages only need `#[derive(Debug)]`. Pass `&()` if there is no message.
 pub fn record(raft: &Raft, ev: &str, peer: Option<u64>, req: &dyn Debug, res: &dyn Debug) {
@@ -14,7 +23,8 @@ pub fn record(raft: &Raft, ev: &str, peer: Option<u64>, req: &dyn Debug, res: &d
     ];
     let state = state.map(|(name, value)| format!(r#""{name}":{}"#, json(value))).join(",");
     let [node, peer, req, res] = [&raft.id as &dyn Debug, &peer, req, res].map(json);
-    let line = format!(r#"{{"t":{t},"node":{node},"ev":"{ev}","peer":{peer},"req":{req},"res":{res},"state":{{{state}}}}}"#);
+    let cluster = json(&*CLUSTER.lock().unwrap());
+    let line = format!(r#"{{"t":{t},"cluster":{cluster},"node":{node},"ev":"{ev}","peer":{peer},"req":{req},"res":{res},"state":{{{state}}}}}"#);
     let mut file = std::fs::File::options().create(true).append(true).open("run.ndjson").unwrap();
     file.write_all(format!("{line}\n").as_bytes()).unwrap();
 }

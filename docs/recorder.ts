@@ -1,12 +1,20 @@
+import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import type { Raft } from './raft.js';
+
+let cluster: string | undefined;
+
+/** Call this before a test creates its servers, but not before it restarts them. */
+export function recordNewCluster(): void {
+  cluster = randomUUID();
+}
 
 export function record(raft: Raft, ev: string, peer?: number, req?: unknown, res?: unknown): void {
   const { role, currentTerm, votedFor, log, commitIndex, nextIndex, matchIndex } = raft;
   const state = { role, currentTerm, votedFor, log, commitIndex, nextIndex, matchIndex };
   // performance.now() alone starts at 0 in each process.
   const t = performance.timeOrigin + performance.now();
-  const line = { t, node: raft.id, ev, peer, req, res, state };
+  const line = { t, cluster, node: raft.id, ev, peer, req, res, state };
   appendFileSync('run.ndjson', `${JSON.stringify(line, plain)}\n`);
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runJudgeCommand } from '../../../src/node/cli/judge-command.js';
-import { judgeTexts, summarizeFindings } from '../../support/traces.js';
+import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
  * Tries `docs/recorder.go` with the small Raft in `go`, whose time and randomness come from a seed. Without Go, the
@@ -87,6 +87,7 @@ const hasGo = spawnSync('go', ['version']).status === 0;
 describe.runIf(hasGo)('the recorder for Go', () => {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-go-'));
   const program = join(folder, 'ownraft');
+  const tests = join(folder, 'raft.test');
   const trace = join(folder, 'run.ndjson');
   afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -95,12 +96,13 @@ describe.runIf(hasGo)('the recorder for Go', () => {
     cpSync('tests/external/judge/go', folder, { recursive: true });
     cpSync('docs/recorder.go', join(folder, 'raft', 'recorder.go'));
     execFileSync('go', ['build', '-o', program, '.'], { cwd: folder });
+    execFileSync('go', ['test', '-c', '-o', tests, './raft'], { cwd: folder });
   }, 600_000);
 
   /** The recording of a run. */
-  function record(args: string): string {
+  function record(args: string, file = program): string {
     rmSync(trace, { force: true });
-    execFileSync(program, args.split(' '), { env: { RAFT_TRACE: trace } });
+    execFileSync(file, args.split(' '), { env: { RAFT_TRACE: trace } });
     return readFileSync(trace, 'utf8');
   }
 
@@ -132,6 +134,16 @@ describe.runIf(hasGo)('the recorder for Go', () => {
       unread: 0,
       wrong: [{ node: 'S0', rule: 'request-vote-2' }],
     });
+  });
+
+  it.each([
+    ['-test.run First|TwoClusters', 3, 'right'],
+    ['-test.run First -test.count 2', 2, 'right'],
+    ['-test.run First|LostState', 2, 'undecided'],
+  ])('marks each new cluster, but no restart, in the tests %s', (args, clusters, outcome) => {
+    const text = record(args, tests);
+    expect(parseTraceTexts(text).recordings).toHaveLength(clusters);
+    expect(judgeTexts(text).outcome).toBe(outcome);
   });
 
   it('marks the step in which a handler panics', () => {

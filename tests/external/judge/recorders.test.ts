@@ -84,19 +84,26 @@ async function record(name: string, programs: readonly string[]) {
 describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
   const isInstalled = spawnSync(programs[0].split(' ')[0] ?? '', ['--version']).status === 0;
 
-  it.runIf(isInstalled)('writes a trace in which the judge finds the double vote', async () => {
-    const text = await record(file, programs);
-    expect(summarizeFindings(judgeTexts(text))).toEqual(['7 S3 request-vote-2']);
-    const last = parseTraceTexts(text).recordings[0]?.steps.at(-1);
-    expect(last).toMatchObject({ node: 'S3', peer: 'S2', reply: { success: true } });
-    const { role, votedFor, commitIndex, log } = last!.state;
-    expect([role, votedFor, commitIndex, ...log!]).toEqual([
-      'follower',
-      'S1',
-      0,
-      { term: 1, command: 'say "x"' },
-    ]);
-  });
+  it.runIf(isInstalled)(
+    'writes two clusters, in each of which the judge finds the double vote',
+    async () => {
+      const text = await record(file, [...programs, programs.at(-1)!]);
+      expect(summarizeFindings(judgeTexts(text))).toEqual([
+        '7 S3 request-vote-2',
+        '17 S3 request-vote-2',
+      ]);
+      expect(parseTraceTexts(text).recordings).toHaveLength(2);
+      const last = parseTraceTexts(text).recordings[0]?.steps.at(-1);
+      expect(last).toMatchObject({ node: 'S3', peer: 'S2', reply: { success: true } });
+      const { role, votedFor, commitIndex, log } = last!.state;
+      expect([role, votedFor, commitIndex, ...log!]).toEqual([
+        'follower',
+        'S1',
+        0,
+        { term: 1, command: 'say "x"' },
+      ]);
+    },
+  );
 
   it.runIf(isInstalled)(
     'writes valid JSON for unusual commands, and keeps their field names',

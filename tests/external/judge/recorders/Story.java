@@ -46,6 +46,7 @@ class Story {
         var one = new Raft(1);
         var two = new Raft(2);
         var three = new Raft(3);
+        Recorder.recordNewCluster();
         for (var raft : List.of(one, two, three)) Recorder.record(raft, "start", -1, null, null);
         stand(two);
         vote(three, 2);

@@ -1,4 +1,4 @@
-import { record } from './recorder.js';
+import { record, recordNewCluster } from './recorder.js';
 
 interface Entry {
   term: number;
@@ -35,6 +35,7 @@ function vote(raft: Raft, candidate: number): void {
 
 const servers = [new Raft(1), new Raft(2), new Raft(3)] as const;
 const [one, two, three] = servers;
+recordNewCluster();
 for (const raft of servers) record(raft, 'start');
 stand(two);
 vote(three, 2);

@@ -1,7 +1,7 @@
 from dataclasses import dataclass, field
 from enum import Enum
 
-from recorder import record
+from recorder import record, record_new_cluster
 
 Role = Enum("Role", "FOLLOWER CANDIDATE LEADER")
 
@@ -64,6 +64,7 @@ def vote(raft, candidate):
 
 
 one, two, three = servers = [Raft(1), Raft(2), Raft(3)]
+record_new_cluster()
 for raft in servers:
     record(raft, "start")
 stand(two)

@@ -1,7 +1,7 @@
 #![allow(dead_code)]
 
 mod recorder;
-use recorder::record;
+use recorder::{record, record_new_cluster};
 
 #[derive(Debug, Clone, Copy)]
 pub enum Role {
@@ -80,6 +80,7 @@ fn main() {
         log: vec![],
         commit_index: 0,
     });
+    record_new_cluster();
     for raft in [&one, &two, &three] {
         record(raft, "start", None, &(), &());
     }
