@@ -102,7 +102,7 @@ export interface ReplyToWaitingClient {
   readonly body: ClientReply;
 }
 
-/** Body of `POST /request`. `client` and `sequence` come together; a cluster without sessions ignores them. */
+/** Body of `POST /request`. `client` and `sequence` come together, and take effect only with sessions. */
 export interface ClientRequest extends Partial<ClientIdAndSequence> {
   readonly command: string;
   /** How to serve a GET. Defaults to the fastest mode that the cluster supports. */
