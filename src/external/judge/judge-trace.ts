@@ -12,6 +12,7 @@
 import type { BugName } from '../../core/edits/bugs.js';
 import { runGeneratorToEnd, scaleProgress } from '../../core/util/progress-generators.js';
 import {
+  hasExactMessages,
   isLogFile,
   type ClusterQuestion,
   type SingleClusterTrace,
@@ -128,9 +129,7 @@ function* judgeClusters(
       recordedFields,
       logsBeforeSaving: sources.includes('etcd') || sources.includes('etcd-server'),
       isJudgeable: isTraceJudgeable(recordedFields),
-      hasExactMessages:
-        !recordedFields.has('estimates') &&
-        sources.every((source) => source === 'own' || source === 'events'),
+      hasExactMessages: hasExactMessages(recording),
       noDisk,
     });
     let step = work.next();

@@ -1,6 +1,7 @@
 /* Finds the places at which a trace could hide two leaders or a lost commit. Any of them prevents the verdict "right". */
 import type { NodeId } from '../../core/raft/node.js';
 import {
+  hasExactMessages,
   isLogFile,
   type SingleClusterTrace,
   type Trace,
@@ -52,10 +53,8 @@ export function findUncheckedSteps(trace: Trace): readonly UncheckedStep[] {
   const damaged = unread.filter(({ isTorn }) => !isTorn);
   // Report nothing else, because a damaged line also makes the state of every server unknown.
   if (damaged.length > 0) return asUnchecked('damage', damaged);
-  const writers = new Set<NodeId>();
-  for (const { steps } of recordings) for (const { node } of steps) writers.add(node);
   return [
-    ...recordings.flatMap((recording) => findInCluster(recording, writers)),
+    ...recordings.flatMap(findInCluster),
     ...asUnchecked(
       'stopped',
       skipped.filter(({ showsProgress }) => showsProgress),
@@ -67,11 +66,8 @@ export function findUncheckedSteps(trace: Trace): readonly UncheckedStep[] {
   ];
 }
 
-function findInCluster(
-  recording: SingleClusterTrace,
-  writers: ReadonlySet<NodeId>,
-): readonly UncheckedStep[] {
-  const { steps, sources, recordedFields } = recording;
+function findInCluster(recording: SingleClusterTrace): readonly UncheckedStep[] {
+  const { steps, recordedFields } = recording;
   // The gaps in coverage already say what such a recording lacks.
   if (!isLogFile(recording) && !isTraceJudgeable(recordedFields)) return [];
   const found = [
@@ -80,9 +76,9 @@ function findInCluster(
   ];
   // A log file has no entries, and says nothing about the servers whose files were left out.
   if (isLogFile(recording)) return found;
-  found.push(...asUnchecked('server', placesOf(findMessagesOfSilentServers(steps, writers))));
+  found.push(...asUnchecked('server', placesOf(findMessagesOfSilentServers(steps))));
   // Other programs' formats are checked as far as they go, because their users cannot add fields.
-  if (!sources.includes('own')) return found;
+  if (!hasExactMessages(recording)) return found;
   const firstEntry = steps.find(showsEntries);
   if (firstEntry !== undefined && !(recordedFields.has('log') && recordedFields.has('commitIndex')))
     return [...found, { what: 'commit', place: firstEntry.place }];
@@ -124,10 +120,8 @@ function findStepsAfterRiskyGaps(steps: readonly TraceStep[]): readonly TraceSte
 }
 
 /** Finds the first message from each server that has no step of its own. */
-function findMessagesOfSilentServers(
-  steps: readonly TraceStep[],
-  writers: ReadonlySet<NodeId>,
-): readonly TraceStep[] {
+function findMessagesOfSilentServers(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const writers = new Set(steps.map(({ node }) => node));
   const first = new Map<NodeId, TraceStep>();
   for (const step of steps) {
     const { event, peer, request, reply } = step;

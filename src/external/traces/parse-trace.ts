@@ -164,9 +164,6 @@ const PART_OF_RECORD = new RegExp(
   `"ev": ?"(?:${TRACE_EVENT_NAMES.join('|')})"|\\{"seq":\\d+,"boot":|"event":\\{"name":|"leadership_state":`,
 );
 
-const hasDamagedRecord = (text: string): boolean =>
-  text.match(/^(?:data: )?\{".*/gm)?.some((line) => PART_OF_RECORD.test(line)) === true;
-
 /** Words that any implementation of Raft may print. */
 const ROLE_CHANGE = /\b(?:became|entering) (?:follower|candidate|leader)\b|timeout reached/i;
 
@@ -176,7 +173,7 @@ function findProblem(
 ): UnreadableTraceFile['why'] | null {
   if (text.trim() === '') return 'empty';
   if (fileBuilders.some(({ steps }) => steps.length > 0)) return null;
-  if (fileBuilders.length > 0 || hasDamagedRecord(text)) return 'damaged';
+  if (fileBuilders.length > 0 || PART_OF_RECORD.test(text)) return 'damaged';
   return ROLE_CHANGE.test(text) ? 'unidentified' : 'unknown';
 }
 
@@ -218,7 +215,7 @@ export const looksLikeTrace = (text: string): boolean =>
 
 /** True if a text has a line of a trace anywhere, even if that line is damaged. */
 export const containsTrace = (text: string): boolean =>
-  hasKnownFormat(text) || hasDamagedRecord(text);
+  hasKnownFormat(text) || PART_OF_RECORD.test(text);
 
 const hasKnownFormat = (text: string): boolean =>
   splitOutputByProgram(text).some(

@@ -54,10 +54,12 @@ function splitAt(
     const members = [...lastSteps.values()].filter(({ node }) => clusterOf.get(node) === cluster);
     const isNew: NewServerTest = (step, last) =>
       sign === 'file' || (sign === 'mark' && step.event === 'start') || isNewServer(step, last);
+    // Trust a mark, unless an old server goes on. A test may also forge the messages of a server that does not run.
+    const oldSteps = sign === 'mark' ? lastStepsOfWriters(section, lastSteps) : lastSteps;
     const isSameCluster =
       sign === null ||
       (sign === 'blank' && leavesServerRunning(section, members)) ||
-      (sign !== 'file' && hasContactWithOldServer(section, lastSteps, outlived, isNew));
+      (sign !== 'file' && hasContactWithOldServer(section, oldSteps, outlived, isNew));
     if (!isSameCluster) {
       cluster = [];
       clusters.push(cluster);
@@ -69,6 +71,14 @@ function splitAt(
     }
   }
   return clusters;
+}
+
+function lastStepsOfWriters(
+  section: readonly TraceStep[],
+  lastSteps: ReadonlyMap<NodeId, TraceStep>,
+): ReadonlyMap<NodeId, TraceStep> {
+  const writers = new Set(section.map(({ node }) => node));
+  return new Map([...lastSteps].filter(([node]) => writers.has(node)));
 }
 
 /** The locations at which the second and later clusters of a trace begin. */

@@ -255,3 +255,8 @@ const LOG_FILE_FORMATS: readonly TraceFormatName[] = ['etcd-server', 'hashicorp'
 /** True if the steps come from text that was written for people, and not from a recorder. */
 export const isLogFile = ({ sources }: Pick<SingleClusterTrace, 'sources'>): boolean =>
   sources.every((source) => LOG_FILE_FORMATS.includes(source));
+
+/** True if the servers wrote down their own messages and state, in one of Raftarium's formats. */
+export const hasExactMessages = ({ sources, recordedFields }: SingleClusterTrace): boolean =>
+  !recordedFields.has('estimates') &&
+  sources.every((source) => source === 'own' || source === 'events');

@@ -101,6 +101,11 @@ describe('the field `cluster`', () => {
     expect(judge(text).checked).toBe(false);
   });
 
+  it('is trusted if a test forges the messages of a server that it has not started', () => {
+    const text = toRecording(...FIRST_TEST, ...marked(2, start(2)), vote(2, 3, 1));
+    expect(judge(text)).toMatchObject({ wrong: [], unchecked: [{ line: 11, what: 'server' }] });
+  });
+
   it('does not separate servers that talk to each other', () => {
     const starts = [1, 2, 3].flatMap((node) => marked(node, start(node)));
     const text = toRecording(
@@ -108,6 +113,7 @@ describe('the field `cluster`', () => {
       ...electAndCommit(1, 2, 'x=1'),
       ...marked(4, start(2)),
       vote(2, 3, 1),
+      ...idle(3),
     );
     expect(judge(text).wrong[0]).toMatchObject({ line: 10, rule: 'persistent-state' });
   });

@@ -183,6 +183,18 @@ describe('saved events', () => {
     expect(verdictOn(formatEvents(events.toSpliced(first, 1)))).toBe('gap');
   });
 
+  it('get no verdict if they begin after the entries that the servers have', () => {
+    const write = {
+      at: 400,
+      command: { do: 'request', to: 'leader', command: 'SET x = 1' },
+    } as const;
+    const events = eventsOf(new SimulatedProcesses({ seed: 2, agenda: [write] }).advanceBy(800));
+    expect([events, events.slice(-12)].map((some) => verdictOn(formatEvents(some)))).toEqual([
+      'right',
+      'state',
+    ]);
+  });
+
   it('get no verdict if they say that their beginning is missing', () => {
     const comment =
       ': The run was too long for one file. Its first 9 events are missing, up to 2026-01-01.';

@@ -35,6 +35,7 @@ describe('raftarium judge with a folder', () => {
 
   it.each([
     ['has only damaged lines', JSON.stringify(vote(2, 3, 1)).slice(0, -9)],
+    ['has its steps behind an unknown prefix', clean.replaceAll(/^/gm, 'step: ')],
     ['cannot be unpacked', gzipSync(twoLeaders).subarray(0, 20)],
   ])('exits with 2 if a file %s', async (_, broken) => {
     const { status, errors } = await runJudge(writeFolder({ 'a.ndjson': clean, broken }));
