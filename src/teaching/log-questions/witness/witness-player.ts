@@ -6,13 +6,7 @@ import { findLeader, linkName } from '../../../core/simulation/world.js';
 import type { LogQuestion, LeaderTenure, TermLog } from '../log-question.js';
 import { currentTermOf } from '../solver/log-shape.js';
 import { ScriptRecorder } from '../../../core/simulation/script-recorder.js';
-import {
-  commonPrefixLength,
-  isPrefixOf,
-  serverName,
-  serversOf,
-  type TermLogs,
-} from '../term-logs.js';
+import { serverName, serversOf, type TermLogs } from '../term-logs.js';
 import { typedCommandSource, type CommandSource } from '../typed-commands.js';
 
 const SETTINGS = SCRIPT_TIMINGS.forcedElections.settings;
@@ -168,9 +162,8 @@ export class LeaderTenureSimulator {
    */
   #catchUp({ leader, sentUpTo }: LeaderTenure, length: number): MomentBeforeLogOverwrite[] {
     const overwrites: MomentBeforeLogOverwrite[] = [];
-    const log = this.#termsOf(leader);
     const upTo = (server: number) => Math.min(sentUpTo[server] ?? 0, length);
-    const matching = (server: number) => commonPrefixLength(this.#termsOf(server), log);
+    const matching = (server: number) => this.#countMatching(leader, server);
     const isBehind = (server: number) => matching(server) < upTo(server);
     const getsAll = (server: number) => upTo(server) === length && sentUpTo[server] !== 0;
     for (;;) {
@@ -181,12 +174,25 @@ export class LeaderTenureSimulator {
       if (behind.length === 0) return overwrites;
       for (const server of behind)
         this.#limitRequest(leader, server, matching(server), upTo(server));
-      const [at, before] = [this.script.now - 1, this.logs];
+      const at = this.script.now - 1;
+      const conflicts = behind
+        .map((server) => ({ server, common: matching(server) }))
+        .filter(({ server, common }) => common < this.node(server).log.length);
       this.script.wait(1);
-      const followers = behind.filter((one) => !isPrefixOf(before[one] ?? [], this.#termsOf(one)));
+      const followers = conflicts.flatMap(({ server, common }) =>
+        matching(server) > common ? server : [],
+      );
       if (followers.length > 0) overwrites.push({ at, followers });
       if (this.script.now > ELECTION_TIMEOUT) throw new Error('These tenures cannot be played.');
     }
+  }
+
+  /** Counts the entries that two logs share. By Log Matching, the search can start at their ends. */
+  #countMatching(leader: number, follower: number): number {
+    const [sent, own] = [this.node(leader).log, this.node(follower).log];
+    let index = Math.min(sent.length, own.length);
+    while (index > 0 && sent.at(index).term !== own.at(index).term) index--;
+    return index;
   }
 
   /** Drops a request that would take the follower beyond `upTo`, and makes the leader send a shorter one. */
