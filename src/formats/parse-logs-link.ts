@@ -22,6 +22,7 @@ export function parseLogSheetHash(hash: string): LogSheet {
     currentTerms: numbersToCurrentTerms(
       params.get('terms')?.split(',').map(parseCurrentTerm) ?? [],
     ),
+    firstIndex: numbersIn(params.get('first'))[0],
     leader: serversIn('leader')[0],
     crashed: [...new Set(serversIn('crashed'))],
     names: params.get('names')?.split(','),

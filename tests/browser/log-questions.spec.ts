@@ -210,23 +210,39 @@ test('A server’s log that is pasted into the sheet opens as a recording', asyn
   await expect.poll(() => page.evaluate('raftarium.world().servers.length')).toBe(1);
 });
 
-test('The columns that were left out are named beside the verdict', async ({ app, page }) => {
+test('Unread text gets a question, and no answer or link until the user has answered it', async ({
+  app,
+  page,
+}) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await app.open('/#logs=1/1/1');
-  const text = 'Server,Term,Log,Can be leader?\nS1,3,1 1 2 3,yes\nS2,3,1 1 2,yes\nS3,-,1 1,no';
-  await app
-    .sheet()
-    .getByRole('textbox', { name: logSheet.logOf('S1') })
-    .click();
+  const sheet = app.sheet();
+  const text = 'Server,Alive,Log\nS1,no,1 1 2 2\nS2,yes,1 1 2\nS3,yes,1 1';
+  await sheet.getByRole('textbox', { name: logSheet.logOf('S1') }).click();
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   await page.keyboard.press('ControlOrMeta+v');
-  await expect(page).toHaveURL(/&terms=3,3,-$/);
-  const note = app.sheet().locator('header:has(h1)').getByText('Can be leader?');
-  for (const [width, height] of [
-    [1366, 625],
-    [390, 664],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await expect(note).toBeInViewport({ ratio: 1 });
-  }
+  await expect(sheet.locator('h1')).toHaveText(logSheet.unread.title);
+  await expect(page).not.toHaveURL(/#/);
+
+  await sheet.getByRole('checkbox', { name: 'S1' }).check();
+  await page.reload();
+  await expect(sheet.locator('.term-log-row mark')).toHaveText([
+    'Alive: no',
+    'Alive: yes',
+    'Alive: yes',
+  ]);
+  await expect(sheet.locator('.log-answer, .committed')).toHaveCount(0);
+  await expect(sheet.getByRole('button', { name: logSheet.continueFromHere })).toBeDisabled();
+  await page.locator('.to-share').click();
+  await expect(page.locator('.menu:popover-open')).toHaveText(logSheet.unread.notShared);
+  await page.keyboard.press('Escape');
+
+  await sheet.getByRole('button', { name: logSheet.unread.ignoreRest }).press('Enter');
+  await expect(sheet).toBeFocused();
+  await expect(sheet.locator('.log-votes .result > button > b')).toHaveText([
+    logSheet.no,
+    logSheet.yes,
+    logSheet.no,
+  ]);
+  await expect(page).toHaveURL(/#logs=1,1,2,2\/1,1,2\/1,1&crashed=1$/);
 });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import {
-  assumptionPhrases,
   logParseNotePhrase,
   logProblemPhrase,
   possibilityPhrases,
@@ -20,7 +19,6 @@ it.each([
   ['[[1,1],[1,2],[1,2]]', 'a log with two entries', '1 1 | 1 2 | 1 2'],
   ['(1,1) (2,1) (3,4)', 'second number of each pair was read as the term', '1 1 4 | - | -'],
   ['4.1 4.2', 'first number of each pair was read as the term', '4 4 | - | -'],
-  ['1 2 <- very slow', '“very slow” was skipped', '1 2 | - | -'],
   ['[1:a=4] [2:b=6] | [1:a=4]', 'The numbers were read as terms', '1 2 | 1 | -'],
   ['|1|1|2', 'adding an empty log', '- | 1 | 1 | 2'],
   [
@@ -33,12 +31,8 @@ it.each([
   ['S1: [a][b] | S2: [a]', 'all were given term 1', '1 1 | 1 | -'],
   ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
   ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
-  ['Node,Log,Wins?\nS1,1 2,yes\nS2,1,no\nS3,1,no', 'left out: “Wins?”', '1 2 | 1 | 1'],
-  [
-    'Node,Role,Log\nA,Leader,1\nB,Learner,1\nC,,1',
-    'In “Role”, “Learner” was left out',
-    '1 | 1 | 1 | leader: S1',
-  ],
+  ['Node,Log,Rack\nS1,1 2,r1\nS2,1,r1\nS3,1,r2', 'left out: “Rack”', '1 2 | 1 | 1'],
+  ['7 8\nS1: 1 2\nS2: 1\nS3: 1', 'counts from 7 was read as indexes', '1 2 | 1 | 1'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {
   const parsed = parseLogs(text);
@@ -55,7 +49,7 @@ it.each([
 });
 
 it.each([
-  ['S1: 1 1 2 (term 4)', '“term 4” comes after the entries', '“term 4”写在了条目之后'],
+  ['S1: 1 1 2 /* term 4 */', '“term 4” comes after the entries', '“term 4”写在了条目之后'],
   ['A=[1,1,2] B=[1,1] C=[1,3]', 'several lists', '多个列表'],
   ['{0: [1, 1], 1: [1, 1], 2: [1, 3]}', 'several lists', '多个列表'],
   ['[][]int{{1, 1, 2}, {1, 1}, {1, 3}}', 'has code', '含有代码'],
@@ -109,35 +103,4 @@ it.each([
     'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
   expect(formatPhrases(enLogAnswers, phrases)).toContain(claim);
   for (const corrected of corrections) expect(questionOf(corrected).logs[0]).toEqual([1, 2]);
-});
-
-it.each([
-  'partitioned',
-  'was leader',
-  'isolated',
-  'failed',
-  'our leader',
-  'term 4',
-  'leader in term 4',
-  'old leader, term 2',
-])('the advice on the remark %j after a log works', (remark) => {
-  const parsed = parseLogs(`S1: 1 2 <- ${remark}\nS2: 1`);
-  const phrases =
-    'problem' in parsed ? [logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)] : [];
-  const isToMove = formatPhrases(enLogAnswers, phrases).includes('before the colon');
-  const corrected = isToMove ? `S1 (${remark}): 1 2` : 'S1: 1 2 <- crashed';
-  expect(questionOf(`${corrected}\nS2: 1`).logs[0]).toEqual([1, 2]);
-});
-
-it.each([
-  'Node,Log,Wins?\nS4,1 2,yes\nS5,1,no\nS6,1,no',
-  '| Node | Log | Disk |\n|-|-|-|\n| Ann Lee | 1 2 | a |\n| Bo | 1 | b |\n| Cy | 1 | c |',
-  'id=n3 commit=1 log=[1 2]\nid=n1 commit=1 log=[1]\nid=n2 commit=1 log=[1]',
-  'Quiz\n[[1,2],[1],[1]]',
-])('the line that the note on %j proposes marks a crash', (text) => {
-  for (const words of [enLogAnswers, zhLogAnswers]) {
-    const advice = formatPhrases(words, assumptionPhrases(questionOf(text), 'text'));
-    const line = /“(crashed:.*)”/.exec(advice)?.[1];
-    expect(questionOf(`${text}\n${line}`)).toEqual({ ...questionOf(text), crashed: [0] });
-  }
 });

@@ -1,7 +1,7 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
 import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-names.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
-import { CLASS_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
+import { CLASS_EDITOR_OPEN_DRAFT_KEY, UNREAD_LOGS_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { decodeIfEncoded } from '../../formats/decode-if-encoded.js';
@@ -104,6 +104,8 @@ async function openRunFromUrlOrTab(
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
   if (shouldRestore && raftarium.drafts.read(CLASS_EDITOR_OPEN_DRAFT_KEY) === true)
     raftarium.store.setState({ sheet: 'class' });
+  if (shouldRestore && raftarium.drafts.read(UNREAD_LOGS_OPEN_DRAFT_KEY) === true)
+    (await loadLogQuestions()).openLogSheetForRun(raftarium);
   return isOpen;
 }
 

@@ -1,4 +1,5 @@
 import { formatRunFile } from '../../formats/run-file.js';
+import { asksAboutUnreadText } from '../store/actions/log-sheet-actions.js';
 import { byHandToolOf, type SuspendedRun } from '../store/state/app-state.js';
 import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
@@ -12,6 +13,7 @@ import {
 import {
   CLASS_EDITOR_OPEN_DRAFT_KEY,
   LESSON_EDITOR_OPEN_DRAFT_KEY,
+  UNREAD_LOGS_OPEN_DRAFT_KEY,
 } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
@@ -24,6 +26,10 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
+  raftarium.drafts.write(
+    UNREAD_LOGS_OPEN_DRAFT_KEY,
+    asksAboutUnreadText(raftarium.store.getState()) || undefined,
+  );
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();

@@ -12,6 +12,7 @@ const encodeCommand = (command: string): string =>
 export function formatLogSheetHash({ question, hidden }: LogSheet): string {
   const { logs, currentTerms = [], leader, crashed = [], names = [], differentCommands } = question;
   const options = Object.entries({
+    first: question.firstIndex === undefined ? [] : [question.firstIndex],
     terms: [currentTerms].flat().map((term) => term ?? '-'),
     leader: leader === undefined ? [] : [leader + 1],
     crashed: crashed.map((server) => server + 1),

@@ -10,6 +10,9 @@ export type InitialDisks = NonNullable<Origin['disks']>;
 /** Stands for a command that nobody gave. It only names the entry, and changes no value. */
 export const unnamedCommandAt = (index: number): string => `#${index}`;
 
+/** Stands for an entry before the first one that was given. It changes no value, and the page folds such entries. */
+export const EARLIER_COMMAND = '…';
+
 /**
  * The command that `"log": [1, 1, 2]` in a run file and `raftarium logs --json` give to such an entry. It depends only
  * on the index and term, as Log Matching requires (§5.3).

@@ -14,6 +14,7 @@ import type {
   PossibleLogs,
   LeaderTenure,
   TermLog,
+  UnreadText,
 } from '../../teaching/log-questions/log-question.js';
 import type { TermLogs } from '../../teaching/log-questions/term-logs.js';
 import { phrase, type PhrasesReturnedBy } from '../phrases.js';
@@ -23,7 +24,7 @@ import { phrase, type PhrasesReturnedBy } from '../phrases.js';
  * reasons.
  */
 
-type Named = Pick<LogQuestion, 'names'>;
+type Named = Pick<LogQuestion, 'names' | 'firstIndex'>;
 
 const nameOf = ({ names }: Named, server: number) => names?.[server] ?? `S${server + 1}`;
 
@@ -32,19 +33,41 @@ const namesOf = (question: Named, servers: readonly number[]) =>
 
 const majorityOf = (logs: TermLogs) => Math.floor(logs.length / 2) + 1;
 
-const logPhrase = (log: TermLog) =>
-  log.length === 0 ? phrase('empty-log') : phrase('log', { terms: log.join(' ') });
+/** Returns the user's number for an index of the question. */
+const shownIndex = ({ firstIndex = 1 }: Named, index: number) => index + firstIndex - 1;
+
+const hasEarlierEntries = ({ firstIndex = 1 }: Named) => firstIndex > 1;
 
 const indexesPhrase = (first: number, last: number) =>
   first === last ? phrase('one-entry', { first }) : phrase('entries', { first, last });
 
+const shownIndexesPhrase = (question: Named, first: number, last: number) =>
+  indexesPhrase(shownIndex(question, first), shownIndex(question, last));
+
+const earlierEntriesPhrase = (question: Named) => indexesPhrase(1, shownIndex(question, 0));
+
+const termsOf = (question: Named, log: TermLog) =>
+  [...(hasEarlierEntries(question) ? ['…'] : []), ...log].join(' ');
+
+function logPhrase(question: Named, log: TermLog) {
+  if (log.length > 0) return phrase('log', { terms: termsOf(question, log) });
+  return hasEarlierEntries(question)
+    ? phrase('only-earlier', { earlier: earlierEntriesPhrase(question) })
+    : phrase('empty-log');
+}
+
+/** True if the servers may differ before the first index. If all have one entry there, Log Matching rules that out. */
+const mayDifferEarlier = (question: LogQuestion) =>
+  hasEarlierEntries(question) &&
+  question.logs.some(([term]) => term === undefined || term !== question.logs[0]?.[0]);
+
 const votesNeeded = (logs: TermLogs) => ({ needed: majorityOf(logs), size: logs.length });
 
-const lostElectionValues = (logs: TermLogs, { term, log, newerLogs }: LostElection) => ({
-  ...votesNeeded(logs),
+const lostElectionValues = (question: LogQuestion, { term, log, newerLogs }: LostElection) => ({
+  ...votesNeeded(question.logs),
   term,
-  log: logPhrase(log),
-  newer: newerLogs.map((newer) => `[${newer.join(' ')}]`),
+  log: logPhrase(question, log),
+  newer: newerLogs.map((newer) => `[${termsOf(question, newer)}]`),
   count: newerLogs.length,
 });
 
@@ -55,7 +78,7 @@ function laterTermReasonPhrase(
 ) {
   const { logs } = question;
   if (election !== null)
-    return phrase('sent-after-election', { ...lostElectionValues(logs, election), laterTerm });
+    return phrase('sent-after-election', { ...lostElectionValues(question, election), laterTerm });
   const holder = logs.findIndex((log) => log.includes(laterTerm));
   return holder === -1
     ? phrase('too-few-earlier-terms', { term: laterTerm })
@@ -68,7 +91,7 @@ function laterTermReasonPhrase(
 
 function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason) {
   const [server = '', other = ''] = namesOf(question, reason.servers);
-  const [index = 0, otherIndex = 0] = reason.cells.map((cell) => cell.index);
+  const [index = 0, otherIndex = 0] = reason.cells.map((cell) => shownIndex(question, cell.index));
   const votes = votesNeeded(question.logs);
   switch (reason.kind) {
     case 'terms-fall':
@@ -81,7 +104,7 @@ function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason)
     case 'log-matching':
       return phrase('log-matching', {
         term: reason.term,
-        differsAt: reason.differsAt,
+        differsAt: shownIndex(question, reason.differsAt),
         index,
         server,
         other,
@@ -99,7 +122,7 @@ function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason)
       return phrase('leader-behind', { ...votes, leader: nameOf(question, reason.leader), newer });
     }
     case 'no-majority':
-      return phrase('no-majority', lostElectionValues(question.logs, reason));
+      return phrase('no-majority', lostElectionValues(question, reason));
     case 'later-term':
       return phrase('needs-later-term', { term: reason.term });
     case 'too-few-terms':
@@ -111,13 +134,30 @@ function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason)
   }
 }
 
-const impossiblePhrases = (question: LogQuestion, { isCertain, reason }: ImpossibleLogs) =>
-  isCertain
-    ? [phrase('impossible'), impossibleReasonPhrase(question, reason)]
-    : [phrase('probably-impossible'), phrase('search-incomplete')];
+/** These reasons hold whatever the earlier entries are. */
+const IN_GIVEN_ENTRIES = /terms-fall|log-matching|different-commands|term-ahead|leader-lacks/;
 
-/** Answers "Can these logs occur?" */
-export function possibilityPhrases(question: LogQuestion, answer: LogAnswer) {
+function impossiblePhrases(question: LogQuestion, { isCertain, reason }: ImpossibleLogs) {
+  if (!isCertain) return [phrase('probably-impossible'), phrase('search-incomplete')];
+  const verdict =
+    mayDifferEarlier(question) && !IN_GIVEN_ENTRIES.test(reason.kind)
+      ? phrase('impossible-if-shared', { earlier: earlierEntriesPhrase(question) })
+      : phrase('impossible');
+  return [verdict, impossibleReasonPhrase(question, reason)];
+}
+
+/** States the assumption about the earlier entries, unless the given entries prove it. */
+export const earlierEntriesPhrases = (question: LogQuestion) =>
+  mayDifferEarlier(question)
+    ? [phrase('assumes-shared', { earlier: earlierEntriesPhrase(question) })]
+    : [];
+
+/** Answers "Can these logs occur?" `tenures` are those that the answer lists, which include any earlier entries. */
+export function possibilityPhrases(
+  question: LogQuestion,
+  answer: LogAnswer,
+  tenures = answer.possible ? answer.tenures : [],
+) {
   if (!answer.possible) {
     const { reason } = answer;
     const details =
@@ -126,8 +166,12 @@ export function possibilityPhrases(question: LogQuestion, answer: LogAnswer) {
         : [];
     return [...impossiblePhrases(question, answer), ...details];
   }
-  const count = answer.tenures.length;
-  return [phrase('possible'), count === 0 ? phrase('no-tenures') : phrase('tenures', { count })];
+  const [first] = tenures;
+  if (first === undefined) return [phrase('possible'), phrase('no-tenures')];
+  const earlier = hasEarlierEntries(question)
+    ? [phrase('earlier-term', { earlier: earlierEntriesPhrase(question), term: first.term })]
+    : [];
+  return [phrase('possible'), phrase('tenures', { count: tenures.length }), ...earlier];
 }
 
 export function logPairPhrases(question: LogQuestion, { servers, reason }: LogPairCheckResult) {
@@ -148,8 +192,10 @@ export function tenurePhrases(before: TermLogs, tenure: LeaderTenure, question: 
     phrase('tenure-won', { leader, term, voters: namesOf(question, tenure.voters) }),
     appended === 0
       ? phrase('appends-nothing')
-      : phrase('appends', { entries: indexesPhrase(length + 1, length + appended) }),
-    ...lastIndexes.map((index) => phrase('sends', { index, followers: receiversOf(index) })),
+      : phrase('appends', { entries: shownIndexesPhrase(question, length + 1, length + appended) }),
+    ...lastIndexes.map((index) =>
+      phrase('sends', { index: shownIndex(question, index), followers: receiversOf(index) }),
+    ),
   ];
 }
 
@@ -161,15 +207,19 @@ export function logVotePhrase(question: LogQuestion, vote: LogVote) {
     voter: nameOf(question, vote.voter),
   };
   // Use separate phrases for an empty log, because it has no last entry whose term could be named.
-  if (vote.reason === 'later-term' && own.length === 0) return phrase('vote-empty-voter', names);
+  const none = hasEarlierEntries(question) ? 'earlier' : 'empty';
+  const earlier = earlierEntriesPhrase(question);
+  if (vote.reason === 'later-term' && own.length === 0)
+    return phrase(`vote-${none}-voter`, { ...names, earlier });
   if (vote.reason === 'earlier-term' && offered.length === 0)
-    return phrase('vote-empty-candidate', names);
+    return phrase(`vote-${none}-candidate`, { ...names, earlier });
+  const lengthOf = ({ length }: TermLog) => Math.max(length, shownIndex(question, length));
   return phrase(`vote-${vote.reason}`, {
     ...names,
     candidateTerm: offered.at(-1) ?? 0,
     voterTerm: own.at(-1) ?? 0,
-    candidateLength: offered.length,
-    voterLength: own.length,
+    candidateLength: lengthOf(offered),
+    voterLength: lengthOf(own),
   });
 }
 
@@ -272,7 +322,7 @@ export function entryVerdictPhrases(
   const { index, lastIndex = index, term, safety } = entry;
   const count = lastIndex - index + 1;
   return [
-    phrase(safety, { entries: indexesPhrase(index, lastIndex), term, count }),
+    phrase(safety, { entries: shownIndexesPhrase(question, index, lastIndex), term, count }),
     ...safetyReasonPhrases(question, answer, entry, count),
     commitPhrase(question.logs, entry, count),
   ] as const;
@@ -302,64 +352,63 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
   const entry = answer.entries.find(
     ({ safety, holders }) => safety !== 'safe' && holders.length >= majorityOf(logs),
   );
-  if (!entry) return [phrase('possible'), ...electablePhrases(question, answer)];
-  const { index, term, holders } = entry;
+  const assumed = earlierEntriesPhrases(question);
+  if (!entry) return [phrase('possible'), ...electablePhrases(question, answer), ...assumed];
+  const { term, holders } = entry;
+  const index = shownIndex(question, entry.index);
   return [
     phrase('majority-not-safe', { index, term, copies: holders.length, size: logs.length }),
     ...rivalPhrases(question, answer, entry, 1),
+    ...assumed,
   ];
 }
 
 /** Describes an error in the entered logs: its location, its cause and a valid example. */
 export function logProblemPhrase(problem: LogInputProblem, limits: typeof LOG_QUESTION_LIMITS) {
   const { kind, line, name, text = '', count = 0 } = problem;
-  const cause = phrase(kind, { ...limits, count, written: shorten(text.replaceAll(/\s+/g, ' ')) });
+  const advice = phrase(kind, { ...limits, count, written: shorten(text.replaceAll(/\s+/g, ' ')) });
+  // Text among the entries is often a remark, which must not be lost by following the advice.
+  const mayHaveRemark = /not-a-term|unclear-commands/.test(kind) && /\D/.test(text);
+  const cause = mayHaveRemark ? phrase('or-remark', { advice }) : advice;
   if (name !== undefined) return phrase('in-log', { server: name, cause });
   return line === undefined ? cause : phrase('in-line', { line, cause });
 }
 
-const MAX_QUOTED_CELLS = 3;
 const quote = (text: string): string => `“${shorten(text)}”`;
 
 export function logParseNotePhrase(note: LogParseNote) {
   const written = 'text' in note ? shorten(note.text) : '';
   const columns = 'columns' in note ? note.columns : [];
-  const cells = 'cells' in note ? note.cells.slice(0, MAX_QUOTED_CELLS) : [];
   return phrase(note.kind, {
     written,
     spaced: written.split('').join(' '),
     first: 'first' in note ? note.first : 0,
     columns: columns.map(quote),
-    cells: cells.map(quote),
-    count: cells.length || columns.length,
+    count: columns.length,
     given: 'given' in note ? note.given : 0,
     servers: 'names' in note ? namesOf(note, [...note.names.keys()]) : '',
   });
 }
 
-/** Says what the answers assume because something was left out, and where the user can correct that. */
-export const assumptionPhrases = (question: LogQuestion, place: 'sheet' | 'text') => {
-  const { crashed = [] } = question;
-  return [
-    crashed.length === 0
-      ? phrase('assumes-all-run')
-      : phrase('assumes-others-run', {
-          servers: namesOf(question, crashed),
-          count: crashed.length,
-        }),
-    phrase(`correct-in-${place}`, { server: namesOf(question, [0]) }),
-  ];
-};
+/** Quotes text that was not read, with its column and its server. */
+export function unreadTextPhrase(question: Named, { text, column, server }: UnreadText) {
+  const written = column === undefined ? text : `${column}: ${text}`;
+  return server === undefined
+    ? phrase('unread-line', { written })
+    : phrase('unread-in-row', { written, server: nameOf(question, server) });
+}
 
-/** Lists the names that the servers get in a simulated run (S1, S2, …), if the user entered logs with other names. */
-export const simulatedServerNamePhrases = ({ names }: LogQuestion) =>
-  names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : [];
+/** Says how a simulated run differs from the user's logs: it calls the servers S1, S2, …, and has no index 0. */
+export const namesInRunPhrases = ({ names, firstIndex }: LogQuestion) => [
+  ...(names ? [phrase('names-in-run', { servers: namesOf({}, [...names.keys()]) })] : []),
+  ...(firstIndex === 0 ? [phrase('indexes-in-run')] : []),
+];
 
 const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
 export type LogAnswerPhrase = PhrasesReturnedBy<{
   possibility: typeof possibilityPhrases;
-  assumptions: typeof assumptionPhrases;
+  unread: typeof unreadTextPhrase;
   pair: typeof logPairPhrases;
   tenures: typeof tenurePhrases;
   vote: typeof logVotePhrase;
@@ -370,5 +419,5 @@ export type LogAnswerPhrase = PhrasesReturnedBy<{
   headline: typeof logHeadlinePhrases;
   problem: typeof logProblemPhrase;
   note: typeof logParseNotePhrase;
-  runNames: typeof simulatedServerNamePhrases;
+  runNames: typeof namesInRunPhrases;
 }>;

@@ -5,11 +5,15 @@ import { defineEnglishTemplates } from './grammar.js';
 export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'empty-log': 'an empty log',
   log: 'the log [{terms}]',
+  'only-earlier': 'only {earlier}',
   'one-entry': 'entry {first}',
   entries: 'entries {first} to {last}',
 
   possible: 'These logs can occur.',
   impossible: 'These logs cannot occur.',
+  'impossible-if-shared': 'These logs cannot occur if all servers share {earlier}.',
+  'assumes-shared': 'The answers assume that all servers share {earlier}.',
+  'earlier-term': 'No term is given for {earlier}, so it uses term {term}.',
   'probably-impossible': 'These logs probably cannot occur with these currentTerms.',
   'search-incomplete':
     'The search found no way to reach them, but it can miss one when six or seven servers have different currentTerms.',
@@ -71,6 +75,9 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '{voter} votes for {candidate}: both logs end in term {voterTerm}, and {candidate}’s is longer ({candidateLength} entries against {voterLength}).',
   'vote-same-log': '{voter} votes for {candidate}: their logs are the same.',
   'vote-empty-voter': '{voter} votes for {candidate}: {voter}’s log is empty.',
+  'vote-earlier-voter': '{voter} votes for {candidate}: {voter} has only {earlier}.',
+  'vote-earlier-candidate':
+    '{voter} rejects {candidate}: {candidate} has only {earlier}, and {voter} has more.',
   'vote-earlier-term':
     '{voter} rejects {candidate}: {voter}’s last entry is from term {voterTerm}, and {candidate}’s is only from term {candidateTerm}.',
   'vote-shorter-log':
@@ -102,11 +109,16 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
 
   'no-logs': 'Type the terms of each log, such as 1 1 2 | 1 1 | 1 3. Write - for an empty log.',
   'text-too-long':
-    'This text is too long for {maxServers} logs of {maxEntries} entries. Paste only the logs.',
+    'This text is too long. The limit is {maxTextLength} characters and {maxRows} rows. Paste only the logs.',
   'too-many-servers': 'There are {count} logs, and the limit is {maxServers}.',
   'in-line': 'Line {line}: {cause}',
   'in-log': '{server}’s log: {cause}',
   'too-many-entries': 'There are {count} entries, and the limit is {maxEntries}.',
+  'index-too-high':
+    'These logs start at index {written}, and the limit is {maxFirstIndex}. Subtract the same number from every index.',
+  'no-log-column':
+    'This text has no logs, only values such as one index for each server. The answers need the term of every entry, as in “S1: 1 1 2”.',
+  'or-remark': '{advice} Write a remark in words at the end of its row, after //.',
   'not-a-term':
     '“{written}” was not understood. Write each term as a whole number from 1 to {maxTerm}, as in “S1: 1 1 2”.',
   'no-terms':
@@ -129,7 +141,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'after-terms':
     '“{written}” comes after the entries. Put a role or a current term before the colon, as in “S1 (leader, term 4): 1 1 2”.',
   'other-columns':
-    'The columns of “{written}” were not understood. Give each server a row with only its name and terms, as in “S1: 1 1 2”. Add current terms as “currentTerm: 4”.',
+    'The columns of “{written}” were not understood. Remove the heading, and give each server a row with only its name and terms, as in “S1: 1 1 2”. Add lines such as “currentTerm: 4” and “crashed: S2”.',
   'unclear-entries':
     'It is unclear which numbers in “{written}” are entries, and which belong to another column. Put each log in brackets, as in “[1 1 2]”, and write - in each empty cell.',
   'number-beside-list':
@@ -153,7 +165,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'unclear-commands':
     'The commands in “{written}” were not understood. Give every entry one command or leave them all out, as in “S1: 1(add) 2(mov)”.',
   'bad-current-terms':
-    'Give one currentTerm for all servers, or one for each, from 0 to {maxTerm}, as in “currentTerm: 4”.',
+    'Give one currentTerm for all servers, or one for each, from {count} to {maxTerm}, as in “currentTerm: 4”.',
   'unknown-server':
     'No log is named “{written}”. Use a name as its row has it, as in “S1: 1 2 | S2: 1 | leader: S1”.',
   'two-leaders': 'Mark only one server as the leader, as in “leader: S1”.',
@@ -162,7 +174,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     '{written} was read as {spaced}. For terms above 9, put a comma after each term.',
   'read-as-one-term':
     '{written} was read as one entry. Put spaces between the terms of several entries.',
-  'header-skipped': 'The row 1 2 … was read as indexes. If it is a log, give it a server’s name.',
+  'header-skipped':
+    'The row that counts from {first} was read as indexes. If it is a log, give it a server’s name.',
   'header-kept': '“{written}” was read as a log. If it lists the indexes, start it with “index:”.',
   'crashed-as-log': '“{written}” was read as a log. If it lists servers, put S before each number.',
   'first-column-as-names': 'The first number of each row was read as the server’s number.',
@@ -174,21 +187,12 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'outer-empty-log': 'A separator at the start or end of a line was read as adding an empty log.',
   'margin-skipped':
     'The dashes or empty cells before the logs were skipped, so each log starts at entry 1.',
-  'indexes-shifted':
-    'Your indexes start at {first}, but the answers count from 1: your entry {first} is entry 1 here, and any earlier entries are left out.',
   'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'columns-skipped': '{count|This column was|These columns were} left out: {columns}.',
-  'cells-skipped': 'In {columns}, {cells} {count|was|were} left out.',
-  'roles-guessed': 'The roles in {columns} were taken to be those that the servers have now.',
-  'assumes-all-run':
-    'The answers rest only on the logs shown, from index 1, with every server running and voting.',
-  'assumes-others-run':
-    'The answers rest only on the logs shown, from index 1, with every server a voter and only {servers} down.',
-  'correct-in-sheet': 'Mark a crash under “Terms and roles”.',
-  'correct-in-text': 'Mark a crash with a line such as “crashed: {server}”.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
-  'remark-skipped': 'The remark “{written}” was skipped.',
+  'unread-line': '“{written}”',
+  'unread-in-row': '“{written}”, in the row of {server}',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',
   'read-as-crashed': 'The server marked “{written}” was taken to be down now.',
   'placeholder-skipped':
@@ -199,6 +203,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'term-first': 'The first number of each pair was read as the term.',
   'term-second': 'The second number of each pair was read as the term.',
   'names-in-run': 'A run calls these servers {servers}, in the order of their rows.',
+  'indexes-in-run': 'A run counts entries from 1, so your entry 0 is its entry 1.',
   completed:
     '{given|Two empty logs were|An empty log was} added to make three servers. That does not change whether your {given|log|logs} can occur, but it does affect elections and safety.',
 });

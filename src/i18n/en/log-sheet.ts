@@ -27,10 +27,19 @@ export const enLogSheet = {
   closeText: 'Hide the text',
   /** The lines that tell the reader of logs what the two numbers of an entry are. */
   pairHeadings: ['(index, term)', '(term, index)', '(term, command)'],
-  skipLine: 'Skip this line',
-  skippedLine: (line: string) => `You skipped this line: “${line}”`,
   readAs: (heading: string) => `Read as ${heading}`,
   correctFirst: 'There is no answer until the input is corrected.',
+  unread: {
+    title: 'Does this text change the answers?',
+    why: 'The highlighted text was not read, so there is no answer yet.',
+    crashes: 'If it says that a server is down, mark that server:',
+    others:
+      'Remove a server that does not vote, such as a learner, with its ×. At least three must remain. If a log lacks entries, such as those in a snapshot, add them.',
+    ignore: 'No, ignore it',
+    ignoreRest: 'Ignore the rest, and answer',
+    notShared: 'These logs can be shared once you have checked the highlighted text.',
+  },
+  earlierEntries: (count: number) => (count === 1 ? '1 earlier entry' : `${count} earlier entries`),
   working: 'Working out the answer…',
   options: 'Terms and roles',
   currentTerms: 'currentTerm',

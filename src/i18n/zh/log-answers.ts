@@ -4,11 +4,15 @@ import { defineChineseTemplates } from './grammar.js';
 export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'empty-log': '空日志',
   log: '日志 [{terms}]',
+  'only-earlier': '{earlier}',
   'one-entry': '条目 {first}',
   entries: '条目 {first} 至 {last}',
 
   possible: '这些日志可能出现。',
   impossible: '这些日志不可能出现。',
+  'impossible-if-shared': '如果所有服务器都存有相同的 {earlier}，这些日志就不可能出现。',
+  'assumes-shared': '答案假定所有服务器都存有相同的 {earlier}。',
+  'earlier-term': '{earlier} 的任期没有给出，这个过程取任期 {term}。',
   'probably-impossible': '在给定的 currentTerm 下，这些日志很可能无法出现。',
   'search-incomplete':
     '搜索没有找到得到这些日志的过程；但当六七台服务器的 currentTerm 不同时，搜索可能有遗漏。',
@@ -66,6 +70,9 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '{voter} 投票给 {candidate}：两份日志的最后任期都是 {voterTerm}，而 {candidate} 的更长（{candidateLength} 个条目对 {voterLength} 个）。',
   'vote-same-log': '{voter} 投票给 {candidate}：两份日志相同。',
   'vote-empty-voter': '{voter} 投票给 {candidate}：{voter} 的日志是空的。',
+  'vote-earlier-voter': '{voter} 投票给 {candidate}：{voter} 只有 {earlier}。',
+  'vote-earlier-candidate':
+    '{voter} 拒绝 {candidate}：{candidate} 只有 {earlier}，{voter} 的日志更长。',
   'vote-earlier-term':
     '{voter} 拒绝 {candidate}：{voter} 的最后一个条目属于任期 {voterTerm}，{candidate} 的只属于任期 {candidateTerm}。',
   'vote-shorter-log':
@@ -93,12 +100,16 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   assumption: '这里假设没有在途的消息，已被取代的领导者不再行动，宕机的服务器都会重启。',
 
   'no-logs': '请输入每份日志的任期，例如 1 1 2 | 1 1 | 1 3。空日志写作 -。',
-  'text-too-long':
-    '这段文字太长，超出了 {maxServers} 份日志、每份 {maxEntries} 个条目的范围。请只粘贴日志。',
+  'text-too-long': '这段文字太长，最多只能有 {maxTextLength} 个字符、{maxRows} 行。请只粘贴日志。',
   'too-many-servers': '共有 {count} 份日志，最多只能有 {maxServers} 份。',
   'in-line': '第 {line} 行：{cause}',
   'in-log': '{server} 的日志：{cause}',
   'too-many-entries': '共有 {count} 个条目，最多只能有 {maxEntries} 个。',
+  'index-too-high':
+    '这些日志从索引 {written} 开始，起始索引最大只能是 {maxFirstIndex}。请把每个索引都减去同一个数。',
+  'no-log-column':
+    '这段文字里没有日志，每台服务器只有索引之类的单个值。回答需要每个条目的任期，例如“S1: 1 1 2”。',
+  'or-remark': '{advice}备注请用文字写在行尾，前面加 //。',
   'not-a-term': '无法理解“{written}”。任期请写成 1 到 {maxTerm} 的整数，例如“S1: 1 1 2”。',
   'no-terms':
     '“{written}”的条目没有任期，且与另一份日志不同。请为每个条目写上任期，例如“S1: 1(a) 2(b)”。',
@@ -118,7 +129,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'after-terms':
     '“{written}”写在了条目之后。角色和当前任期请写在冒号之前，例如“S1 (领导者, 任期 4): 1 1 2”。',
   'other-columns':
-    '无法理解“{written}”的各列。请每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。当前任期请另写作“currentTerm: 4”。',
+    '无法理解“{written}”的各列。请删除表头，每台服务器写一行，只写名称和任期，例如“S1: 1 1 2”。其他信息请另起一行，例如“currentTerm: 4”“crashed: S2”。',
   'unclear-entries':
     '无法确定“{written}”中哪些数字是条目，哪些属于其他列。请给每份日志加上方括号，例如“[1 1 2]”，并在空单元格中写 -。',
   'number-beside-list':
@@ -140,14 +151,14 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'unclear-commands':
     '无法理解“{written}”中的命令。请给每个条目写一条命令，或全部不写，例如“S1: 1(add) 2(mov)”。',
   'bad-current-terms':
-    '请为所有服务器给出同一个 currentTerm，或为每台各给一个，范围是 0 到 {maxTerm}，例如“currentTerm: 4”。',
+    '请为所有服务器给出同一个 currentTerm，或为每台各给一个，范围是 {count} 到 {maxTerm}，例如“currentTerm: 4”。',
   'unknown-server':
     '没有名为“{written}”的日志。请使用行首的名称，例如“S1: 1 2 | S2: 1 | leader: S1”。',
   'two-leaders': '只能把一台服务器标为领导者，例如“leader: S1”。',
 
   'read-as-digits': '{written} 按 {spaced} 读取。如果任期大于 9，请在每个任期后加逗号。',
   'read-as-one-term': '{written} 按一个条目读取。如果是多个条目，请用空格分隔。',
-  'header-skipped': '1 2 … 这一行按索引读取。如果它是日志，请在行首加上服务器的名称。',
+  'header-skipped': '从 {first} 开始计数的一行按索引读取。如果它是日志，请在行首加上服务器的名称。',
   'header-kept': '“{written}”按日志读取。如果它是索引，请在行首加上“index:”。',
   'crashed-as-log': '“{written}”按日志读取。如果它列出的是服务器，请在每个数字前加上 S。',
   'first-column-as-names': '每行的第一个数字按服务器编号读取。',
@@ -157,21 +168,12 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'pairs-as-logs': '每对数字按一份含两个条目的日志读取，而不是最后的任期和索引。',
   'outer-empty-log': '行首或行尾的分隔符之外按一份空日志读取。',
   'margin-skipped': '已跳过日志前的横线或空单元格，每份日志都从条目 1 开始。',
-  'indexes-shifted':
-    '你的索引从 {first} 开始，而答案从 1 开始计数：你的条目 {first} 在这里是条目 1，更早的条目不予考虑。',
   'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'columns-skipped': '已略去的列：{columns}。',
-  'cells-skipped': '{columns}中的{cells}已忽略。',
-  'roles-guessed': '{columns}中的角色已视为服务器当前的角色。',
-  'assumes-all-run':
-    '答案只依据所示的日志（从索引 1 开始），并假定所有服务器都在运行、都参与投票。',
-  'assumes-others-run':
-    '答案只依据所示的日志（从索引 1 开始），并假定所有服务器都是投票成员，只有 {servers} 宕机。',
-  'correct-in-sheet': '如有宕机，请在“任期与角色”中标出。',
-  'correct-in-text': '如有宕机，请加一行，例如“crashed: {server}”。',
   'line-skipped': '“{written}”不是日志，已跳过。',
-  'remark-skipped': '已跳过备注“{written}”。',
+  'unread-line': '“{written}”',
+  'unread-in-row': '{server} 所在行的“{written}”',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',
   'read-as-crashed': '标有“{written}”的服务器已视为当前处于宕机状态。',
   'placeholder-skipped': '每份日志都以“{written}”开头，已将其视为索引 0 的占位符并跳过。',
@@ -180,6 +182,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'term-first': '每对数字中的第一个按任期读取。',
   'term-second': '每对数字中的第二个按任期读取。',
   'names-in-run': '在运行中，这些服务器按行的顺序称为 {servers}。',
+  'indexes-in-run': '运行中的条目从 1 开始编号，所以你的条目 0 在运行中是条目 1。',
   completed:
     '已补上空日志，凑足三台服务器。这不影响所给日志能否出现，但会影响谁能当选、哪些条目安全。',
 });

@@ -7,22 +7,21 @@ import {
   safetyNotePhrases,
   logElectionPhrases,
   logParseNotePhrase,
-  assumptionPhrases,
+  earlierEntriesPhrases,
+  unreadTextPhrase,
   logPairPhrases,
   logProblemPhrase,
   logVotePhrase,
   possibilityPhrases,
   tenurePhrases,
-  simulatedServerNamePhrases,
+  namesInRunPhrases,
 } from '../../i18n/describe/log-answers.js';
 import { enLogAnswers } from '../../i18n/en/log-answers.js';
 import { formatPhrases, type Phrase } from '../../i18n/phrases.js';
 import { answerLogQuestion } from '../../teaching/log-questions/solver/answer-log-question.js';
+import { withEarlierEntries } from '../../teaching/log-questions/earlier-entries.js';
 import { entryRangesOf } from '../../teaching/log-questions/entry-ranges.js';
 import {
-  isShownWithVerdict,
-  leavesSomethingOut,
-  type LogParseNote,
   LOG_QUESTION_LIMITS,
   type LogAnswer,
   type LogQuestion,
@@ -47,7 +46,8 @@ const EXIT_BAD_ARGUMENTS = 2;
 
 /** Returns true for a command-line option. `parseArgs` is not used, because it would treat `- | 1 | 1` as an option. */
 const isOption = (arg: string) => /^(?:--|-h|--[a-z].*)$/.test(arg);
-const OPTIONS = new Set(['--', '--json', '--help', '-h']);
+const IGNORE_UNREAD = '--ignore-unread';
+const OPTIONS = new Set(['--', '--json', IGNORE_UNREAD, '--help', '-h']);
 
 /** Runs `raftarium logs` and returns the exit code. */
 export async function runLogsCommand(
@@ -76,23 +76,23 @@ export async function runLogsCommand(
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
-  const assumption = notes.some(leavesSomethingOut)
-    ? [say(...assumptionPhrases(question, 'text'))]
-    : [];
-  const assumed = [...notes.map(sayNote), ...assumption];
-  // JSON has no place for notes beside the verdict.
-  const isInReport = (note: LogParseNote): boolean =>
-    !args.includes('--json') && isShownWithVerdict(note);
-  for (const note of notes) if (!isInReport(note)) err(sayNote(note));
-  const leftOut = [...notes.filter(isInReport).map(sayNote), ...assumption];
+  const unread = (question.unread ?? []).map((text) => say(unreadTextPhrase(question, text)));
+  if (unread.length > 0 && !args.includes(IGNORE_UNREAD))
+    return refuse(words.unread(unread, userEnteredServerName(question, 0)));
+
   const answer = answerLogQuestion(question);
+  const read = [
+    ...notes.map((note) => say(logParseNotePhrase(note))),
+    ...unread.map(words.ignored),
+  ];
+  for (const sentence of read) err(sentence);
   if (args.includes('--json')) {
-    for (const sentence of assumption) err(sentence);
-    if (answer.possible) for (const note of simulatedServerNamePhrases(question)) err(say(note));
+    if (answer.possible) for (const note of namesInRunPhrases(question)) err(say(note));
+    const assumed = [...read, ...earlierEntriesPhrases(question).map((one) => say(one))];
     out(
       JSON.stringify({ ...toJsonReport(question, answer), ...(assumed.length > 0 && { assumed }) }),
     );
-  } else for (const line of formatReport(question, answer, leftOut)) out(line);
+  } else for (const line of formatReport(question, answer)) out(line);
   return EXIT_ANSWERED;
 }
 
@@ -104,11 +104,11 @@ const TEXT_LIMIT: InputLimit = {
   refusal: say(logProblemPhrase({ kind: 'text-too-long' }, LOG_QUESTION_LIMITS)),
 };
 
-const sayNote = (note: LogParseNote): string => say(logParseNotePhrase(note));
-
 function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
   if (!answer.possible)
     return { possible: false, reason: say(...possibilityPhrases(question, answer)) };
+  const { firstIndex = 1 } = question;
+  const whole = withEarlierEntries(question, answer);
   return {
     possible: true,
     electable: answer.elections.flatMap(({ candidate, wins }) =>
@@ -118,14 +118,14 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
       names: Object.fromEntries(question.names.map((name, server) => [serverName(server), name])),
     }),
     safe: answer.entries.flatMap(({ index, term, safety }) =>
-      safety === 'safe' ? { index, term } : [],
+      safety === 'safe' ? { index: index + firstIndex - 1, term } : [],
     ),
     // Programs that read this run expect only key-value commands.
     run: scenarioToJson(
       scenarioFromTenures(
         logDemoScenarioWords,
-        question,
-        answer.tenures,
+        whole.question,
+        whole.tenures,
         undefined,
         placeholderCommandFor,
       ),
@@ -133,23 +133,29 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
   };
 }
 
-function formatReport(
-  question: LogQuestion,
-  answer: LogAnswer,
-  leftOut: readonly string[],
-): readonly string[] {
-  const logs = question.logs.map(
-    (log, server) => `${userEnteredServerName(question, server)}: ${log.join(' ') || '-'}`,
+function formatReport(question: LogQuestion, answer: LogAnswer): readonly string[] {
+  const { logs, firstIndex = 1 } = question;
+  const indexes = Array.from(
+    { length: Math.max(1, ...logs.map(({ length }) => length)) },
+    (_, i) => firstIndex + i,
   );
-  const possibility = [...logs, '', ...leftOut, say(...possibilityPhrases(question, answer))];
+  const drawing = [
+    ...(firstIndex === 1 ? [] : [`index: ${indexes.join(' ')}`]),
+    ...logs.map(
+      (log, server) => `${userEnteredServerName(question, server)}: ${log.join(' ') || '-'}`,
+    ),
+    '',
+  ];
   if (!answer.possible)
     return [
-      ...possibility,
+      ...drawing,
+      say(...possibilityPhrases(question, answer)),
       ...answer.pairs.map((pair) => `  ${say(...logPairPhrases(question, pair))}`),
     ];
 
-  const tenures = pairTenuresWithPriorLogs(question.logs.length, answer.tenures).map(
-    ([before, tenure]) => `  ${say(...tenurePhrases(before, tenure, question))}`,
+  const whole = withEarlierEntries(question, answer);
+  const tenures = pairTenuresWithPriorLogs(logs.length, whole.tenures).map(
+    ([before, tenure]) => `  ${say(...tenurePhrases(before, tenure, whole.question))}`,
   );
   const elections = answer.elections.flatMap((election) => [
     `  ${say(...logElectionPhrases(question, election))}`,
@@ -161,7 +167,9 @@ function formatReport(
     say(...entryVerdictPhrases(question, answer, range)),
   );
   return [
-    ...possibility,
+    ...drawing,
+    ...earlierEntriesPhrases(question).map((one) => say(one)),
+    say(...possibilityPhrases(question, answer, whole.tenures)),
     ...tenures,
     '',
     say(...electablePhrases(question, answer), ...electionTermPhrases(question, answer)),
@@ -185,8 +193,17 @@ Write the term of each entry, with | between the logs and - for an empty log: at
 You can add "| currentTerm: 4", "| leader: S1" and "| crashed: S2 S3". Logs can have names, as in "(a) 1 1 2 | (b) 1 1", or be a pasted table.
 A lone - reads the logs from standard input. If that is empty, it means one empty log.
 --json prints the answer as JSON; its "run" is a scenario file that leads from empty disks to these logs.
+${IGNORE_UNREAD} answers although some text, such as a remark or a column, was not read.
 
-The exit code is 2 if the logs cannot be read, and otherwise 0, even if they cannot occur.`,
+The exit code is 2 if the logs cannot be read or if unread text could change an answer, and otherwise 0, even if they cannot occur.`,
+  unread: (texts: readonly string[], server: string) =>
+    [
+      'There is no answer, because this text was not read and could change it:',
+      ...texts.map((text) => `  ${text}`),
+      `If it says that a server is down, add a line such as “crashed: ${server}”. Delete the row of a server that does not vote, and add any entries that a log lacks.`,
+      `Then, or if the text does not matter, add ${IGNORE_UNREAD}.`,
+    ].join('\n'),
+  ignored: (text: string) => `Ignored: ${text}`,
   unknownOption: (option: string) => `There is no option ${option}. See --help.`,
   file: (name: string) =>
     `To read the logs from a file, write: ${formatCliInvocation('logs')} - < "${name}"`,

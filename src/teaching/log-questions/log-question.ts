@@ -1,6 +1,6 @@
 /*
- * Types for questions about given logs. Servers are identified by position in `logs` (0 is S1). Log indexes start at 1,
- * as in the paper.
+ * Types for questions about given logs. Servers are identified by position in `logs` (0 is S1). Indexes count the given
+ * entries from 1, as in the paper, and `firstIndex` says which numbers the user sees.
  */
 
 /** The term of each entry of a log. */
@@ -14,6 +14,11 @@ export const LOG_QUESTION_LIMITS = {
   maxTerm: 99,
   maxNameLength: 20,
   maxCommandLength: 40,
+  /** A run needs every earlier entry too, and the disks in a run file hold at most 1,000. */
+  maxFirstIndex: 900,
+  maxTextLength: 4000,
+  /** The reader compares rows with each other, so their number is limited too. */
+  maxRows: 200,
 };
 
 export interface LogQuestion {
@@ -33,6 +38,19 @@ export interface LogQuestion {
   readonly commands?: readonly (readonly string[])[];
   /** All that the answers need to know about commands. A link can state it without giving `commands`. */
   readonly differentCommands?: DifferentCommands;
+  /** The user's index of each log's first entry, unless it is 1. The answers assume that all servers share the entries before it. */
+  readonly firstIndex?: number;
+  /** While this is set, the question must be neither answered nor shared. Only the user can say that it is complete. */
+  readonly unread?: readonly UnreadText[];
+}
+
+/** Text that the reader left out, and that could change an answer, as `lost power` does. */
+export interface UnreadText {
+  readonly text: string;
+  /** The title of its column, if it is a cell. */
+  readonly column?: string;
+  /** The server in whose row it was written, if any. */
+  readonly server?: number;
 }
 
 /** Two servers whose entries at `index` have the same term but different commands. */
@@ -199,6 +217,8 @@ export interface LogInputProblem {
     | 'text-too-long'
     | 'too-many-servers'
     | 'too-many-entries'
+    | 'index-too-high'
+    | 'no-log-column'
     | 'not-a-term'
     | 'no-terms'
     | 'terms-missing'
@@ -239,8 +259,8 @@ export type LogParseNote =
   | { readonly kind: 'read-as-digits'; readonly text: string }
   /** `11` was read as one entry from term 11. */
   | { readonly kind: 'read-as-one-term'; readonly text: string }
-  /** A row 1 2 3 … was read as indexes. */
-  | { readonly kind: 'header-skipped' }
+  /** A row that counts up from `first` was read as indexes. */
+  | { readonly kind: 'header-skipped'; readonly first: number }
   /** A row 1 2 3 … was read as a log. */
   | { readonly kind: 'header-kept'; readonly text: string }
   /** A row such as `crashed: 2 3` was read as a log, although it could list servers. */
@@ -252,18 +272,10 @@ export type LogParseNote =
    * been read as a log.
    */
   | { readonly kind: 'read-as-servers'; readonly names: readonly string[] }
-  /** The user's index `first` is index 1 in the answers. */
-  | { readonly kind: 'indexes-shifted'; readonly first: number }
   | { readonly kind: 'empty-row-skipped' }
-  /** The columns with these titles were not understood, or were guessed to hold roles. */
-  | { readonly kind: 'columns-skipped' | 'roles-guessed'; readonly columns: readonly string[] }
-  /** A column was read, except for these cells. */
-  | {
-      readonly kind: 'cells-skipped';
-      readonly columns: readonly [string];
-      readonly cells: readonly string[];
-    }
-  /** A line that is not a log, such as a title. */
+  /** The columns with these titles cannot change an answer. */
+  | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
+  /** A line that cannot change an answer, such as `Quiz 2`. */
   | { readonly kind: 'line-skipped'; readonly text: string }
   /** A label's words, such as `our leader`, were taken to state a role. */
   | { readonly kind: 'read-as-leader' | 'read-as-crashed'; readonly text: string }
@@ -271,8 +283,6 @@ export type LogParseNote =
   | { readonly kind: 'placeholder-skipped'; readonly text: string }
   /** The entries have no terms, and were all given term 1. */
   | { readonly kind: 'term-assumed' }
-  /** Words after or between a log's entries. */
-  | { readonly kind: 'remark-skipped'; readonly text: string }
   /** Which number of each pair, such as `(3,2)`, was read as the term. */
   | { readonly kind: 'term-first' | 'term-second' }
   /** Every log counts up, so its numbers could have been meant as indexes. */
@@ -280,26 +290,6 @@ export type LogParseNote =
   /** Empty logs were added after the `given` ones, to make three. */
   | { readonly kind: 'completed'; readonly given: number };
 
-/** The words in a label, such as `our leader`, that are the only sign of who leads. */
-export interface GuessedLeader {
-  readonly line: number;
-  readonly text: string;
-  /** True if the term in that label was applied to all servers. */
-  readonly givesAllTerms: boolean;
-}
-
 export type ParsedLogs =
-  | {
-      readonly question: LogQuestion;
-      readonly notes: readonly LogParseNote[];
-      /** Set only inside the reader, until the guess is checked. */
-      readonly guessedLeader?: GuessedLeader | undefined;
-    }
+  | { readonly question: LogQuestion; readonly notes: readonly LogParseNote[] }
   | { readonly problem: LogInputProblem };
-
-/** The notes about columns can change the verdict, so they stand beside it, apart from the other notes. */
-export const isShownWithVerdict = (note: LogParseNote): boolean => 'columns' in note;
-
-/** True if a part of the text may have been left out. It could have said that a server is down, or has a snapshot. */
-export const leavesSomethingOut = (note: LogParseNote): boolean =>
-  isShownWithVerdict(note) || note.kind === 'line-skipped' || note.kind === 'remark-skipped';

@@ -9,6 +9,8 @@ interface QuestionFields {
   readonly names?: readonly string[] | undefined;
   readonly commands?: LogQuestion['commands'] | undefined;
   readonly differentCommands?: LogQuestion['differentCommands'] | undefined;
+  readonly firstIndex?: number | undefined;
+  readonly unread?: LogQuestion['unread'] | undefined;
 }
 
 /** Builds a `LogQuestion` without undefined or empty fields, and notes any conflict between its commands. */
@@ -20,6 +22,8 @@ export function questionOf({
   names,
   commands: typed = [],
   differentCommands: stated,
+  firstIndex = 1,
+  unread = [],
 }: QuestionFields): LogQuestion {
   const commands = logs.map((log, server) => log.map((_, i) => typed[server]?.[i] ?? ''));
   const hasCommands = commands.flat().some(Boolean);
@@ -33,6 +37,8 @@ export function questionOf({
     ...(names !== undefined && { names }),
     ...(hasCommands && { commands }),
     ...(differentCommands !== undefined && { differentCommands }),
+    ...(firstIndex !== 1 && { firstIndex }),
+    ...(unread.length > 0 && { unread }),
   };
 }
 

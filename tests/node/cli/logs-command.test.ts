@@ -26,13 +26,62 @@ describe('raftarium logs', () => {
     expect(out).toContain('Entry 1 from term 1 is safe.');
   });
 
-  it('names the columns that it left out beside the verdict', async () => {
-    const table = 'Server | Log | Status\nS1 | 1 2 | up to date\nS2 | 1 | behind\nS3 | 1 | behind';
-    const note = 'In “Status”, “up to date” and “behind” were left out.';
-    const assumption =
-      'The answers rest only on the logs shown, from index 1, with every server running and voting. Mark a crash with a line such as “crashed: S1”.';
-    expect((await run(table)).out).toContain(`${note}\n${assumption}\nThese logs can occur.`);
-    expect(await jsonOf(table)).toMatchObject({ assumed: [note, assumption] });
+  describe('with text that it has not read', () => {
+    const table = 'Server,Alive,Log\nS1,no,1 1 2 2\nS2,yes,1 1 2\nS3,yes,1 1\nS1 lost power';
+
+    it.each([[[]], [['--json']]])('gives no answer, and quotes the text (%j)', async (flags) => {
+      const { code, out, err } = await run(table, ...flags);
+      expect([code, out]).toEqual([2, '']);
+      expect(err).toContain('“Alive: no”, in the row of S1\n');
+      expect(err).toContain('“S1 lost power”\n');
+      expect(err.match(/--[\w-]+/g)).toEqual(['--ignore-unread']);
+    });
+
+    it.each([
+      table,
+      'S4: 1 1 2 2 ❌\nS5: 1 1 2\nS6: 1 1',
+      '| Node | Log | Disk |\n|-|-|-|\n| Ann Lee | 1 1 2 2 | bad |\n| Bo | 1 1 2 | |\n| Cy | 1 1 | |',
+      'id=n3 up=0 log=[1 1 2 2]\nid=n1 up=1 log=[1 1 2]\nid=n2 up=1 log=[1 1]',
+      'After the outage\n[[1,1,2,2],[1,1,2],[1,1]]',
+    ])('answers %j rightly once its advice is followed', async (text) => {
+      const { err } = await run(text);
+      const [line, flag] = [/“(crashed:.*?)”/.exec(err)?.[1], /--[\w-]+/.exec(err)?.[0] ?? ''];
+      const { code, out } = await run(`${text}\n${line}`, flag, '--json');
+      expect([code, JSON.parse(out)]).toMatchObject([0, { electable: ['S2'] }]);
+    });
+
+    it('lists the text that it was told to ignore', async () => {
+      const { out } = await run('1 (slow) | 1 | 1', '--ignore-unread', '--json');
+      expect(JSON.parse(out)).toMatchObject({ assumed: ['Ignored: “slow”, in the row of S1'] });
+    });
+  });
+
+  describe('with logs that start at index 10', () => {
+    const text = 'index 10 11 12 13\nS1 3 3 4\nS2 3 3 4 4\nS3 3';
+
+    it('keeps their numbers in its text', async () => {
+      const { out } = await run(text);
+      expect(out).toMatch(/^index: 10 11 12 13\nS1: 3 3 4\n/);
+      expect(out).toContain('Entries 10 to 11 from term 3 are safe.');
+      expect(out).toContain('Entry 13 from term 4 may be lost.');
+    });
+
+    it('keeps their numbers in the JSON and in its run', async () => {
+      const { safe, run: file } = await jsonOf(text);
+      expect(safe).toEqual([
+        { index: 10, term: 3 },
+        { index: 11, term: 3 },
+        { index: 12, term: 4 },
+      ]);
+      const parsed = parseScenario(file);
+      if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+      const { servers } = playScenario(parsed.value, []).last.world;
+      expect(servers.map(({ node }) => node.log.slice(10).map(({ term }) => term))).toEqual([
+        [3, 3, 4],
+        [3, 3, 4, 4],
+        [3],
+      ]);
+    });
   });
 
   it('prints a run that leads from empty disks to the logs when given --json', async () => {
@@ -131,7 +180,7 @@ describe('raftarium logs', () => {
     const { code, err } = await run(logs);
     const headings = err.match(/\(\w+, \w+\)/g) ?? [];
     const answers = await Promise.all(headings.map((heading) => run(`${logs} | ${heading}`)));
-    expect([code, ...answers.map(({ out }) => out.split('\n')[0])]).toEqual([
+    expect([code, ...answers.map(({ out }) => /^S1.*/m.exec(out)?.[0])]).toEqual([
       2,
       'S1: 2 3',
       'S1: 1 2',

@@ -44,9 +44,20 @@ export function formatLogs({ logs, currentTerms, leader, crashed = [] }: LogQues
   ].join(' | ');
 }
 
-/** Returns the logs of a text with the kinds of its notes, or else its problem. */
+/** Lists a question's unread text, as in `S1 Alive: no`. */
+export const unreadTextsOf = ({ unread = [] }: LogQuestion): readonly string[] =>
+  unread.map(({ server, column, text }) =>
+    [server === undefined ? [] : serverName(server), column === undefined ? [] : `${column}:`, text]
+      .flat()
+      .join(' '),
+  );
+
+/** Returns the logs of a text with the kinds of its notes, and `unread` if it raises a question, or else its problem. */
 export function summarizeReading(text: string): string {
   const parsed = parseLogs(text);
   if ('problem' in parsed) return `${parsed.problem.kind} in line ${parsed.problem.line}`;
-  return [formatLogs(parsed.question), ...parsed.notes.map(({ kind }) => kind)].join('; ');
+  const unread = parsed.question.unread ? ['unread'] : [];
+  return [formatLogs(parsed.question), ...unread, ...parsed.notes.map(({ kind }) => kind)].join(
+    '; ',
+  );
 }

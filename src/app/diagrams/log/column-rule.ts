@@ -6,7 +6,7 @@
  *    beginning that the running servers share may be folded.
  * 3. Other entries are folded too, except the pinned ones.
  *
- * Only the last layout depends on what the text is about.
+ * Only the last layout depends on what the text is about. In each, the entries before typed logs are folded.
  */
 import { pairs, range, sort, sum } from 'd3';
 import { binarySearch } from '../../../core/util/binary-search.js';
@@ -61,11 +61,11 @@ const GROWTH_STEPS = 1000;
 
 /** Applies the rule. Its cost depends on the room, not on the length of the logs. */
 export function chooseColumns(needs: ColumnNeeds, roomEm: number): ColumnChoice {
-  const { slots, shared, opened, pinned } = needs;
+  const { slots, shared, earlier, opened, pinned } = needs;
   const allPinned = [...pinned, ...opened];
   return (
     chooseWholeColumns(needs, roomEm) ??
-    chooseFold(needs, roomEm, shared, opened) ??
+    chooseFold(needs, roomEm, Math.max(shared, earlier), opened) ??
     chooseFold(needs, roomEm, slots, allPinned) ?? {
       foldEnd: slots,
       unfolded: allPinned,
@@ -78,9 +78,14 @@ export function chooseColumns(needs: ColumnNeeds, roomEm: number): ColumnChoice 
 /** Returns the layout in which all entries are shown alike and none is folded, if it fits. */
 export function chooseWholeColumns(needs: ColumnNeeds, roomEm: number): ColumnChoice | undefined {
   const commandsFrom = needs.widthsAt === null ? Infinity : 1;
-  const isShort = needs.length - needs.compacted <= SHORT_LOG_LENGTH;
+  const isShort = needs.length - Math.max(needs.compacted, needs.earlier) <= SHORT_LOG_LENGTH;
   return (isShort ? (['entry', 'command'] as const) : (['entry'] as const))
-    .map((detail) => ({ foldEnd: 0, unfolded: [], commandsFrom, detail }))
+    .map((detail) => ({
+      foldEnd: needs.earlier,
+      unfolded: needs.earlier > 0 ? needs.opened : [],
+      commandsFrom,
+      detail,
+    }))
     .find((choice) => fits(choice, needs, roomEm));
 }
 
@@ -105,8 +110,10 @@ function chooseFold(
     )
     .find(isFitting);
   if (mostFolded === undefined) return undefined;
-  const foldEnd = binarySearch(0, mostFolded.foldEnd, (end) =>
-    isFitting({ ...mostFolded, foldEnd: end }),
+  const foldEnd = binarySearch(
+    Math.min(needs.earlier, mostFolded.foldEnd),
+    mostFolded.foldEnd,
+    (end) => isFitting({ ...mostFolded, foldEnd: end }),
   );
   const choice = { ...mostFolded, foldEnd };
   if (choice.commandsFrom === Infinity) return choice;

@@ -1,4 +1,5 @@
 import { max, min } from 'd3';
+import { EARLIER_COMMAND } from '../../../core/history/placeholder-command.js';
 import { isSameEntry, type Log } from '../../../core/raft/log.js';
 import { isServerRunning, type RaftServer } from '../../../core/server/raft-server.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
@@ -13,6 +14,8 @@ export interface LogLandmarks {
   readonly snapshotEnds: readonly number[];
   /** The last index of the committed beginning that the running servers share. */
   readonly shared: number;
+  /** The last index before those that the user gave in "Ask about any logs". These entries are always folded. */
+  readonly earlier: number;
   /** The indexes that stay visible in logs that do not fit even as terms. */
   readonly pinned: readonly number[];
   readonly highestTerm: number;
@@ -34,6 +37,7 @@ export function findLogLandmarks(
       firstConflictAmong(running) - 1,
       ...running.map(({ length }) => length),
     ),
+    earlier: max(logs, lastEarlierIndexOf) ?? 0,
     pinned: [
       ...logs.filter((log) => log.length > log.start).map((log) => log.length),
       firstConflictAmong(logs),
@@ -41,6 +45,11 @@ export function findLogLandmarks(
     ],
     highestTerm: max(logs, (log) => log.last()?.term) ?? 0,
   };
+}
+
+function lastEarlierIndexOf(log: Log): number {
+  const isGiven = (index: number) => !log.has(index) || log.at(index).command !== EARLIER_COMMAND;
+  return isGiven(1) ? 0 : binarySearch(1, log.length + 1, isGiven) - 1;
 }
 
 /** Returns the first index at which two of the logs have different entries, or Infinity. */

@@ -36,6 +36,10 @@ export function createLogSheetActions({ getState: get, setState: set }: StoreApi
 export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null =>
   sheet === 'logs' ? logSheet : null;
 
+/** True while the open sheet asks about unread text. Until the user answers, its logs have no link. */
+export const asksAboutUnreadText = (state: AppState): boolean =>
+  visibleLogSheet(state)?.question.unread !== undefined;
+
 /** The code of the open exercise; otherwise null. */
 export const visibleExerciseCode = ({ sheet, exerciseCode }: AppState): string | null =>
   sheet === 'exercise' ? exerciseCode : null;

@@ -55,6 +55,9 @@ export const LESSON_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> =
 /** True if Plan a class was open when the tab was saved for a reload. */
 export const CLASS_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('playlist.open');
 
+/** True if "Ask about any logs" was asking about unread text when the tab was saved. It has no address meanwhile. */
+export const UNREAD_LOGS_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('logs.asking');
+
 /** Set while a class that was started from the editor is being presented. */
 export const STARTED_FROM_EDITOR: DraftKey<boolean> = checkboxDraftKey('playlist.presented');
 

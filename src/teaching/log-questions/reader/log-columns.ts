@@ -1,12 +1,11 @@
 /*
  * Reads the columns of a table, or the keys of `key=value` pairs, and rewrites each row as `S1 (leader, term 3): 1 1 2`.
- * A column is the log, the name or the current term. In any other column, the cells with a role count, and the rest is
- * left out with a note.
+ * A column is the log, the name or the current term. Under a title such as Role or Notes, the cells with a role count.
+ * All other cells are left out.
  */
-import type { LogParseNote } from '../log-question.js';
 import { isBlank } from './log-entries.js';
+import { isHarmlessTitle } from './log-harmless-text.js';
 import {
-  containsKeyword,
   CRASHED_KEYWORD_PATTERN,
   FOLLOWER_KEYWORD_PATTERN,
   LEADER_KEYWORD_PATTERN,
@@ -14,7 +13,14 @@ import {
   splitOffLabel,
 } from './log-labels.js';
 import { mayChangeAnswers, rolesInCell, serversNamedIn } from './log-roles.js';
-import { areConsecutiveNumbers, LogParseError, repeatedIn, type Line } from './log-rows.js';
+import {
+  areConsecutiveNumbers,
+  LogParseError,
+  noteSkipped,
+  repeatedIn,
+  type Line,
+  type ReaderNote,
+} from './log-rows.js';
 import { withSharedRowsRepeated } from './log-shared-rows.js';
 import { findColumns, isTitleOf } from './log-titles.js';
 
@@ -32,6 +38,7 @@ export interface ServerTable {
 
 export const isUnknown = (cell: string): boolean =>
   isBlank(cell) || /^(?:\?+|\/|n\/?a|unknown|null|<?nil>?|未知|不明|无)$/i.test(cell);
+const isEmptyCell = (cell: string): boolean => /^[-–—−]*$/.test(cell);
 const TERM_CELL = /^(?:t|term|任期)?[ (]?(\d\d?)(?:[.,]0+)?\)?$/i;
 
 const ROLE = `(?<role>${LEADER_KEYWORD_PATTERN}|${FOLLOWER_KEYWORD_PATTERN}|${CRASHED_KEYWORD_PATTERN}|candidate|候选人)`;
@@ -98,25 +105,22 @@ function findLabels(titles: readonly string[], columns: readonly string[][]) {
   return { name: columns.findIndex((cells) => cells.join() === servers.join()), labels: servers };
 }
 
-const statesRolesNow = (title = ''): boolean => isTitleOf('role', title) && !/\p{Ps}/u.test(title);
-/** Matches a title under which `down` is about the server itself, and not about a link or a disk. */
+/** Matches a title whose roles are those that the server itself has now, unlike `Link` and `Role in term 2`. */
 const ABOUT_SERVER =
-  /^(?:server |node |raft |current )?(?:stat(?:e|us)|health|a?live|availab|condition|running|up|mode|type|kind|note|comment|remark)\w*\??(?: ?\(.*)?$|role|^(?:节点|运行|当前)?(?:状态|健康|存活|类型|备注|说明)|角色|^$/i;
-const AMBIGUOUS_ROLE = /down|dead|offline|stopped|killed|故障|离线|^\w$/i;
+  /^(?:(?:server|node|raft|current)[ _]?|节点|运行|当前)?(?:(?:role|stat(?:e|us)|health|a?live|liveness|availab(?:le|ility)|condition|running|up|mode|type|kind|note|comment|remark)s?\??|角色|身份|状态|健康|存活|类型|备注|说明)(?: ?\((?:now|current|当前)\))?:?$|^$/i;
 
 /**
- * Returns the roles in each cell, or null if the cell is not understood. An ambiguous word needs a fitting title, or a
- * whole column of roles with a clear one. Several leaders are left out, because the answers have only one. If a title
- * such as Role gives two of them one term, they stay, and the table is refused.
+ * Returns the roles in each cell, or null if the cell is not understood. A single letter needs a title such as Role, or
+ * a whole column of roles. Several leaders are left out, because the answers have only one. If a title such as Role
+ * gives two of them one term, they stay, and the table is refused.
  */
 function readRoles(cells: readonly string[], terms: readonly string[], title = '') {
-  const all = cells.map((cell) => (isUnknown(cell) ? [] : rolesInCell(cell)));
-  const [isCertain, hasOnlyRoles] = [statesRolesNow(title), !all.includes(null)];
-  const isClear = (cell: string): boolean =>
-    !AMBIGUOUS_ROLE.test(cell) || (ABOUT_SERVER.test(title) && (cell.length > 1 || hasOnlyRoles));
-  const hasClearRole = cells.some((cell) => isClear(cell) && containsKeyword(ROLE, cell));
-  const areAllClear = isCertain || (hasOnlyRoles && hasClearRole && !REFERS.test(title));
-  const roles = all.map((words, row) => (areAllClear || isClear(cells[row]!) ? words : null));
+  const all = cells.map((cell) => (isEmptyCell(cell) ? [] : rolesInCell(cell)));
+  const isCertain = isTitleOf('role', title);
+  const acceptsLetters = isCertain || !all.includes(null);
+  const roles = all.map((words, row) =>
+    acceptsLetters || !/^\w$/.test(cells[row]!) ? words : null,
+  );
   const ledTerms = terms.filter((_, row) => roles[row]?.includes('leader'));
   const shareTerm = [...repeatedIn(ledTerms)].some((term) => term !== 'unknown');
   return ledTerms.length < 2 || (isCertain && shareTerm) ? roles : roles.map(withoutLeader);
@@ -125,11 +129,10 @@ function readRoles(cells: readonly string[], terms: readonly string[], title = '
 const withoutLeader = (roles: readonly string[] | null): readonly string[] | null =>
   roles?.includes('leader') ? (roles.length > 1 ? ['crashed'] : null) : roles;
 
-/** With `guessesRoles`, roles count under any title. They may be those of another time, as under `Role in term 2`. */
-export function rewriteTable(
-  { titles, logColumn, rows, otherLines }: ServerTable,
-  guessesRoles: boolean,
-): { lines: readonly Line[]; notes: readonly LogParseNote[] } {
+export function rewriteTable({ titles, logColumn, rows, otherLines }: ServerTable): {
+  lines: readonly Line[];
+  notes: readonly ReaderNote[];
+} {
   const width = Math.max(titles.length, ...rows.map(({ cells }) => cells.length));
   const columns = Array.from({ length: width }, (_, i) => rows.map(({ cells }) => cells[i] ?? ''));
   const terms = findColumns('term', titles.with(logColumn, '')).filter(
@@ -141,9 +144,10 @@ export function rewriteTable(
   const termOf = ({ cells }: TableRow): string =>
     TERM_CELL.exec(cells[terms[0] ?? -1] ?? '')?.[1] ?? (hasOneTerm ? 'shared' : 'unknown');
   const others = [...columns.keys()].filter((i) => ![logColumn, name, ...terms].includes(i));
-  const certain = others.filter((i) => statesRolesNow(titles[i]));
+  const withRoles = others.filter((i) => ABOUT_SERVER.test(titles[i] ?? ''));
+  const certain = withRoles.filter((i) => isTitleOf('role', titles[i] ?? ''));
   const roles = new Map<number, readonly (readonly string[] | null)[]>();
-  for (const i of new Set([...certain, ...(guessesRoles ? others : [])])) {
+  for (const i of new Set([...certain, ...withRoles])) {
     const own = readRoles(columns[i]!, rows.map(termOf), titles[i]);
     const hasRival = [...roles.values()].some((known) =>
       known.some((words, row) => words?.includes('leader') && !own[row]?.includes('leader')),
@@ -164,22 +168,21 @@ export function rewriteTable(
     const word = /^(?:leader|领导[者人]) \d+$/i.test(`${label} ${log.trim()}`) ? ' log' : '';
     return { line, text: `${label}${state && ` (${state})`}${word}: ${log}` };
   });
-  const titleOf = (i: number): string => titles[i] || `#${i + 1} (${columns[i]!.find(Boolean)})`;
-  const hasRoles = (i: number): boolean => roles.get(i)?.some((words) => words?.length) ?? false;
-  const guessed = others.filter((i) => !certain.includes(i) && hasRoles(i));
-  const read = [...terms, ...certain, ...guessed];
-  const isLeftOut = (cell: string, i: number, row: number): boolean =>
-    terms.includes(i) ? !isUnknown(cell) && !TERM_CELL.test(cell) : !roles.get(i)?.[row];
-  const leftOutOf = (i: number) => columns[i]!.filter((cell, row) => isLeftOut(cell, i, row));
-  const skipped = others
-    .filter((i) => !read.includes(i) && (titles[i] || !columns[i]!.every(isBlank)))
-    .filter((i) => columns[i]!.every(isUnknown) || leftOutOf(i).length > 0);
-  const notes = read.flatMap((i): LogParseNote | [] => {
-    const cells = [...new Set(leftOutOf(i))];
-    return cells.length > 0 ? { kind: 'cells-skipped', columns: [titleOf(i)], cells } : [];
-  });
-  if (skipped.length > 0) notes.unshift({ kind: 'columns-skipped', columns: skipped.map(titleOf) });
-  if (guessed.length > 0) notes.push({ kind: 'roles-guessed', columns: guessed.map(titleOf) });
+  const isRead = (cell: string, i: number, row: number): boolean =>
+    terms.includes(i) ? isUnknown(cell) || TERM_CELL.test(cell) : Boolean(roles.get(i)?.[row]);
+  // A title can say more than the name of its column, as `Log (after the snapshot)` and `Servers that are up` do.
+  const nameTitle = titles[name] ?? '';
+  const saysMore = (title: string): boolean =>
+    !isHarmlessTitle(/\p{Ps}.*/u.exec(title)?.[0] ?? '') ||
+    (title === nameTitle && title.includes(' ') && !isTitleOf('name', title));
+  const notes: ReaderNote[] = [logColumn, name, ...terms]
+    .map((i) => titles[i] ?? '')
+    .filter(saysMore)
+    .map(noteSkipped);
+  for (const i of [...terms, ...others])
+    for (const [row, text] of columns[i]!.entries())
+      if (!isEmptyCell(text) && !isRead(text, i, row))
+        notes.push({ kind: 'left-out', text, column: titles[i] ?? '', row });
   if (!labels && (titles[0] === '' || findColumns('name', titles).length > 0))
     notes.push({ kind: 'named-by-order' });
   return { lines: [...logs, ...otherLines].toSorted((a, b) => a.line - b.line), notes };

@@ -13,7 +13,14 @@ import {
   type LogParseNote,
   type TermLog,
 } from '../log-question.js';
-import { TERM_SEQUENCE_REGEX, LogParseError, wordsOf, type Row } from './log-rows.js';
+import {
+  TERM_SEQUENCE_REGEX,
+  LogParseError,
+  noteSkipped,
+  wordsOf,
+  type LeftOutText,
+  type Row,
+} from './log-rows.js';
 import { isKnownTitle } from './log-titles.js';
 import { looseCommand } from '../typed-commands.js';
 
@@ -200,15 +207,25 @@ const mayIncludeRemark = ({ body }: Row, command = ''): boolean =>
 const normalizeCommand = (written: string): string =>
   written.replaceAll(' ', '').replace(/<-|:?=/, '←');
 
+/** True if no log has more than one command, which is in brackets after a space, as in `1 (slow)`. */
+const mayBeRemarks = (logs: readonly WrittenLog[]): boolean =>
+  logs.every(({ row }) => /^[^(]*(?: \(\p{L}[^(]*)?$/u.test(row.body)) &&
+  logs.some(({ row }) => row.body.includes('('));
+
+/** Reports the commands that may be remarks. They stay on their entries. */
+export const notesForDoubtfulCommands = (logs: readonly WrittenLog[]): readonly LeftOutText[] =>
+  mayBeRemarks(logs)
+    ? logs.flatMap(({ row }, i) =>
+        commandsIn(row).map((text) => ({ ...noteSkipped(text), row: i })),
+      )
+    : [];
+
 /**
  * Finds the first two entries with the same index and term but different commands. Throws if the difference may be only
  * one of spelling, or if the commands may be remarks, as in `1 (slow)`.
  */
 export function findDifferentCommands(logs: readonly WrittenLog[]): DifferentCommands | undefined {
   const firstByEntry = new Map<string, { server: number; command: string }>();
-  const mayBeRemarks =
-    logs.every(({ row }) => /^[^(]*(?: \(\p{L}[^(]*)?$/u.test(row.body)) &&
-    logs.some(({ row }) => row.body.includes('('));
   for (const [server, { row, commands, terms }] of logs.entries()) {
     for (const [i, command] of commands.entries()) {
       if (command === undefined) continue;
@@ -220,7 +237,7 @@ export function findDifferentCommands(logs: readonly WrittenLog[]): DifferentCom
       const mayEndWithRemark =
         logs.some((log) => mayIncludeRemark(log.row, log.commands[i])) &&
         (one.startsWith(other) || other.startsWith(one));
-      if (mayBeRemarks || mayEndWithRemark || looseCommand(one) === looseCommand(other))
+      if (mayBeRemarks(logs) || mayEndWithRemark || looseCommand(one) === looseCommand(other))
         throw new LogParseError('unclear-commands', row);
       return { index: i + 1, servers: [first.server, server] };
     }

@@ -21,7 +21,7 @@ import {
 } from './log-rows.js';
 import { isTitleOf } from './log-titles.js';
 
-type Table = RowsWithNotes & { readonly heading?: Row };
+type Table = RowsWithNotes & { readonly heading?: Row; readonly firstIndex?: number };
 
 const LOG_COLUMN = /^(?:logs?|(?:log )?(?:terms|entries)|日志)$/i;
 /** The word in `Entry 1` and `e1` */
@@ -81,9 +81,12 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
   if (!spansLogs || numbers.length < minIndexes) return hasEmptyCorner ? 'probably-log' : 'log';
   if (isFreeFormName(first.name)) throw new LogParseError('no-name', top);
   if (first.label !== '') return 'log';
-  // Few logs start with 1 2 3 4, so assume a heading if enough other rows remain for a cluster.
+  // Few logs start with 1 2 3 4, or with 10 11 12 above lower terms, so assume a heading if a cluster remains.
+  const start = Number(numbers[0]);
+  const isAboveTerms = start >= 10 && logs.flatMap(wordsOf).every((term) => Number(term) < start);
   const isLikelyHeading =
-    startsAtOne && numbers.length > 3 && logs.length >= LOG_QUESTION_LIMITS.minServers;
+    (isAboveTerms || (startsAtOne && numbers.length > 3)) &&
+    logs.length >= LOG_QUESTION_LIMITS.minServers;
   return isLikelyHeading && !first.text.startsWith('[') ? 'heading' : 'probably-log';
 }
 
@@ -96,21 +99,21 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
   if (namesLogs && areNamed(rows)) return { rows, notes: [] };
   if (!areConsecutiveNumbers(columns)) throw new LogParseError('other-columns', heading);
   const first = Number(columns[0]);
-  const note: LogParseNote =
-    first === 1 ? { kind: 'header-skipped' } : { kind: 'indexes-shifted', first };
-  if (heading.label === '' || areNamed(rows)) return { heading, rows, notes: [note] };
+  const note: LogParseNote = { kind: 'header-skipped', first };
+  const table = { heading, firstIndex: first, rows, notes: [note] };
+  if (heading.label === '' || areNamed(rows)) return table;
 
   const hasRowNumbers = firstColumnCountsUp(rows);
   const mayNameRows = heading.label === '#' ? hasRowNumbers : !isIndexLabel(heading.label);
   if (mayNameRows) {
     if (!hasRowNumbers) throw new LogParseError('no-name', rows[0] ?? heading);
     const logs = rows.map((row) => rowOf(row, `S${row.body.trimStart()}`));
-    return { heading, rows: logs, notes: [note, { kind: 'first-column-as-names' }] };
+    return { ...table, rows: logs, notes: [note, { kind: 'first-column-as-names' }] };
   }
-  if (!hasRowNumbers) return { heading, rows, notes: [note] };
+  if (!hasRowNumbers) return table;
   const tooLong = rows.find((row) => countRowEntries(row) > columns.length);
   if (tooLong) throw new LogParseError('no-name', tooLong);
-  return { heading, rows, notes: [note, { kind: 'first-column-as-terms' }] };
+  return { ...table, notes: [note, { kind: 'first-column-as-terms' }] };
 }
 
 const hasBareEntries = ({ body }: Row): boolean => /^[\d\s,]*$/.test(body);

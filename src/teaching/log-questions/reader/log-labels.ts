@@ -12,8 +12,9 @@ export const SERVER_KEYWORD_PATTERN = '(?:server|node|peer|replica|服务器|节
 export const INDEX_KEYWORD_PATTERN = '(?:(?:log )?(?:index(?:es)?|indices|idx)|(?:日志 ?)?索引)';
 export const LEADER_KEYWORD_PATTERN = anyOf('leader', '领导[者人]');
 export const CRASHED_KEYWORD_PATTERN = anyOf('crashed', 'down', '已?(?:宕机|崩溃)');
+export const CRASH_SYNONYMS = 'dead|offline|stopped|killed|故障|离线';
 /** Matches another word for a crash, if it is a whole cell or remark. In `stopped voting`, it means something else. */
-export const CRASH_SYNONYM = /(?<=^|[(,/] ?)(?:dead|offline|stopped|killed|故障|离线)(?=$|[),/])/i;
+export const CRASH_SYNONYM = new RegExp(`(?<=^|[(,/] ?)(?:${CRASH_SYNONYMS})(?=$|[),/])`, 'i');
 export const TERM_KEYWORD_PATTERN = anyOf('(?:current[ _]?)?terms?', '(?:当前)?任期号?');
 export const FOLLOWER_KEYWORD_PATTERN = anyOf('follower', '[跟追]随者');
 /** Matches a word that leaves the role after it true, as in `New leader`. */
@@ -128,7 +129,7 @@ function keywordTest(before: string, after: string): (word: string, text: string
     (compiled[word] ??= new RegExp(before + anyOf(word) + after, 'iu')).test(text);
 }
 /** Matches anywhere except between two Latin letters. */
-const WORD_EDGE = '(?!(?<=[a-z])[a-z])';
+export const WORD_EDGE = '(?!(?<=[a-z])[a-z])';
 export const matchesWholeText = keywordTest('^', '$');
 export const containsKeyword = keywordTest(WORD_EDGE, WORD_EDGE);
 export const isServerName = (name: string): boolean => matchesWholeText(SERVER_NAME, name);

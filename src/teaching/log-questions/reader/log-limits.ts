@@ -1,7 +1,8 @@
 import { LOG_QUESTION_LIMITS, type LogInputProblem, type LogQuestion } from '../log-question.js';
 import { areSameEntry, hasUnknownTerm, knownTermsOf, serverName, serversOf } from '../term-logs.js';
 
-const { minServers, maxServers, maxEntries, maxTerm, maxNameLength } = LOG_QUESTION_LIMITS;
+const { minServers, maxServers, maxEntries, maxTerm, maxNameLength, maxFirstIndex } =
+  LOG_QUESTION_LIMITS;
 
 const isInRange = (value: number, min: number, max: number) =>
   Number.isInteger(value) && value >= min && value <= max;
@@ -13,9 +14,10 @@ const isName = (name: string) => name.length <= maxNameLength && /^[^\p{C},]+$/u
 export function findLogLimitViolation(question: LogQuestion): LogInputProblem | null {
   const {
     logs,
-    currentTerms = 0,
+    currentTerms = 1,
     leader = 0,
     crashed = [],
+    firstIndex = 1,
     names = serversOf(logs).map(serverName),
   } = question;
   if (logs.length < minServers) return { kind: 'no-logs' };
@@ -29,9 +31,16 @@ export function findLogLimitViolation(question: LogQuestion): LogInputProblem | 
     const term = log.find((one) => !isInRange(one, 1, maxTerm));
     if (term !== undefined) return { kind: 'not-a-term', name, text: `${term}` };
   }
-  const terms = typeof currentTerms === 'number' ? logs.map(() => currentTerms) : currentTerms;
-  if (terms.length !== logs.length || !terms.every((term) => isInRange(term ?? 0, 0, maxTerm)))
-    return { kind: 'bad-current-terms' };
+  if (!isInRange(firstIndex, 0, maxFirstIndex))
+    return { kind: 'index-too-high', text: `${firstIndex}` };
+  // A server that has earlier entries is past term 0.
+  const lowest = firstIndex > 1 ? 1 : 0;
+  const terms = typeof currentTerms === 'object' ? currentTerms : logs.map(() => currentTerms);
+  if (
+    terms.length !== logs.length ||
+    !terms.every((term) => isInRange(term ?? lowest, lowest, maxTerm))
+  )
+    return { kind: 'bad-current-terms', count: lowest };
   if (question.differentCommands && !areSameEntry(logs, question.differentCommands))
     return { kind: 'unclear-commands' };
   const unknown = [leader, ...crashed].find((server) => !serversOf(logs).includes(server));

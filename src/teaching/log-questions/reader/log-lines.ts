@@ -10,7 +10,7 @@ const LATEX_SUBSCRIPT = /(?<=\p{L})_\{?(\d)\}?/gu;
 const LATEX_ARROW = /\\(?:gets|leftarrow)/g;
 const LATEX_ENVIRONMENT = /\\begin\{\w+\*?\}.*?(?:\{.*\}|$)|\\end\{.*?\}/g;
 const LATEX_LAYOUT = /\\(?:hline|\w+rule|centering)|\\\\(?=\s*(?:\\|$))/g;
-const MARKDOWN_OR_QUOTE = /```.*|\*\*|["'“”‘’`$]/g;
+const MARKDOWN_OR_QUOTE = /```\w*|\*\*|["'“”‘’`$]/g;
 /** Matches a quoted list beside a number. It gets brackets, because quotation marks are removed. */
 const QUOTED_BESIDE_NUMBER =
   /(?<=\b\d+[\s,;"']+)["'“‘`](\d+(?:[ ,;]+\d+)+)["'”’`]|["'“‘`](\d+(?:[ ,;]+\d+)+)["'”’`](?=[\s,;"']+\d)/g;

@@ -2,10 +2,9 @@
  * Reads entries that have a name and a marked term, such as `a(term=1)`. Each is rewritten as `1(a)`, which the ordinary
  * reader takes as a term with a command. An unmarked number, as in `a(1)`, could be an index or a value, and is refused.
  */
-import type { ParsedLogs } from '../log-question.js';
 import { ASSIGNMENT_COMMAND_REGEX, RAFT_KEYWORD_REGEX } from './log-entries.js';
 import { CLOSE, OPEN, INDEX_KEYWORD_PATTERN, SERVER_KEYWORD_PATTERN } from './log-labels.js';
-import { isComment, repeatedIn, type Line } from './log-rows.js';
+import { isComment, repeatedIn, type Line, type LogReading } from './log-rows.js';
 
 const SERVER = `(?:${SERVER_KEYWORD_PATTERN}|leader|follower|candidate|领导者|跟随者|候选人)`;
 /** Matches words that do not name an entry, as in `S1 (term 3)`, `i2(t1)` and `snapshot(term 2)`. */
@@ -42,9 +41,9 @@ function mayStartWithServers(entries: readonly RegExpExecArray[]): boolean {
 }
 
 /** Refuses a reading that has skipped rows of named entries as titles or commands. */
-export function withoutSkippedEntries(parsed: ParsedLogs, lines: readonly Line[]): ParsedLogs {
+export function withoutSkippedEntries(parsed: LogReading, lines: readonly Line[]): LogReading {
   if ('problem' in parsed) return parsed;
-  const quoted = new Set(parsed.notes.map((note) => note.kind === 'line-skipped' && note.text));
+  const quoted = new Set(parsed.notes.map((note) => note.kind === 'left-out' && note.text));
   const skipped = lines.filter(
     (line) => quoted.has(line.text.trim()) && !isComment(line) && !line.text.includes('?'),
   );
@@ -57,8 +56,8 @@ export function withoutSkippedEntries(parsed: ParsedLogs, lines: readonly Line[]
 /** Reads named entries, which must all have one form, by rewriting them for `read`. Returns null if in doubt. */
 export function readNamedEntries(
   lines: readonly Line[],
-  read: (lines: readonly Line[]) => ParsedLogs,
-): ParsedLogs | null {
+  read: (lines: readonly Line[]) => LogReading,
+): LogReading | null {
   const form = ENTRY_FORMS.reduce((best, other) =>
     entriesIn(lines, other).length > entriesIn(lines, best).length ? other : best,
   );

@@ -23,6 +23,8 @@ import {
   LogParseError,
   isLoneLabel,
   repeatedIn,
+  noteSkipped,
+  type LeftOutText,
   type Row,
   type RowsWithNotes,
 } from './log-rows.js';
@@ -134,7 +136,14 @@ export function joinLabelsWithNextRow(rows: readonly Row[]): readonly Row[] {
     const rolesAfter = [row.rolesAfter, below?.rolesAfter].join('');
     return isBelowLabel(i)
       ? []
-      : { ...below, ...row, body: below?.body ?? '', rolesAfter, entriesLine: (below ?? row).line };
+      : {
+          ...below,
+          ...row,
+          body: below?.body ?? '',
+          rolesAfter,
+          commands: below?.commands ?? [],
+          entriesLine: (below ?? row).line,
+        };
   });
 }
 
@@ -224,6 +233,21 @@ function numberRows(logs: readonly Row[], titles: readonly Row[]): string[] {
   const at = given.findIndex((name, i) => name === '' || given.indexOf(name) < i);
   if (at < 0) return given;
   throw new LogParseError(given[at] ? 'given-twice' : 'no-name', logs[at]!, given[at] || undefined);
+}
+
+/** Reports the names that may say more than a name: `Learner` beside followers, and `dead S1` beside S2 and S3. */
+export function notesForDoubtfulNames(logs: readonly Row[]): readonly LeftOutText[] {
+  const hasRoles = logs.some(
+    ({ label, name }) => isFollower(label) || (name.length > 1 && isRoleName(name)),
+  );
+  const sharedStyles = repeatedIn(logs.filter(({ name }) => name !== '').map(styleOf));
+  const isDoubtful = (log: Row): boolean =>
+    log.name !== '' &&
+    !isRoleName(log.name.replace(/ \w\d?$/, '')) &&
+    !isServerName(log.name) &&
+    ((hasRoles && isFreeFormName(log.name)) ||
+      (sharedStyles.size > 0 && !sharedStyles.has(styleOf(log))));
+  return logs.flatMap((log, row) => (isDoubtful(log) ? { ...noteSkipped(log.name), row } : []));
 }
 
 const isUsable = (name: string) => name !== '' && name.length <= LOG_QUESTION_LIMITS.maxNameLength;

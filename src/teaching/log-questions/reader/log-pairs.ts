@@ -145,7 +145,7 @@ function inferOrder(logs: readonly PairLog[]): PairOrder | null {
 export function withTermsOfPairs(
   placeholders: readonly WrittenLog[],
   { pairs, heading }: PairedText,
-): { logs: readonly WrittenLog[]; notes: readonly LogParseNote[] } | null {
+): { logs: readonly WrittenLog[]; notes: readonly LogParseNote[]; firstIndex?: number } | null {
   const logLines = new Set(placeholders.map(({ row }) => row.entriesLine ?? row.line));
   const unused = pairs.filter(({ line }) => logLines.has(line));
   if (unused.length !== placeholders.flatMap(({ terms }) => terms).length) return null;
@@ -163,7 +163,6 @@ export function withTermsOfPairs(
   const command = order.indexOf('command');
   const [miscounted] = index === -1 ? [] : (logs[findMiscountedLog(logs, index)] ?? []);
   if (miscounted) throw new LogParseError('pair-indexes', placeOf(miscounted));
-  const firstIndex = index === -1 ? 1 : firstOf(logs, index);
   return {
     logs: placeholders.map((written, server) => {
       const log = logs[server] ?? [];
@@ -174,9 +173,7 @@ export function withTermsOfPairs(
         commands: commands.map((own, i) => own ?? written.commands[i]),
       };
     }),
-    notes: [
-      { kind: term === 0 ? 'term-first' : 'term-second' },
-      ...(firstIndex === 1 ? [] : [{ kind: 'indexes-shifted', first: firstIndex } as const]),
-    ],
+    notes: [{ kind: term === 0 ? 'term-first' : 'term-second' }],
+    ...(index >= 0 && { firstIndex: firstOf(logs, index) }),
   };
 }

@@ -1,6 +1,5 @@
 /*
- * Handles prose around the logs. It is skipped with a note, or rejected if it states a fact that the solver would
- * ignore.
+ * Tells the prose around the logs from their rows and entries.
  */
 import { commandsIn, isBlank } from './log-entries.js';
 import {
@@ -22,17 +21,16 @@ import {
   TERM_KEYWORD_PATTERN,
   TRAILING_ROLES_REGEX,
 } from './log-labels.js';
-import type { LogParseNote } from '../log-question.js';
 import { isRoleName } from './log-names.js';
 import {
   FAILURE,
   isOnlyRole,
+  isOrdinaryRole,
   mayChangeAnswers,
   NON_LOG_STATE_REGEX,
-  notesForLabel,
   withoutMentions,
 } from './log-roles.js';
-import { hasNoEntries, LogParseError, wordsOf, type Row, type RowsWithNotes } from './log-rows.js';
+import { hasNoEntries, wordsOf, type LeftOutText, type Row } from './log-rows.js';
 
 const WORD = /\p{L}{2}|\p{Script=Han}/u;
 export const STARTS_WITH_WORD_REGEX = new RegExp(`^(?:[a-z] )?(?:${WORD.source})`, 'iu');
@@ -188,14 +186,13 @@ export function isSubfigureLabel(row: Row, place: number, logs: readonly Row[]):
   return keys.includes('1') || (place === 0 && keys.length > 1 && !keys.includes('2'));
 }
 
-/**
- * Removes the remarks from the logs, with a note for each. A remark that is only a role is kept as that role.
- * Throws for other remarks that would change the answers, such as `<- was leader`.
- */
-export function splitOffRemarks(logs: readonly Row[], forms: readonly RegExp[]): RowsWithNotes {
-  const notes: LogParseNote[] = [];
-  const wordAfterEntries = new Map<string, string>();
-  function withoutRemark(log: Row, form: RegExp): Row {
+/** Removes the remarks from the logs, with a note for each. A remark that is only a role is kept as that role. */
+export function splitOffRemarks(
+  logs: readonly Row[],
+  forms: readonly RegExp[],
+): { readonly rows: readonly Row[]; readonly notes: readonly LeftOutText[] } {
+  const notes: LeftOutText[] = [];
+  function withoutRemark(log: Row, form: RegExp, row: number): Row {
     const match = form.exec(log.body);
     if (match === null) return log;
     const text = match.groups?.['remark']?.replace(/(?<![\s,])[\s,]+$/, '') ?? '';
@@ -210,19 +207,11 @@ export function splitOffRemarks(logs: readonly Row[], forms: readonly RegExp[]):
     const roles = `(${text.replace(/^[^\p{L}\d]+/u, '').replace(CRASH_SYNONYM, 'crashed')})`;
     if (body === before && TRAILING_ROLES_REGEX.test(roles))
       return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
-    if (mayChangeAnswers(text)) {
-      // Advise moving the remark into the label only if it is accepted there.
-      notesForLabel({ ...log, name: '', label: roles });
-      throw new LogParseError('after-terms', log, text);
-    }
-    // Different single words after the same entries may be commands, which would make the logs impossible.
-    if (form !== MARKED_REMARK && !text.includes(' ')) {
-      if ((wordAfterEntries.get(before.trim()) ?? text) !== text)
-        throw new LogParseError('unclear-commands', log);
-      wordAfterEntries.set(before.trim(), text);
-    }
-    notes.push({ kind: 'remark-skipped', text });
+    if (!isOrdinaryRole(text)) notes.push({ kind: 'left-out', text, row });
     return { ...log, body };
   }
-  return { rows: logs.map((log) => forms.reduce(withoutRemark, log)), notes };
+  return {
+    rows: logs.map((log, row) => forms.reduce((rest, form) => withoutRemark(rest, form, row), log)),
+    notes,
+  };
 }

@@ -5,11 +5,11 @@ import {
   CRASHED_KEYWORD_PATTERN as CRASHED,
   FOLLOWER_KEYWORD_PATTERN as FOLLOWER,
   LEADER_KEYWORD_PATTERN as LEADER,
+  matchesWholeText,
   SERVER_KEYWORD_PATTERN as SERVER,
   TERM_KEYWORD_PATTERN as TERM,
 } from './log-labels.js';
-import type { LogParseNote } from '../log-question.js';
-import { LogParseError, noteSkipped, type Row } from './log-rows.js';
+import { LogParseError, noteSkipped, type ReaderNote, type Row } from './log-rows.js';
 
 export const FAILURE = `${CRASHED}|crashes|fail(?:s|ed)|dead|offline|partitioned|isolated|故障`;
 export const NON_LOG_STATE_REGEX =
@@ -36,9 +36,11 @@ const KEYWORDS = new RegExp(
   `${ROLE}|${FOLLOWER}|(?:(?:for|of|in) )?${TERM}(?: unknown)?|log|日志|的|empty|none|空`,
   'gi',
 );
-/** Words that certainly leave a role true, as in `the new leader` and `down for repairs`. */
+/** Words that certainly leave a role true, as in `the new leader`. */
+export const AFFIRMING_WORD = String.raw`\b(?:the|a|is|has|as|and|now|just|still|again|went|shut|(?<=crashed )(?:earlier|yesterday|today)|${BECOMING}|of|became|elected|machine|host|process|act(?:ive|ing)|raft|cluster|role|stat(?:e|us)|slow|temporarily|(?:new|current|recent|permanent|sudden|unexpected)(?:ly)?)\b|${SERVER}|[当目]前|现在|[现新本][任届轮]|${BECOMING_ZH}|发生|突然|意外|机器|选出|暂时|已经|角色|状态|[新是成为刚了中]`;
+/** Also matches the end of `down for repairs`. */
 const AFFIRMING = new RegExp(
-  String.raw`(?<=${ROLE}) (?:with|for|since|after|at|during|while) .*|\b(?:the|a|is|has|as|and|now|just|still|again|went|shut|(?<=crashed )(?:earlier|yesterday|today)|${BECOMING}|of|became|elected|machine|host|process|act(?:ive|ing)|raft|cluster|role|stat(?:e|us)|slow|temporarily|(?:new|current|recent|permanent|sudden|unexpected)(?:ly)?)\b|${SERVER}|[当目]前|现在|[现新本][任届轮]|${BECOMING_ZH}|发生|突然|意外|机器|选出|暂时|已经|角色|状态|[新是成为刚了中]`,
+  `(?<=${ROLE}) (?:with|for|since|after|at|during|while) .*|${AFFIRMING_WORD}`,
   'gi',
 );
 
@@ -88,34 +90,40 @@ const OWN_SUBJECT = new RegExp(
 export const declaresRole = (remark: string): boolean =>
   isOnlyRole(remark.replace(OWN_SUBJECT, ''));
 
-/** True if a remark gives a role, a failure or a term, and therefore must not be skipped. */
+/** True for a remark that only names a role which no answer depends on. */
+export const isOrdinaryRole = (remark: string): boolean =>
+  matchesWholeText(`(?:${FOLLOWER}|candidate|候选[人者])`, remark);
+
+/** True if a text gives a role, a failure or a term. */
 export const mayChangeAnswers = (remark: string): boolean =>
   containsKeyword(String.raw`${FAILURE}|${LEADER}|leads|${TERM}[ :=]*\d+`, withoutMentions(remark));
 
 /**
- * Returns a note for each remark in a label: that it was skipped, as in `S1 (slow)`, or which role it gave, as
- * in `S1 (our leader)`. Throws for a remark that casts doubt on a role or gives other state, such as `(old leader)`.
+ * Returns a note for each remark in a label: that it was left out, as in `S1 (slow)`, or which role it gave, as
+ * in `S1 (our leader)`. In `S1 (leader lost power)`, it is both. Throws for a remark that casts doubt on a role or gives other state, such as `(old leader)`.
  */
-export function notesForLabel(log: Row): readonly LogParseNote[] {
+export function notesForLabel(log: Row): readonly ReaderNote[] {
   const words = log.label.replace(log.name, '');
   const states = (role: string): boolean => containsKeyword(role, withoutMentions(words));
   return words
     .split(/[(),]| - /)
     .filter(hasOtherWords)
-    .flatMap((remark): LogParseNote | [] => {
+    .flatMap((remark): ReaderNote[] => {
       const said = withoutMentions(remark);
       const others = said.replaceAll(KEYWORDS, ' ').trim();
       const isRoleOver =
         (states(ROLE) && containsKeyword(NO_LONGER, others)) ||
         (states(CRASHED) && containsKeyword(RECOVERED, others));
+      const text = remark.trim();
+      if (isOrdinaryRole(text)) return [];
       if (!isRoleOver && isOnlyRole(said)) return [];
       const isUnclear =
         containsKeyword(DOUBT, said) ||
         containsKeyword(FAILURE, others) ||
         NON_LOG_STATE_REGEX.test(others);
-      const text = remark.trim();
       if (isRoleOver || isUnclear) throw new LogParseError('unclear-label', log, text);
-      if (containsKeyword(LEADER, said)) return { kind: 'read-as-leader', text };
-      return containsKeyword(CRASHED, said) ? { kind: 'read-as-crashed', text } : noteSkipped(text);
+      const rest = declaresRole(text.replace(/^our /i, '')) ? [] : [noteSkipped(text)];
+      if (containsKeyword(LEADER, said)) return [{ kind: 'read-as-leader', text }, ...rest];
+      return containsKeyword(CRASHED, said) ? [{ kind: 'read-as-crashed', text }, ...rest] : rest;
     });
 }

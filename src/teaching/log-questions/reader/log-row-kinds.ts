@@ -48,7 +48,7 @@ import {
 } from './log-rows.js';
 import { isRoleName } from './log-names.js';
 
-type RowKind = 'empty' | 'title' | 'setting' | 'heading' | 'log';
+type RowKind = 'empty' | 'commands' | 'title' | 'setting' | 'heading' | 'log';
 type RowsByKind = Readonly<Record<RowKind, Row[]>>;
 
 const REPEATABLE_LABELS = ['terms?|任期', '副本'];
@@ -79,6 +79,7 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
 
   function kindOf(row: Row, i: number): RowKind {
     if (isEmpty(row)) return 'empty';
+    if (commandRows.some((found) => found.row === row)) return 'commands';
     if (isComment(row) || skipped.has(row)) return 'title';
     if (settings.has(row)) return 'setting';
     if (SERVERS_TITLE.test(row.text) && isServerName(rows[i + 1]?.name ?? '')) return 'title';
@@ -87,7 +88,14 @@ export function classifyRows(written: readonly Row[]): RowsByKind {
     if (isLog(row)) return 'log';
     throw new LogParseError('not-a-log', row);
   }
-  const byKind: RowsByKind = { empty: [], title: [], setting: [], heading: [], log: [] };
+  const byKind: RowsByKind = {
+    empty: [],
+    commands: [],
+    title: [],
+    setting: [],
+    heading: [],
+    log: [],
+  };
   for (const [i, row] of rows.entries()) byKind[kindOf(row, i)].push(row);
   const captions = new Set(byKind.log.filter(isSubfigureLabel));
   const commands = new Map(commandRows.map((found) => [found.log, found.commands]));

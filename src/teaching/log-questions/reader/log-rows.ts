@@ -1,6 +1,6 @@
 /* A row is a line, or one of several logs on a line. */
 import { INDEX_KEYWORD_PATTERN, splitOffLabel, type LabelledText } from './log-labels.js';
-import type { LogInputProblem, LogParseNote } from '../log-question.js';
+import type { LogInputProblem, LogParseNote, LogQuestion } from '../log-question.js';
 
 export interface Line {
   readonly line: number;
@@ -17,12 +17,55 @@ export interface Row extends Line, LabelledText {
   readonly entriesLine?: number;
 }
 
-export interface RowsWithNotes {
-  readonly rows: readonly Row[];
-  readonly notes: readonly LogParseNote[];
+/** Text that a step of the reader has left out. `log-unread.ts` decides whether to ask about it. */
+export interface LeftOutText {
+  readonly kind: 'left-out';
+  readonly text: string;
+  readonly column?: string;
+  /** The position of its log among the logs as they were written. */
+  readonly row?: number;
+  /** True if the logs could be read only without it. Such a line may be their heading, so it is never harmless. */
+  readonly wasInTheWay?: true;
 }
 
-export const noteSkipped = (text: string): LogParseNote => ({ kind: 'line-skipped', text });
+export type ReaderNote = LogParseNote | LeftOutText;
+
+export interface RowsWithNotes {
+  readonly rows: readonly Row[];
+  readonly notes: readonly ReaderNote[];
+}
+
+/** The words in a label, such as `our leader`, that are the only sign of who leads. */
+export interface GuessedLeader {
+  readonly line: number;
+  readonly text: string;
+  /** True if the term in that label was applied to all servers. */
+  readonly givesAllTerms: boolean;
+}
+
+/** Where a server's log was written. */
+export interface LogSource {
+  readonly name: string;
+  readonly server: number;
+  readonly lines: readonly number[];
+  /** As they were written, before they were shortened. */
+  readonly commands: readonly string[];
+}
+
+/** Logs as the steps of the reader pass them on. */
+export interface ReadLogs {
+  readonly question: LogQuestion;
+  readonly notes: readonly ReaderNote[];
+  /** In the order of the text. The empty logs that complete a cluster have none. */
+  readonly sources: readonly LogSource[];
+  /** The titles of a table's columns, which are reported with their cells if at all. */
+  readonly titles: readonly string[];
+  readonly guessedLeader?: GuessedLeader | undefined;
+}
+
+export type LogReading = ReadLogs | { readonly problem: LogInputProblem };
+
+export const noteSkipped = (text: string): LeftOutText => ({ kind: 'left-out', text });
 
 /** Thrown when the input cannot be parsed. `parseLogs` catches it and returns the problem. */
 export class LogParseError extends Error {

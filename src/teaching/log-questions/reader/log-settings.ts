@@ -8,16 +8,16 @@ import {
   normalizeServerLabel,
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
-import {
-  LOG_QUESTION_LIMITS,
-  type GuessedLeader,
-  type LogParseNote,
-  type LogQuestion,
-  type ParsedLogs,
-} from '../log-question.js';
+import { LOG_QUESTION_LIMITS, type LogParseNote, type LogQuestion } from '../log-question.js';
 import { numbersToCurrentTerms } from '../question-of.js';
 import { declaresRole, notesForLabel, serversNamedIn, withoutMentions } from './log-roles.js';
-import { LogParseError, wordsOf, type Row } from './log-rows.js';
+import {
+  LogParseError,
+  wordsOf,
+  type GuessedLeader,
+  type LogReading,
+  type Row,
+} from './log-rows.js';
 import { findTenuresProducingLogs } from '../solver/log-history.js';
 
 interface Table {
@@ -137,7 +137,7 @@ function currentTermsOf({ logs, settings }: Table, leader = -1): readonly (numbe
   return logs.some(hasOwnTerm) ? terms : terms.filter((term) => term !== null);
 }
 
-export const canOccur = (question: LogQuestion): boolean =>
+const canOccur = (question: LogQuestion): boolean =>
   !('kind' in findTenuresProducingLogs(question));
 
 function withoutGuess({ leader, ...question }: LogQuestion, guess: GuessedLeader): LogQuestion {
@@ -150,10 +150,10 @@ function withoutGuess({ leader, ...question }: LogQuestion, guess: GuessedLeader
 }
 
 /** Refuses logs that can occur only without their guessed leader. A guessed crash never makes logs impossible. */
-export function checkGuessedLeader(parsed: ParsedLogs): ParsedLogs {
-  if ('problem' in parsed) return parsed;
-  const { question, notes, guessedLeader: guess } = parsed;
+export function checkGuessedLeader(reading: LogReading): LogReading {
+  if ('problem' in reading) return reading;
+  const { question, guessedLeader: guess } = reading;
   return guess && !canOccur(question) && canOccur(withoutGuess(question, guess))
     ? { problem: { kind: 'unclear-leader', line: guess.line, text: guess.text } }
-    : { question, notes };
+    : reading;
 }

@@ -7,7 +7,13 @@ import { sealed, unsealed } from './log-lines.js';
 import { NON_LOG_STATE_REGEX, rolesInCell } from './log-roles.js';
 import { isIndexLabel } from './log-row-kinds.js';
 import { areConsecutiveNumbers, repeatedIn, TERM_SEQUENCE_REGEX, type Line } from './log-rows.js';
-import { findColumns, isAboutNumbers, isKnownTitle, START_OF_TITLE } from './log-titles.js';
+import {
+  findColumns,
+  isAboutNumbers,
+  isKnownTitle,
+  isTitleOf,
+  START_OF_TITLE,
+} from './log-titles.js';
 
 export interface SplitRow extends TableRow {
   /** True if the cells are only pieces, because the row does not use a separator that keeps the columns. */
@@ -158,6 +164,24 @@ function namesColumns({ text, separator, titles, logColumns, rows }: Heading): b
     others.some(isAboutNumbers) ||
     (names.length > 1 && (areNames || (hasNames && areConsecutiveNumbers(names))))
   );
+}
+
+/** True for a table such as that of `etcdctl endpoint status`, which has an index or a role for each server, but no entries. */
+export function lacksLogColumn(lines: readonly Line[]): boolean {
+  return lines.slice(0, MAX_LINES).some((line, i) => {
+    if (/\d|^\W*\(/.test(line.text)) return false;
+    const { titles, logColumns, rows } = asHeading(line, lines.slice(i + 1, i + MAX_LINES));
+    const hasSingleCells = ({ cells }: SplitRow): boolean =>
+      cells.length <= titles.length && !cells.some(isList);
+    return (
+      logColumns.length === 0 &&
+      titles.length > 1 &&
+      repeatedIn(titles).size === 0 &&
+      titles.some((title) => isAboutNumbers(title) || isTitleOf('role', title)) &&
+      rows.length > 0 &&
+      rows.every(hasSingleCells)
+    );
+  });
 }
 
 export function findHeading(lines: readonly Line[]): Heading | null {

@@ -9,6 +9,7 @@
  * with named entries (log-named-entries.ts), as a block for each server (log-blocks.ts), or as `key=value` pairs
  * (log-records.ts).
  * Ambiguous input either adds a `LogParseNote` that explains the guess, or is rejected with a `LogInputProblem`.
+ * Text that is left out and could change an answer becomes the question's `unread` (log-unread.ts).
  */
 import {
   withAssumedTerms,
@@ -22,13 +23,13 @@ import { givesOnlyCommitIndex, findPointerLines } from './log-pointers.js';
 import {
   findDifferentCommands,
   mayBeIndexes,
+  notesForDoubtfulCommands,
   readLogs,
   withBareCommandsMarked,
 } from './log-entries.js';
 import { splitIntoRows } from './log-formats.js';
 import { countLeadingLayoutCells } from './log-gaps.js';
 import {
-  canOccur,
   checkGuessedLeader,
   findGuessedLeader,
   readSettings,
@@ -37,30 +38,38 @@ import {
 import { splitOffHeading } from './log-heading.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
 import { readNamedEntries, withoutSkippedEntries } from './log-named-entries.js';
-import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
-import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
 import {
-  LOG_QUESTION_LIMITS,
-  type LogParseNote,
-  type LogQuestion,
-  type ParsedLogs,
-} from '../log-question.js';
+  disambiguateLeadingNumbers,
+  notesForDoubtfulNames,
+  readNames,
+  rejoinSplitServerNames,
+} from './log-names.js';
+import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
+import { LOG_QUESTION_LIMITS, type LogQuestion, type ParsedLogs } from '../log-question.js';
 import { findRecords } from './log-records.js';
 import { splitOffRemarks, REMARK_FORMS } from './log-remarks.js';
 import { notesForLabel } from './log-roles.js';
 import { classifyRows, splitOffSheetTitles } from './log-row-kinds.js';
-import { isEmpty, LogParseError, noteSkipped, type Line, type Row } from './log-rows.js';
+import {
+  isEmpty,
+  LogParseError,
+  noteSkipped,
+  type Line,
+  type LogReading,
+  type ReaderNote,
+  type ReadLogs,
+  type Row,
+} from './log-rows.js';
 import { withSharedRowsRepeated } from './log-shared-rows.js';
 import { findTable } from './log-tables.js';
+import { withoutStrayText, withFittingCause } from './log-refusals.js';
+import { finishReading } from './log-unread.js';
 import { serverName } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
 
-const { minServers } = LOG_QUESTION_LIMITS;
-const MAX_TEXT_LENGTH = 4000;
-/** Rows are compared with each other, so their number is limited too. */
-const MAX_ROWS = 200;
-const QUOTES_ONE_PART =
-  /pair-order|entries-as-objects|unknown-server|after-terms|unclear-leader|unclear-label|unknown-title/;
+const { minServers, maxTextLength, maxRows } = LOG_QUESTION_LIMITS;
+/** Each stray line costs another reading of the text. */
+const MAX_RETRIES = 20;
 
 /** The `x=` of `x=1 1 2` */
 const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
@@ -70,33 +79,36 @@ const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=
 
 /** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
 export function parseLogs(text: string): ParsedLogs {
-  if (text.length > MAX_TEXT_LENGTH) return { problem: { kind: 'text-too-long' } };
-  const parsed = checkGuessedLeader(readTextOrComment(text));
-  // The reader rewrites lines, but a message quotes only what the user typed.
-  const typedLines = text.split(LINE_BREAK).map((line) => line.trim());
-  const asTyped = (note: LogParseNote): LogParseNote => {
-    if (!('text' in note)) return note;
-    const typed = typedLines.find((line) => line.normalize('NFKC') === note.text);
-    return { ...note, text: typed ?? note.text };
-  };
-  if ('question' in parsed) return { ...parsed, notes: parsed.notes.map(asTyped) };
-  const { kind, line = 0, text: quoted = '' } = parsed.problem;
-  const typed = typedLines[line - 1];
-  // A line without a digit, such as an axis, has no log that a name could be given to.
-  if (kind === 'no-name' && typed && /^[^\d]*\p{L}{2}\D*$/u.test(typed))
-    return { problem: { kind: 'not-a-log', line, text: typed } };
-  if (!typed || typed.includes(quoted) || QUOTES_ONE_PART.test(kind)) return parsed;
-  return { problem: { ...parsed.problem, text: typed } };
+  if (text.length > maxTextLength) return { problem: { kind: 'text-too-long' } };
+  const reading = checkGuessedLeader(readWithoutStrayText(text.split(LINE_BREAK)));
+  if ('question' in reading) return finishReading(reading, text);
+  return { problem: withFittingCause(reading.problem, text, canRead) };
 }
 
-const countLogs = (parsed: ParsedLogs): number =>
+const canRead = (text: string): boolean => 'question' in readTextOrComment(text);
+
+/** Reads the lines. If a sentence such as `S1 has just failed` or a mark is in the way, it is left out. */
+function readWithoutStrayText(lines: readonly string[], retries = MAX_RETRIES): LogReading {
+  const reading = readTextOrComment(lines.join('\n'));
+  const cleaned = 'problem' in reading && retries > 0 && withoutStrayText(reading.problem, lines);
+  if (!cleaned) return reading;
+  const rest = readWithoutStrayText(cleaned.lines, retries - 1);
+  if ('problem' in rest) return rest.problem.kind === 'no-logs' ? reading : rest;
+  const notes = rest.notes.filter(({ kind }) => kind !== 'empty-row-skipped');
+  const leftOut = cleaned.leftOut.map(
+    (text) => ({ ...noteSkipped(text), wasInTheWay: true }) as const,
+  );
+  return { ...rest, notes: [...leftOut, ...notes] };
+}
+
+const countLogs = (parsed: LogReading): number =>
   'problem' in parsed ? 0 : parsed.question.logs.filter((log) => log.length > 0).length;
 
 /**
  * Reads a text whose lines all start with a comment's mark as that comment. Because `#` also labels rows and `*` is a
  * bullet, the text is read as it is if that gives more logs, or as many from bullets.
  */
-function readTextOrComment(text: string): ParsedLogs {
+function readTextOrComment(text: string): LogReading {
   const [parsed, content] = [readText(text), withoutCommentMarks(text)];
   if (content === null) return parsed;
   const ofComment = readText(content);
@@ -106,7 +118,7 @@ function readTextOrComment(text: string): ParsedLogs {
   return gain > 0 || (gain === 0 && text.trimStart().startsWith('#')) ? ofComment : parsed;
 }
 
-function readText(text: string): ParsedLogs {
+function readText(text: string): LogReading {
   return orProblem(() => {
     const table = findTable(text);
     if (table !== null) return readColumns(table, text);
@@ -117,24 +129,26 @@ function readText(text: string): ParsedLogs {
   });
 }
 
-/** Reads a table. Roles under an unknown title are dropped if the logs can occur only without them. */
-function readColumns(table: ServerTable, text: string): ParsedLogs {
-  function read(guessesRoles: boolean): ParsedLogs {
-    const { lines, notes } = rewriteTable(table, guessesRoles);
-    const parsed = readLines(lines, text);
-    return 'problem' in parsed ? parsed : { ...parsed, notes: [...notes, ...parsed.notes] };
-  }
-  const guessed = read(true);
-  if ('question' in guessed && guessed.notes.every(({ kind }) => kind !== 'roles-guessed'))
-    return guessed;
-  const plain = read(false);
-  if ('problem' in guessed) return plain;
-  return 'question' in plain && !canOccur(guessed.question) && canOccur(plain.question)
-    ? plain
-    : guessed;
+function readColumns(table: ServerTable, text: string): LogReading {
+  const { lines, notes } = rewriteTable(table);
+  const parsed = readLines(lines, text);
+  if ('problem' in parsed) return parsed;
+  // A row of the table can name several servers, and one line can hold several of its rows.
+  const logsOf = (row: number): readonly number[] => {
+    const line = table.rows[row]?.line ?? 0;
+    const onLine = parsed.sources.flatMap((source, i) => (source.lines.includes(line) ? i : []));
+    const isShared = table.rows.filter((other) => other.line === line).length > 1;
+    return isShared ? [row] : onLine;
+  };
+  const placed = notes.flatMap((note): readonly ReaderNote[] =>
+    'row' in note && logsOf(note.row).length > 0
+      ? logsOf(note.row).map((row) => ({ ...note, row }))
+      : [note],
+  );
+  return { ...parsed, notes: [...placed, ...parsed.notes], titles: table.titles };
 }
 
-function readLines(written: readonly Line[], text: string): ParsedLogs {
+function readLines(written: readonly Line[], text: string): LogReading {
   const lines = withRoleLinesJoined(withSharedRowsRepeated(written));
   const parsed = withoutSkippedEntries(readWithoutPointers(lines), lines);
   if ('question' in parsed && parsed.question.logs.some((log) => log.length > 0)) return parsed;
@@ -151,7 +165,7 @@ function readLines(written: readonly Line[], text: string): ParsedLogs {
 }
 
 /** Replaces a refusal by reading a block of rows for each server, if the text has blocks. */
-function orAsBlocks(parsed: ParsedLogs, lines: readonly Line[]): ParsedLogs {
+function orAsBlocks(parsed: LogReading, lines: readonly Line[]): LogReading {
   return orProblem(() => {
     const rows = 'problem' in parsed && withBlocksAsRows(lines);
     return rows ? readWithoutPointers(rows) : parsed;
@@ -171,7 +185,7 @@ function orProblem<Result>(read: () => Result): Result | Pick<LogParseError, 'pr
  * Reads `x=1 1 2` as the log of a server named x. Returns null if the text has no such servers. This is only a fallback,
  * because `x=3 1` is also a command followed by its term.
  */
-function readWithVariablesAsNames(text: string): ParsedLogs | null {
+function readWithVariablesAsNames(text: string): LogReading | null {
   const withColons = text.replaceAll(VARIABLE_AS_NAME, '$1:');
   if (withColons === text) return null;
   const parsed = readWithoutPointers(linesOf(withColons));
@@ -182,8 +196,8 @@ function readWithVariablesAsNames(text: string): ParsedLogs | null {
   return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
 }
 
-/** Reads the lines, and skips with a note those that only point at an entry or give the commit index. */
-function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
+/** Reads the lines, and leaves out those that only point at an entry or give the commit index. */
+function readWithoutPointers(lines: readonly Line[]): LogReading {
   const pointers = new Set(findPointerLines(lines));
   const parsed = readTermsOrPairs(lines.filter((line) => !pointers.has(line)));
   if ('problem' in parsed) return parsed;
@@ -191,7 +205,7 @@ function readWithoutPointers(lines: readonly Line[]): ParsedLogs {
   return { ...parsed, notes: [...[...skipped].map(noteSkipped), ...parsed.notes] };
 }
 
-function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
+function readTermsOrPairs(lines: readonly Line[]): LogReading {
   const plain = readWithRemarks(lines, null);
   const paired = findPairs(lines);
   if (paired === null) return plain;
@@ -207,13 +221,13 @@ function readTermsOrPairs(lines: readonly Line[]): ParsedLogs {
   // Quote a skipped line as the user wrote it, without placeholders.
   const written = new Map(paired.lines.map(({ text }, i) => [text.trim(), lines[i]?.text.trim()]));
   const notes = parsed.notes.map((note) =>
-    note.kind === 'line-skipped' ? noteSkipped(written.get(note.text) ?? note.text) : note,
+    note.kind === 'left-out' ? { ...note, text: written.get(note.text) ?? note.text } : note,
   );
   return { ...parsed, notes };
 }
 
 /** Reads the lines as they are, or else without the remarks after their logs. */
-function readWithRemarks(lines: readonly Line[], paired: PairedText | null): ParsedLogs {
+function readWithRemarks(lines: readonly Line[], paired: PairedText | null): LogReading {
   const split = orProblem(() => readRows(lines));
   if ('problem' in split) return split;
   const read = (forms: readonly RegExp[]) =>
@@ -225,12 +239,12 @@ function readWithRemarks(lines: readonly Line[], paired: PairedText | null): Par
 }
 
 /** Pads a question with empty logs. They vote for every candidate, so they never make possible logs impossible. */
-function completed(read: ReturnType<typeof readQuestion>): ParsedLogs {
+function completed(read: ReadLogs): LogReading {
   let { question } = read;
   const given = question.logs.length;
   if (given === 0) return { problem: { kind: 'no-logs' } };
   while (question.logs.length < minServers) question = withNewServer(question);
-  const added: LogParseNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
+  const added: ReaderNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
   const problem = findLogLimitViolation(question);
   return problem ? { problem } : { ...read, question, notes: [...read.notes, ...added] };
 }
@@ -238,7 +252,7 @@ function completed(read: ReturnType<typeof readQuestion>): ParsedLogs {
 /** Splits the lines into rows, settles where their labels end, and classifies them. */
 function readRows(lines: readonly Line[]) {
   const split = splitIntoRows(lines);
-  const excess = split.rows.filter((row) => !isEmpty(row))[MAX_ROWS];
+  const excess = split.rows.filter((row) => !isEmpty(row))[maxRows];
   if (excess) throw new LogParseError('text-too-long', excess);
   const commitRows = split.rows.filter(givesOnlyCommitIndex);
   const sheet = splitOffSheetTitles(split.rows.filter((row) => !commitRows.includes(row)));
@@ -262,24 +276,37 @@ function readQuestion(
   rows: ReturnType<typeof readRows>,
   paired: PairedText | null,
   remarkForms: readonly RegExp[],
-) {
+): ReadLogs {
   const remarks = splitOffRemarks(rows.log, remarkForms);
-  const { heading, rows: logRows, notes: tableNotes } = readTable(rows.heading, remarks.rows);
+  const {
+    heading,
+    rows: logRows,
+    notes: tableNotes,
+    ...indexes
+  } = readTable(rows.heading, remarks.rows);
   const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const written = readLogs(logRows, margin);
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);
   if (entries === null) throw new LogParseError('pairs', logRows[0] ?? { line: 1, text: '' });
+  const { firstIndex = 1 } = { ...indexes, ...entries };
+  if (heading && indexes.firstIndex !== firstIndex)
+    throw new LogParseError('pair-indexes', heading);
   const logs = entries.logs.map(({ terms }) => terms);
   const commands = entries.logs.map((log) => log.commands.map((one) => tidyCommand(one)));
   const differentCommands = findDifferentCommands(entries.logs);
   const { names, notes: nameNotes } = readNames(logRows, rows.title);
   const table = { logs: logRows, names, settings: rows.setting };
   const mayCountEntries = tableNotes.length === 0 && mayBeIndexes(written.logs);
-  const notes: LogParseNote[] = [
+  const notes: ReaderNote[] = [
     ...rows.notes,
     ...rows.title.map(({ text }) => noteSkipped(text)),
-    ...logRows.flatMap(notesForLabel),
-    ...remarks.notes,
+    ...logRows.flatMap((log, row) =>
+      notesForLabel(log).map((note) => (note.kind === 'left-out' ? { ...note, row } : note)),
+    ),
+    ...remarks.notes.map((note) => ({
+      ...note,
+      row: findLogOfRow(note.row ?? 0, rows.log, logRows),
+    })),
     ...tableNotes,
     ...marginNotes,
     ...(mayHideEmptyLog(logRows, rows.empty) ? [{ kind: 'empty-row-skipped' } as const] : []),
@@ -287,6 +314,8 @@ function readQuestion(
     ...(mayCountEntries ? [{ kind: 'numbers-as-terms' } as const] : []),
     ...(paired === null ? notesForDoubtfulNumbers(written.logs) : []),
     ...nameNotes,
+    ...notesForDoubtfulNames(logRows),
+    ...notesForDoubtfulCommands(written.logs),
     ...settingNotes(table),
   ];
   const distinctNotes = new Map(notes.map((note) => [JSON.stringify(note), note])).values();
@@ -295,12 +324,30 @@ function readQuestion(
     ...readSettings(table),
     ...(commands.flat().some(Boolean) && { commands }),
     ...(differentCommands && { differentCommands }),
+    ...(firstIndex !== 1 && { firstIndex }),
   };
+  const isSorted = names.every((_, server) => names.includes(serverName(server)));
   return {
-    question: inUsualOrder(question, names),
+    question: isSorted ? inUsualOrder(question, names) : { ...question, names },
+    sources: entries.logs.map(({ row, commands: typed }, i) => ({
+      server: isSorted ? Number(names[i]!.slice(1)) - 1 : i,
+      lines: [row.line, row.entriesLine ?? row.line],
+      name: row.name,
+      commands: typed.map((command) => command ?? ''),
+    })),
+    titles: heading ? [heading.name] : [],
     notes: [...distinctNotes],
     guessedLeader: findGuessedLeader(table),
   };
+}
+
+/** Returns the position that a row has among the logs, once rows of indexes are gone and lone names are joined. */
+function findLogOfRow(at: number, rows: readonly Row[], logs: readonly Row[]): number {
+  if (rows.length === logs.length) return at;
+  const { line, text } = rows[at]!;
+  return logs.findIndex((log) =>
+    log.line === line ? log.text === text : log.entriesLine === line,
+  );
 }
 
 /** True if an empty row lies between unnamed logs, where the user may have meant it as an empty log. */
@@ -309,14 +356,10 @@ function mayHideEmptyLog(logs: readonly Row[], emptyRows: readonly Row[]): boole
   return emptyRows.some(({ line }) => line > (lines[0] ?? 0) && line < (lines.at(-1) ?? 0));
 }
 
-/**
- * Sorts logs named S3, S1, S2 into numerical order, so that their names match the simulation's. Logs with other names
- * keep their order.
- */
+/** Sorts logs named S3, S1, S2 into numerical order, so that their names match the simulation's. */
 function inUsualOrder(question: LogQuestion, names: readonly string[]): LogQuestion {
   const { logs, currentTerms, leader, crashed, commands, differentCommands } = question;
   const order = names.map((_, server) => names.indexOf(serverName(server)));
-  if (order.includes(-1)) return { ...question, names };
   // Keep positions beyond the given logs unchanged. They refer to empty logs that are added later as padding.
   const placeOf = (server: number) => (server < order.length ? order.indexOf(server) : server);
   const sorted = <Item>(items: readonly Item[]) =>

@@ -26,6 +26,16 @@ describe('A first row that counts up', () => {
       '2 3 4 5 | 1 1 | 1 1 | 1 2; header-kept',
     ],
     [
+      'is a heading if it starts at 10, above all terms',
+      '10 11 12\n3 9\n3\n3',
+      '3 9 | 3 | 3; header-skipped',
+    ],
+    [
+      'is a log if another log reaches its first term',
+      '10 11 12\n3 10\n3\n3',
+      '10 11 12 | 3 10 | 3 | 3; header-kept',
+    ],
+    [
       'is a log if only two logs would remain',
       '1 2 3 4\n1 1\n1 2',
       '1 2 3 4 | 1 1 | 1 2; header-kept',
@@ -148,7 +158,7 @@ describe('A row named “leader”', () => {
     [
       'is a log if its entry has a command, like the others',
       'S1: 1 (add)\nS2: 1 (add)\nleader: 1 (add)',
-      '1 | 1 | 1 | leader: S3',
+      '1 | 1 | 1 | leader: S3; unread',
     ],
     [
       'gets no verdict if only it has a word in brackets',
@@ -271,16 +281,12 @@ describe('Current terms', () => {
 
 describe('A remark', () => {
   reads([
-    ['is skipped in a label', 'S1 (slow): 1\nS2: 1\nS3: 1', '1 | 1 | 1; line-skipped'],
+    ['is unread in a label', 'S1 (slow): 1\nS2: 1\nS3: 1', '1 | 1 | 1; unread'],
+    ['gives no role if it denies one', 'S1 (not leader): 1\nS2: 1\nS3: 1', '1 | 1 | 1; unread'],
     [
-      'gives no role if it denies one',
-      'S1 (not leader): 1\nS2: 1\nS3: 1',
-      '1 | 1 | 1; line-skipped',
-    ],
-    [
-      'is skipped if it denies something else',
+      'is unread if it denies something else',
       'S1 (not slow): 1\nS2: 1\nS3: 1',
-      '1 | 1 | 1; line-skipped',
+      '1 | 1 | 1; unread',
     ],
     [
       'gets no verdict if it gives other state',
@@ -293,14 +299,14 @@ describe('A remark', () => {
       '1 | 1 | 1; line-skipped',
     ],
     [
-      'gets no verdict if a question states a failure',
+      'is unread if a question states a failure',
       'S1: 1\nS2: 1\nS3: 1\nWho wins if S1 crashes?',
-      'not-a-log in line 4',
+      '1 | 1 | 1; unread',
     ],
     [
-      'is skipped if a question mentions other state',
+      'is unread if a question mentions other state',
       'S1: 1\nS2: 1\nS3: 1\nWhat is the commitIndex?',
-      '1 | 1 | 1; line-skipped',
+      '1 | 1 | 1; unread',
     ],
     [
       'gets no verdict if a question holds a log',
@@ -310,17 +316,17 @@ describe('A remark', () => {
     [
       'may differ after equal logs if it is marked',
       'S1: 1 1 # slow\nS2: 1 1 # fast\nS3: 1',
-      '1 1 | 1 1 | 1; remark-skipped; remark-skipped',
+      '1 1 | 1 1 | 1; unread',
     ],
     [
       'may differ after equal logs if it has several words',
       'S1: 1 1 very slow\nS2: 1 1 very fast\nS3: 1',
-      '1 1 | 1 1 | 1; remark-skipped; remark-skipped',
+      '1 1 | 1 1 | 1; unread',
     ],
     [
-      'is skipped as a caption above a pointer',
+      'is unread as a caption above a pointer',
       'S1: 1 1\nS2: 1 1\nS3: 1\ncommitted\n    ^',
-      '1 1 | 1 1 | 1; line-skipped; line-skipped',
+      '1 1 | 1 1 | 1; unread',
     ],
   ]);
 });

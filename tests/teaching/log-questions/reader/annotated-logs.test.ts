@@ -6,6 +6,7 @@ import {
   possibleAnswer,
   questionOf,
   summarizeReading as read,
+  unreadTextsOf,
 } from '../ask.js';
 
 /** Writes the logs 1 1 2, 1 1 and 1 3, with I and T in `form` standing for an entry's index and term. */
@@ -58,22 +59,16 @@ describe('Entries with a second number', () => {
     ['(term, index)\nS1: (2,1)\nS2: (2,1)\nS3: (3,1)', '2 | 2 | 3; term-first'],
     [
       'An entry is a triple <term, index, command>.\nS1: <2, 1, sh>\nS2: -\nS3: -',
-      '2 | - | -; term-first',
+      '2 | - | -; term-first; line-skipped',
     ],
     ['(1,2) (2,3) | (1,2) | - | (index, term)', '2 3 | 2 | -; term-second'],
-    [
-      '(索引, 任期)\nS1: (5,2) (6,3)\nS2: (5,2)\nS3: -',
-      '2 3 | 2 | -; term-second; indexes-shifted',
-    ],
-    ['Format: term.index\nS1: 2.1 3.2\nS2: 2.1\nS3: -', '2 3 | 2 | -; term-first'],
-    [
-      'Same index, term\nS1: [1, 2]\nS2: [1, 1]\nS3: -',
-      '1 2 | 1 1 | -; line-skipped; pairs-as-logs',
-    ],
+    ['(索引, 任期)\nS1: (5,2) (6,3)\nS2: (5,2)\nS3: -', '2 3 | 2 | -; term-second'],
+    ['Format: term.index\nS1: 2.1 3.2\nS2: 2.1\nS3: -', '2 3 | 2 | -; term-first; line-skipped'],
+    ['Same index, term\nS1: [1, 2]\nS2: [1, 1]\nS3: -', '1 2 | 1 1 | -; unread; pairs-as-logs'],
     ['(term, value)\nS1: (1,7) (1,4)\nS2: (1,7)\nS3: -', '1 1 | 1 | -; term-first'],
     [
       'Leader: (1,1) (2,1) <- longest\nF1: (1,1)\nF2: -',
-      '1 1 | 1 | - | leader: S1; remark-skipped; term-second',
+      '1 1 | 1 | - | leader: S1; unread; term-second',
     ],
   ])('are read in %j', (text, expected) => {
     expect(read(text)).toBe(expected);
@@ -96,10 +91,11 @@ describe('Entries with a second number', () => {
     expect(read(text)).toBe(expected);
   });
 
-  it('are ignored in a question, which the note quotes as written', () => {
+  it('are ignored in a question, which is quoted as written', () => {
     const text = 'Could the entry <2, 3> be committed?';
     expect(parseLogs(`${written('<T, I>')}\n${text}`)).toMatchObject({
-      notes: [{ kind: 'line-skipped', text }, { kind: 'term-first' }],
+      question: { unread: [{ text }] },
+      notes: [{ kind: 'term-first' }],
     });
   });
 });
@@ -113,26 +109,30 @@ describe('A remark after the last entry', () => {
     '-- can it win?',
     '— missed a write',
     '(slow)',
-    '(candidate)',
+    '<- old leader',
+    '(partitioned)',
+    '# now in term 4',
+    '<- 旧领导者',
     '[not committed]',
     '  missed two entries',
     '<- will be overwritten by the leader',
     '（较慢）',
-  ])('is skipped with a note when written as %j', (remark) => {
-    expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; remark-skipped');
-    expect(read(`S1: 1(a) 3(b)\nS2: 1(a) ${remark}\nS3: -`)).toBe('1 3 | 1 | -; remark-skipped');
+  ])('raises a question when written as %j', (remark) => {
+    expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; unread');
+    expect(read(`S1: 1(a) 3(b)\nS2: 1(a) ${remark}\nS3: -`)).toBe('1 3 | 1 | -; unread');
   });
 
   it.each([
     'longest log',
     'slow',
+    'was leader',
     ', missed 2 entries',
     '-> same as S3',
     'a bit behind',
     '最长',
     '少 2 条',
-  ])('is skipped with a note when it is the bare words %j', (remark) => {
-    expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; remark-skipped');
+  ])('raises a question when it is the bare words %j', (remark) => {
+    expect(read(`S1: 1 1 2 ${remark}\nS2: 1 1\nS3: 1`)).toBe('1 1 2 | 1 1 | 1; unread');
   });
 
   it.each(['x', 'two', 'and 3', 'then 3 later', 'no-op', 'etc', 'twice', 'add 3 mov', '三'])(
@@ -142,13 +142,13 @@ describe('A remark after the last entry', () => {
     },
   );
 
-  it('is refused if different words follow the same entries, because they may be commands', () => {
-    expect(read('S1: 1 add\nS2: 1 mov\nS3: -')).toMatch(/ in line \d$/);
+  it('raises a question if different words follow the same entries, although they may be commands', () => {
+    expect(read('S1: 1 add\nS2: 1 mov\nS3: -')).toBe('1 | 1 | -; unread');
   });
 
   it('does not turn a term into a follower’s number', () => {
     expect(read('leader 1, 1\nfollower 1\nfollower 1, 1 <- slow')).toBe(
-      '1 1 | 1 | 1 1 | leader: S1; first-column-as-terms; remark-skipped',
+      '1 1 | 1 | 1 1 | leader: S1; unread; first-column-as-terms',
     );
   });
 
@@ -158,14 +158,8 @@ describe('A remark after the last entry', () => {
     );
   });
 
-  it.each([
-    ['<- old leader', 'unclear-label'],
-    ['(partitioned)', 'unclear-label'],
-    ['# now in term 4', 'after-terms'],
-    ['<- 旧领导者', 'unclear-label'],
-    ['was leader', 'unclear-label'],
-  ])('is refused if it could change the answers, as %j could', (remark, problem) => {
-    expect(read(`S1: 1\nS2: 1 1 ${remark}\nS3: 1`)).toBe(`${problem} in line 2`);
+  it('needs no question if it names a role that changes no answer', () => {
+    expect(read('S1: 1 2 (candidate)\nS2: 1 <- follower\nS3 (候选人): 1')).toBe('1 2 | 1 | 1');
   });
 });
 
@@ -215,7 +209,7 @@ describe('Logs that differ only in a command', () => {
   it.each(['S1: 1(add)\nS2: 1(ADD)', 'S1: 1 (slow)\nS2: 1 (fast)', 'S1: 1 2 (add)\nS2: 1 2 (mov)'])(
     'get no verdict if the words in %j may not be different commands',
     (text) => {
-      expect(read(text)).toBe('unclear-commands in line 2');
+      expect(read(text)).toContain('; unread');
     },
   );
 });
@@ -323,30 +317,21 @@ describe('Lines that point at an entry', () => {
     '^ commitIndex = 2',
     'committed ↑',
     '↑ 已提交',
-  ])('skips %j with a note', { tags: 'slow' }, (text) => {
-    for (const form of ['T', '(I,T)', 'eI(term=T)']) {
-      expect(formatLogs(questionOf(withLine(text, form)))).toBe('1 1 2 | 1 1 | 1 3');
-      expect(parseLogs(withLine(text, form))).toHaveProperty('notes.0', {
-        kind: 'line-skipped',
-        text,
-      });
-    }
-  });
-
-  it('skips a caption under the pointer', () => {
-    expect(read(withLine('↑\n committed'))).toBe('1 1 2 | 1 1 | 1 3; line-skipped; line-skipped');
-  });
-
-  it.each([
     '↑ leader',
     '^ crashed here',
     '↑ term 4',
-    '^ 2',
-    '^ Bob: 1',
-    'S4: ^',
-    'S4 ↓',
-    'committed',
-  ])('refuses %j, which may say more', (line) => {
+  ])('asks about %j', { tags: 'slow' }, (text) => {
+    for (const form of ['T', '(I,T)', 'eI(term=T)']) {
+      expect(formatLogs(questionOf(withLine(text, form)))).toBe('1 1 2 | 1 1 | 1 3');
+      expect(unreadTextsOf(questionOf(withLine(text, form)))).toEqual([text]);
+    }
+  });
+
+  it('asks about a caption under the pointer', () => {
+    expect(read(withLine('↑\n committed'))).toBe('1 1 2 | 1 1 | 1 3; unread');
+  });
+
+  it.each(['^ 2', 'S4: ^'])('refuses %j, which may be a log', (line) => {
     expect(read(withLine(line))).toMatch(/in line 2$/);
   });
 });

@@ -1,32 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import {
-  createLogEditorState,
-  findInputProblem,
-  withLineSkipped,
-  withPaste,
-} from '../../../../src/app/features/explore/log-questions/log-input.js';
-import { assumptionPhrases } from '../../../../src/i18n/describe/log-answers.js';
-import { enLogAnswers } from '../../../../src/i18n/en/log-answers.js';
-import { formatPhrases } from '../../../../src/i18n/phrases.js';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import { possibleAnswer, questionOf, summarizeReading } from '../ask.js';
+import { possibleAnswer, questionOf, summarizeReading, unreadTextsOf } from '../ask.js';
 
 const table = (...rows: readonly string[]): string => rows.join('\n');
 
 describe('A cell with a role', () => {
-  it.each([
-    ['Status', 'cells-skipped'],
-    ['Notes', 'cells-skipped; roles-guessed'],
-  ])('counts under %s, although its neighbours are not understood', (title, note) => {
-    const text = table(
-      `Server | Log | ${title}`,
-      'S1 | 1 1 2 3 | crashed',
-      'S2 | 1 1 2 | up to date',
-      'S3 | 1 1 | behind',
-    );
-    expect(summarizeReading(text)).toBe(`1 1 2 3 | 1 1 2 | 1 1 | crashed: S1; ${note}`);
-    expect(possibleAnswer(text).elections.map(({ wins }) => wins)).toEqual([false, true, false]);
-  });
+  it.each(['Status', 'Notes'])(
+    'counts under %s, although its neighbours are not understood',
+    (title) => {
+      const text = table(
+        `Server | Log | ${title}`,
+        'S1 | 1 1 2 3 | crashed',
+        'S2 | 1 1 2 | up to date',
+        'S3 | 1 1 | behind',
+      );
+      expect(summarizeReading(text)).toBe('1 1 2 3 | 1 1 2 | 1 1 | crashed: S1; unread');
+      expect(possibleAnswer(text).elections.map(({ wins }) => wins)).toEqual([false, true, false]);
+    },
+  );
 
   it('does not count if it only mentions a role', () => {
     const text = table(
@@ -35,7 +26,7 @@ describe('A cell with a role', () => {
       'S2 | 1 | old leader',
       'S3 | 1 | behind the leader',
     );
-    expect(summarizeReading(text)).toBe('1 2 | 1 | 1; columns-skipped');
+    expect(summarizeReading(text)).toBe('1 2 | 1 | 1; unread');
   });
 });
 
@@ -72,31 +63,19 @@ describe('Two leaders', () => {
       'S3 | crashed | 3 | 1 1',
     );
     expect(summarizeReading(text)).toBe(
-      '1 1 | 1 1 3 | 1 1 | currentTerm: 2 3 3 | crashed: S3; cells-skipped',
+      '1 1 | 1 1 3 | 1 1 | currentTerm: 2 3 3 | crashed: S3; unread',
     );
   });
 });
 
-describe.each(['Role after the election', 'Role in term 2', 'Role (later)'])(
-  'The column "%s"',
+it.each(['Role after the election', 'Role in term 2', 'Role (later)', 'Today'])(
+  'The roles under %j are not used, because they may be those of another time',
   (title) => {
-    const withLeader = (leader: number) =>
-      table(
-        `Server | Term | Log | ${title}`,
-        ...['1 1 2 3', '1 1 2', '1 1'].map(
-          (log, i) => `S${i + 1} | 3 | ${log} | ${i === leader ? 'leader' : 'follower'}`,
-        ),
-      );
-
-    it('is read as a guess', () => {
-      expect(summarizeReading(withLeader(0))).toMatch(/leader: S1; roles-guessed$/);
-    });
-
-    it('is left out if the logs can occur only without it', () => {
-      expect(summarizeReading(withLeader(1))).toBe(
-        '1 1 2 3 | 1 1 2 | 1 1 | currentTerm: 3 3 3; columns-skipped',
-      );
-    });
+    const question = questionOf(
+      table(`Server,Log,${title}`, 'S1,1 2,leader', 'S2,1,down', 'S3,1,'),
+    );
+    expect([question.leader, question.crashed]).toEqual([undefined, undefined]);
+    expect(unreadTextsOf(question)).toEqual([`S1 ${title}: leader`, `S2 ${title}: down`]);
   },
 );
 
@@ -105,7 +84,7 @@ describe('A program’s output', () => {
     const text = ['S0 term=2 log=[1 1 2]', 'S1 term=2 log=[1 1]', 'S2 term=1 log=[1]']
       .map((line) => `raft_test.go:88: ${line}`)
       .join('\n');
-    expect(summarizeReading(text)).toBe('1 1 2 | 1 1 | 1 | currentTerm: 2 2 1; columns-skipped');
+    expect(summarizeReading(text)).toBe('1 1 2 | 1 1 | 1 | currentTerm: 2 2 1; unread');
   });
 
   it('is refused if it may give only the lengths of the logs', () => {
@@ -131,22 +110,11 @@ describe('A refusal', () => {
     },
   );
 
-  it('does not ask for a server’s name on an axis, and offers to skip it', () => {
-    const text = 'S1: 1 1\nS2: 1\nS3: 1 2\n----------> index';
-    const input = withPaste(createLogEditorState({ logs: [[], [], []] }), text, null);
-    expect(findInputProblem(withLineSkipped(input, findInputProblem(input)!)!)).toBeNull();
-    expect(summarizeReading(text)).toBe('not-a-log in line 4');
+  it('does not ask for a server’s name on an axis', () => {
+    expect(summarizeReading('S1: 1 1\nS2: 1\nS3: 1 2\n----------> index')).toBe(
+      '1 1 | 1 | 1 2; unread',
+    );
   });
-});
-
-it.each([
-  ['1 | 1 | 1', 'every server running and voting'],
-  ['1 | 1 | 1 | crashed: S2', 'every server a voter and only S2 down'],
-  ['Ann: 1 | Bo: 1 | Cy: 1 | crashed: Ann Cy', 'every server a voter and only Ann and Cy down'],
-])('The assumption about %j is %s', (text, assumed) => {
-  expect(formatPhrases(enLogAnswers, assumptionPhrases(questionOf(text), 'text'))).toContain(
-    `The answers rest only on the logs shown, from index 1, with ${assumed}.`,
-  );
 });
 
 const readColumn = (title: string, ...cells: readonly string[]): string =>
@@ -157,11 +125,11 @@ describe('A word that can mean other things', () => {
     ['Link to S1', 'n/a', 'down', 'slow'],
     ['Disk', 'ok', 'dead', 'ok'],
     ['Trend', 'up', 'down', 'up'],
-    ['Zone', 'L', 'F', 'C'],
+    ['Grade', 'L', 'F', 'C'],
     ['Type', 'L', 'M', 'S'],
     ['链路', '正常', '故障', '正常'],
   ])('is not a role under %s', (...column) => {
-    expect(readColumn(...column)).toBe('1 | 1 | 1; columns-skipped');
+    expect(readColumn(...column)).toBe('1 | 1 | 1; unread');
   });
 
   it('is not a role under a title about a link, even beside a clear role', () => {
@@ -172,8 +140,7 @@ describe('A word that can mean other things', () => {
     ['State', 'L', 'stopped', 'F'],
     ['Type', 'L', 'down', 'F'],
     ['Notes', 'leader', 'down', 'behind'],
-    ['Today', 'leader', 'down', 'follower'],
-  ])('is a role under %s, where the title or the other cells make it clear', (...column) => {
+  ])('is a role under %s, where the title makes it clear', (...column) => {
     expect(readColumn(...column)).toMatch(/^1 \| 1 \| 1 \| leader: S1 \| crashed: S2/);
   });
 });
@@ -182,8 +149,7 @@ it.each(['100', '3?', 'three'])('A column of terms is read without its odd cell 
   expect(
     parseLogs(table('Server,Term,Log', 'S1,1,1 2', `S2,${cell},1 2`, 'S3,2,1 2')),
   ).toMatchObject({
-    question: { currentTerms: [1, null, 2] },
-    notes: [{ kind: 'cells-skipped', columns: ['Term'], cells: [cell] }],
+    question: { currentTerms: [1, null, 2], unread: [{ server: 1, column: 'Term', text: cell }] },
   });
 });
 

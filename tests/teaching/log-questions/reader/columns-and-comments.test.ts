@@ -1,11 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import {
-  createLogEditorState,
-  findInputProblem,
-  withLineSkipped,
-  withPaste,
-} from '../../../../src/app/features/explore/log-questions/log-input.js';
 
 describe('A heading that names columns', () => {
   it.each([
@@ -13,11 +7,8 @@ describe('A heading that names columns', () => {
     'Node\tlastLogIndex\tlastLogTerm\nS1\t3\t2\nS2\t2\t2\nS3\t4\t1',
     'Node,lastLogIndex,lastLogTerm\nS1,3,2\nS2,2,2\nS3,4,1',
     'Node lastLogIndex lastLogTerm\nS1 3 2\nS2 2 2\nS3 4 1',
-  ])('cannot be skipped in %j', (text) => {
-    const input = withPaste(createLogEditorState({ logs: [[], [], []] }), text, null);
-    const problem = findInputProblem(input)!;
-    expect(problem).toMatchObject({ kind: 'other-columns', line: 1 });
-    expect(withLineSkipped(input, problem)).toBeNull();
+  ])('is refused if none of them holds logs, as in %j', (text) => {
+    expect(parseLogs(text)).toEqual({ problem: { kind: 'no-log-column' } });
   });
 
   it.each([
@@ -25,7 +16,7 @@ describe('A heading that names columns', () => {
       '| Server | Log | Last index |\n|---|---|---|\n| S1 | 1, 1, 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | | 0 |',
       ['Last index'],
     ],
-    ['Server\tcurrentTerm\tLog\tVote\nS1\t4\t1 1 2\tS1\nS2\t4\t1\tS1\nS3\t4\t\tS1', ['Vote']],
+    ['Server\tcurrentTerm\tLog\tRack\nS1\t4\t1 1 2\tr1\nS2\t4\t1\tr1\nS3\t4\t\tr2', ['Rack']],
     ['Server;Log;Last index\nS1;1,1,2;3\nS2;1;1\nS3;;0', ['Last index']],
     ['Server,Log,Last index\nS1,1 1 2,3\nS2,1,1\nS3,,0', ['Last index']],
     ['| 服务器 | 日志 | 长度 |\n| S1 | 1 1 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | - | 0 |', ['长度']],

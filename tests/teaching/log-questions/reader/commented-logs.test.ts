@@ -33,8 +33,8 @@ it('keeps # as the label of an index row if the text can be read so', () => {
 });
 
 it('quotes the faulty line of a comment', () => {
-  expect(parseLogs('// S1: 1 1\n// nextIndex: 3\n// S2: 1')).toMatchObject({
-    problem: { kind: 'not-a-log', line: 2 },
+  expect(parseLogs('// S1: 1 1\n// S2: 1 ? 2\n// S3: 1')).toMatchObject({
+    problem: { kind: 'not-a-term', line: 2 },
   });
 });
 

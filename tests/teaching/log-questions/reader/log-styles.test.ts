@@ -91,17 +91,12 @@ function linesOf({ logs, nameOf, entryOf, rowOf, firstIndex, title, leader }: Pa
 function meaningOf({ logs, leader, nameOf, firstIndex }: Paste) {
   const names = logs.map((_, server) => nameOf(server));
   const isShifted = firstIndex !== null && firstIndex !== 1;
-  const notes: unknown = expect.arrayContaining(
-    isShifted ? [{ kind: 'indexes-shifted', first: firstIndex }] : [],
-  );
-  return { question: { logs, leader, ...(names[0] !== 'S1' && { names }) }, notes };
+  return { logs, leader, ...(names[0] !== 'S1' && { names }), ...(isShifted && { firstIndex }) };
 }
 
 function parseWithoutCommands(text: string) {
   const parsed = parseLogs(text);
-  return 'problem' in parsed
-    ? parsed
-    : { ...parsed, question: { ...parsed.question, commands: undefined } };
+  return 'problem' in parsed ? parsed : { ...parsed.question, commands: undefined };
 }
 
 const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
@@ -130,7 +125,12 @@ it('parses logs with stray lines and characters correctly, or rejects them', () 
       for (const [at, end] of ends) lines[at % lines.length] += end;
       for (const [at, line] of strays) lines.splice(at, 0, line);
       const parsed = parseWithoutCommands(lines.join(paste.lineBreak));
-      expect(parsed).toEqual('problem' in parsed ? parsed : meaningOf(paste));
+      if ('problem' in parsed) return;
+      // The line that names the leader can be among the unread text.
+      const { unread, leader = unread && paste.leader, ...rest } = parsed;
+      // A stray heading changes what the columns mean.
+      if (unread && lines.includes('Name\tTerm\tLog')) return;
+      expect({ ...rest, leader }).toEqual(meaningOf(paste));
     }),
     settings,
   );

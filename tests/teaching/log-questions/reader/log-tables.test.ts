@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseLogs } from '../../../../src/teaching/log-questions/reader/parse-logs.js';
-import { formatLogs, questionOf, summarizeReading } from '../ask.js';
+import { formatLogs, questionOf, summarizeReading, unreadTextsOf } from '../ask.js';
 
 const LOGS = '1 1 2 | 1 1 | 1';
 const WITH_TERMS = `${LOGS} | currentTerm: 3 3 2`;
@@ -22,37 +22,38 @@ describe('A column', () => {
     ['Could become', ['leader', 'leader', 'follower']],
     ['Committed log', ['1 1', '1 1', '1']],
     ['Term 1', ['2', '0', '0']],
-    ['Note', ['-', '-', '-']],
     ['是否最新', ['是', '否', '否']],
-  ])('is left out with a note if it is called %j and has %j', (title, cells) => {
-    expect(parseLogs(tableWith(title, cells))).toEqual({
-      question: questionOf(LOGS),
-      notes: [{ kind: 'columns-skipped', columns: [title] }],
-    });
+  ])('is unread if it is called %j and has %j', (title, cells) => {
+    const question = questionOf(tableWith(title, cells));
+    expect(formatLogs(question)).toBe(LOGS);
+    expect(unreadTextsOf(question)).toEqual(
+      cells.flatMap((cell, i) => (cell ? `S${i + 1} ${title}: ${cell}` : [])),
+    );
   });
 
   it.each([
-    ['Status', ['up to date', 'behind', 'behind'], ['up to date', 'behind']],
+    ['Status', ['up to date', 'behind', 'behind'], ['up to date', 'behind', 'behind']],
     ['Term', ['stale', '-', '-'], ['stale']],
-    ['Role', ['leader', 'leader', 'follower'], ['leader']],
+    ['Role', ['leader', 'leader', 'follower'], ['leader', 'leader']],
     ['Role', ['leader?', 'follower', 'follower'], ['leader?']],
     ['Role', ['leader 2', 'follower', 'follower'], ['leader 2']],
-  ])('called %j with %j gets a note that quotes %j', (title, cells, quoted) => {
-    expect(parseLogs(tableWith(title, cells))).toEqual({
-      question: questionOf(LOGS),
-      notes: [{ kind: 'cells-skipped', columns: [title], cells: quoted }],
+  ])('called %j with %j has the unread cells %j', (title, cells, quoted) => {
+    expect(questionOf(tableWith(title, cells))).toEqual({
+      ...questionOf(LOGS),
+      unread: quoted.map((text, server) => ({ text, server, column: title })),
     });
   });
 
   it.each([
-    ['Type', ['L', 'F', 'F'], `${WITH_LEADER}; roles-guessed`],
-    ['Role', ['leader', 'learner', 'follower'], `${WITH_LEADER}; cells-skipped`],
-    ['类型', ['领导者', '-', '宕机'], `${WITH_LEADER} | crashed: S3; roles-guessed`],
+    ['Type', ['L', 'F', 'F'], WITH_LEADER],
+    ['Role', ['leader', 'learner', 'follower'], `${WITH_LEADER}; unread`],
+    ['类型', ['领导者', '-', '宕机'], `${WITH_LEADER} | crashed: S3`],
     ['Terms (current)', ['3', '3', '2'], WITH_TERMS],
     ['Term', ['3', '', '-'], `${LOGS} | currentTerm: 3 - -`],
     ['Term', ['3', '?', 'n/a'], `${LOGS} | currentTerm: 3 - -`],
     ['Term', ['t12', 'term 12', '0'], `${LOGS} | currentTerm: 12 12 0`],
     ['Role', ['-', '-', '-'], LOGS],
+    ['Note', ['-', '-', '-'], LOGS],
     ['State', ['StateLeader', 'Role.FOLLOWER', 'offline'], `${WITH_LEADER} | crashed: S3`],
     ['Role', ['leader (crashed)', 'candidate', 'up'], `${WITH_LEADER} | crashed: S1`],
     ['Term', ['-', '-', '-'], LOGS],
@@ -144,22 +145,22 @@ it.each([
   ['Next | Role', ['leader | follower', 'follower | leader'], 'leader: S2', 'Next'],
   ['Term | Current term', ['1 | 4', '1 | 3'], 'currentTerm: 4 3 -', 'Term'],
   ['Term (old) | Term', ['1 | 4', '1 | 3'], 'currentTerm: 4 3 -', 'Term (old)'],
-])('reads the clearer of the columns %s, and names the other', (titles, cells, reading, other) => {
-  expect(
-    parseLogs(
+])(
+  'reads the clearer of the columns %s, and asks about the other',
+  (titles, cells, reading, other) => {
+    const { unread = [], ...question } = questionOf(
       `Server | Log | ${titles}\nS1 | 1 | ${cells[0]}\nS2 | 1 | ${cells[1]}\nS3 | 1 | - | -`,
-    ),
-  ).toEqual({
-    question: questionOf(`1 | 1 | 1 | ${reading}`),
-    notes: [expect.objectContaining({ columns: [other] })],
-  });
-});
+    );
+    expect(question).toEqual(questionOf(`1 | 1 | 1 | ${reading}`));
+    expect(new Set(unread.map(({ column }) => column))).toEqual(new Set([other]));
+  },
+);
 
 it.each([
   [
     'takes no names from a column of votes',
     'Voted for | Log\nS3 | 1 1 2\nS2 | 1 1\nS1 | 1',
-    `${LOGS}; columns-skipped`,
+    `${LOGS}; unread`,
   ],
   [
     'reads a dash as an empty log',
@@ -203,7 +204,7 @@ it.each([
 
 it('says that it numbered the servers if their names cannot be used', () => {
   expect(summarizeReading('Server,Log\n(2) #7,1 1 2\n(1) #9,1 1\n(3) #8,1')).toBe(
-    `${LOGS}; columns-skipped; named-by-order`,
+    `${LOGS}; unread; named-by-order`,
   );
 });
 
@@ -226,13 +227,13 @@ describe('Pairs of keys and values', () => {
     );
   });
 
-  it('are left out with a note if their key is unknown', () => {
-    expect(
-      parseLogs('S1 votedFor= log=[1] peers=[2,3] last-term=1 T=3\nS2 log=[]\nS3 log=[2]'),
-    ).toEqual({
-      question: { logs: [[1], [], [2]] },
-      notes: [{ kind: 'columns-skipped', columns: ['votedFor', 'peers', 'last-term', 'T'] }],
-    });
+  it('are unread if their key is unknown', () => {
+    const text = 'S1 votedFor= log=[1] peers=[2,3] last-term=2 T=3\nS2 log=[]\nS3 log=[2]';
+    expect(unreadTextsOf(questionOf(text))).toEqual([
+      'S1 peers: [2,3]',
+      'S1 last-term: 2',
+      'S1 T: 3',
+    ]);
   });
 
   it.each([
@@ -254,7 +255,7 @@ describe('The smallest tables', () => {
   it('may have an empty column of notes after single spaces, because notes are no numbers', () => {
     expect(parseLogs('Server Log Notes\nS1 1 1 2\nS2 1 1\nS3 1')).toEqual({
       question: questionOf(LOGS),
-      notes: [{ kind: 'columns-skipped', columns: ['Notes'] }],
+      notes: [],
     });
   });
 });

@@ -9,13 +9,15 @@ import { formatLogs, questionOf } from '../ask.js';
 function read(text: string) {
   const parsed = parseLogs(text);
   if ('problem' in parsed) return parsed.problem;
-  return [formatLogs(parsed.question), ...parsed.notes.map(({ kind }) => kind)];
+  const unread = parsed.question.unread ? ['unread'] : [];
+  return [formatLogs(parsed.question), ...unread, ...parsed.notes.map(({ kind }) => kind)];
 }
 
 describe('parseLogs', () => {
   it.each([
     '1 1 2 | 1 1 | 1 3',
     '1,1,2; 1,1; 1,3',
+    'S1 term: 1 1 2\nS1 cmd: a b c\nS2: 1 1\nS3: 1 3',
     '1, 1, 2\n1, 1\n1, 3\n',
     'S1: 1 1 2\nS2: 1 1\nS3: 1 3',
     'S1: 1 1 2, S2: 1 1, S3: 1 3',
@@ -74,15 +76,14 @@ describe('parseLogs', () => {
     ['slot 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1 3', 'header-skipped'],
     ['Server,Entry 1,Entry 2,Entry 3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'header-skipped'],
     ['1 2 3 4 5\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'header-skipped'],
-    ['    7 8 9 <- log position\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'indexes-shifted'],
+    ['    7 8 9 <- log position\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'header-skipped'],
     ['Ｓ１：１　１　２｜１，１｜１、３', 'named-by-order'],
     ['S1: 1 1 2\n1 1\nS3: 1 3', 'named-by-order'],
     ['S1: 1 1 2\nS1: 1 1\nS3: 1 3', 'named-by-order'],
     ['1. 1 1 2\n1. 1 1\n1. 1 3', 'named-by-order'],
     ['L: 1 1 2\nF: 1 1\nF: 1 3', 'named-by-order'],
     ['L: 1 1 2\nF1: 1 1\nF2: 1 3', 'read-as-servers'],
-    ['S1 (follower): 1 1 2\nS2 (candidate): 1 1\nS3: 1 3', 'line-skipped'],
-    ['S1* 1 1 2\nS2 log: 1 1\nS3 1 3', 'line-skipped'],
+    ['S1* 1 1 2\nS2 log: 1 1\nS3 1 3', 'unread'],
     ['1 1 2\n1 1\n1 3\nWho can be elected?', 'line-skipped'],
     ['1 1 2\n1 1\n1 3\nFigure 7', 'line-skipped'],
     ['Question 3: can S1 be elected?\n1 1 2\n1 1\n1 3', 'line-skipped'],
@@ -97,7 +98,7 @@ describe('parseLogs', () => {
       'header-skipped',
     ],
     ['i 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1 3', 'header-skipped'],
-    ['0 1 2\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'indexes-shifted'],
+    ['0 1 2\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'header-skipped'],
     [
       '| | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | 3 | |',
       'header-skipped',
@@ -111,7 +112,6 @@ describe('parseLogs', () => {
     ['S 1 1 1 2\nS2 1 1\nS3 1 3', 'first-column-as-names'],
     ['(a)\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'line-skipped'],
     ['S1: 1 1 2\nS2: 1 1\nS3: 1 3\n(d)', 'line-skipped'],
-    ['S1 term: 1 1 2\nS1 cmd: a b c\nS2: 1 1\nS3: 1 3', 'line-skipped'],
     ['x=1 1 2\ny=1 1\nz=1 3', 'read-as-servers'],
     ['a)\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['1 2 3\n[[1,1,2],[1,1],[1,3]]', 'header-skipped'],
@@ -124,14 +124,15 @@ describe('parseLogs', () => {
   it.each([
     'S1\t1\t2\n\tadd\tmov\nS2\t1\n\tadd\nS3\t-',
     'S1: 1 2\nx←3 y←1\nS2: 1\nx←3\nS3: -',
+    'S1:\n1 2\ncmd: add mov\nS2:\n1\ncmd: add\nS3:\n-',
     'S1: 1 2\ncmd: x=3 y=1\nS2: 1\ncmd: x=3\nS3:',
     'S1: 1 2\ncmd: set x 1, set y 2\nS2: 1\ncmd: set x 1\nS3:',
     'S1: 1 2\nSET x=1 SET y=2\nS2: 1\nSET x=1\nS3:',
     '| S1 | 1 | 2 |\n|---|---|---|\n| | add | mov |\n| S2 | 1 |\n| | add |\n| S3 | |',
     'S1,1,2\n,,\n,add,mov\nS2,1,\n,add,\nS3,,',
     '1,2\nadd,mov\n1,\nadd,\n-',
-  ])('skips the commands under each row of terms in %j', (text) => {
-    expect(read(text)).toEqual(['1 2 | 1 | -', 'line-skipped', 'line-skipped']);
+  ])('reads the commands under each row of terms in %j', (text) => {
+    expect(read(text)).toEqual(['1 2 | 1 | -']);
   });
 
   it.each([
@@ -210,7 +211,7 @@ describe('parseLogs', () => {
     ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
     ['x=1\ny=2\nz=1', '1 | 2 | 1', 'read-as-servers'],
     ['(a)\nS1: 1 1', '1 1 | - | -', 'line-skipped', 'completed'],
-    ['My table\nS1,1,2\n,add,mov\nS2,,\nS3,,', '1 2 | - | -', 'line-skipped', 'line-skipped'],
+    ['My table\nS1,1,2\n,add,mov\nS2,,\nS3,,', '1 2 | - | -', 'line-skipped'],
     ['S 1 2\nS 1\nS 1 3', '1 2 | 1 | 1 3', 'first-column-as-terms', 'named-by-order'],
     ['L 1 2\nF 1 1\nF 2', '1 2 | 1 1 | 2', 'first-column-as-terms', 'named-by-order'],
     ['(a)\n(b) 1\n(c) 2', '- | 1 | 2'],
@@ -225,7 +226,7 @@ describe('parseLogs', () => {
     ['S1: 1\nBob=2', '1 | 2 | -', 'read-as-servers', 'completed'],
     ['1 2\n[1][1][2]', '1 2 | 1 1 2 | -', 'completed'],
     ['1 2\n[\n[\n2\n],\n[],\n[]\n]', '2 | - | -', 'header-skipped'],
-    ['    10 11 12 13\nS1:  3\nS2:  3  3  4\nS3:  3  3  5', '3 | 3 3 4 | 3 3 5', 'indexes-shifted'],
+    ['    10 11 12 13\nS1:  3\nS2:  3  3  4\nS3:  3  3  5', '3 | 3 3 4 | 3 3 5', 'header-skipped'],
   ])('reads %j as %s, and adds a note', (text, ...expected) => {
     expect(read(text)).toEqual(expected);
   });
@@ -315,8 +316,6 @@ describe('parseLogs', () => {
     ['Server\tState\tcurrentTerm\nS1\t1 1 2\t4\nS2\t1 1\t4\nS3\t1 3\t4', 'other-columns', 1],
     ['Index\tS1\tS2\tS3\n1\t1\t1\t1\n2\t1\t1\t3\n3\t2\t\t', 'other-columns', 1],
     ['3.1 4.1', 'pair-order', 1],
-    ['S1: 1 1\nS2: 1\nS3: 1\nnextIndex: 1', 'not-a-log', 4],
-    ['S1: 1 1\nS2: 1\nS3: 1\nThe leader is S3', 'not-a-log', 4],
     ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'unclear-label', 1],
     ['Leader 1 1 2\nFollower 1 1 1\nFollower 2 1 1', 'not-a-log', 2],
     ['Old leader: 1 1\nAnn: 1\nBob: 1', 'unclear-label', 1],
@@ -333,10 +332,8 @@ describe('parseLogs', () => {
     ['index: 1 2 3 4\nS1:        2 3\nS2:        2', 'hole', 2],
     ['S1: [(1,2)]\nS2: []', 'pair-order', 1],
     ['1\n2. 1\n3. 1', 'no-name', 1],
-    ['1 1 2\nAssume S2 fails', 'not-a-log', 2],
     ['x=1\nx=2\ny=1', 'unclear-commands', 1],
     ['A: 1\nB: 1\nC: 1\nx=2', 'unclear-commands', 4],
-    ['S1: 1 1 2 old leader', 'unclear-label', 1],
     ['[[null,1,2],[1,1],[1,3]]', 'several-lists', 1],
     ['S1: 1 2\nx←1 y←1 z←1', 'unclear-commands', 2],
     ['S1,1,2\n,leader,down', 'unclear-empty-log', 2],
@@ -346,11 +343,7 @@ describe('parseLogs', () => {
     ['S1: 1 (leader)\nS2: 1 (leader)', 'two-leaders', 2],
     ['Host: 1 2 3\n1 1\n1', 'no-name', 2],
     ['[(1,2)]', 'pair-order', 1],
-    ['Assume S2 is down\n1|1|1', 'not-a-log', 1],
-    ['Assume Node 2 is down\n1|1|1', 'not-a-log', 1],
-    ['1|1|1\nWho wins if S2 is down?', 'not-a-log', 2],
     ['S1 (partitioned): 1\nS2: 1', 'unclear-label', 1],
-    ['Servers: 3\nS1: 1\nS2: 1', 'not-a-log', 1],
     ['S1: 1 1\n1 3\nS2: 1', 'no-name', 2],
     ['S1: 1\nS2: 1\nS2: 1', 'given-twice', 3],
     [
@@ -365,9 +358,20 @@ describe('parseLogs', () => {
     [JSON.stringify({ S1: [{ index: 1, term: 1 }] }, null, 2), 'entries-as-objects', 3],
     ['S0: 1\nS1: 1\nS2: 1\nleader: S3', 'unknown-server', 4],
     ['1 1 2 | 4\n1 1 | 4', 'other-columns', 1],
-    ['1 2 3 <- old leader\n1 2', 'unclear-label', 1],
   ])('rejects invalid input %#', (text, kind, line) => {
     expect(read(text)).toMatchObject({ kind, ...(line && { line }) });
+  });
+
+  it.each([
+    'S1: 1 1\nS2: 1\nS3: 1\nnextIndex: 1',
+    'S1: 1 1\nS2: 1\nS3: 1\nThe leader is S3',
+    '1 1\n1\n1\nAssume S2 fails',
+    'S1: 1 1 old leader\nS2: 1\nS3: 1',
+    'Assume Node 2 is down\n1 1|1|1',
+    '1 1|1|1\nWho wins if S2 is down?',
+    'Servers: 5\nS1: 1 1\nS2: 1\nS3: 1',
+  ])('reads the logs in %j, and asks about the rest', (text) => {
+    expect(read(text)).toEqual(['1 1 | 1 | 1', 'unread']);
   });
 
   it.each(Object.entries(logAnswerWords))(

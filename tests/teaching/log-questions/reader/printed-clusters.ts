@@ -2,7 +2,6 @@
  * Prints known clusters as tables, `key=value` pairs and lists, and judges what a reader makes of them. It uses none of
  * the reader's code.
  */
-import { answerLogQuestion } from '../../../../src/teaching/log-questions/solver/answer-log-question.js';
 import { createRandom } from '../../../truth/runs.js';
 
 type Random = ReturnType<typeof createRandom>;
@@ -23,6 +22,8 @@ export interface PrintedCluster {
   readonly hasTerms: boolean;
   /** The titles of the columns that say nothing about names, logs, roles or current terms. */
   readonly extraTitles: readonly string[];
+  /** False if the text has only names, logs, roles and current terms. */
+  readonly hasOtherText: boolean;
   /** True if nothing separates a log from another number, so that the text may be refused. */
   readonly isUncertain: boolean;
 }
@@ -192,6 +193,7 @@ function printTable(servers: readonly Server[], words: Words, random: Random): P
     hasTerms,
     // A heading with single spaces does not show where one title ends.
     extraTitles: separator === ' ' ? [] : extras.flatMap(({ titles }) => titles),
+    hasOtherText: extras.length > 0,
     isUncertain: (lacksBorders && isBare && hasNumbers) || (isSpaced && lacksCell),
   };
 }
@@ -235,7 +237,15 @@ function printRecords(servers: readonly Server[], _: Words, random: Random): Pri
     return start.replace('@', server.name) + written.join(gap) + end;
   });
   const text = rows.join(pick(['\n', '\n', ' | ']));
-  return { text, servers, hasRoles, hasTerms, extraTitles, isUncertain: false };
+  return {
+    text,
+    servers,
+    hasRoles,
+    hasTerms,
+    extraTitles,
+    hasOtherText: extraTitles.length > 0,
+    isUncertain: false,
+  };
 }
 
 function printList(servers: readonly Server[], words: Words, random: Random): PrintedCluster {
@@ -267,6 +277,7 @@ function printList(servers: readonly Server[], words: Words, random: Random): Pr
     hasRoles: style === 'roles',
     hasTerms: false,
     extraTitles: [],
+    hasOtherText: style === 'remark',
     isUncertain: style === 'with term' || style === 'numbered',
   };
 }
@@ -292,6 +303,7 @@ interface Reading {
     readonly leader?: number;
     readonly crashed?: readonly number[];
     readonly currentTerms?: number | readonly (number | null)[];
+    readonly unread?: readonly { readonly column?: string }[];
   };
   readonly notes: readonly { readonly kind: string; readonly columns?: readonly string[] }[];
 }
@@ -303,43 +315,42 @@ interface Refusal {
 /** The problems which say that it is uncertain which numbers are entries. */
 const UNCERTAIN_ENTRIES = new Set(['unclear-entries', 'number-beside-list', 'hole']);
 
-const GUESSED_ROLE_TITLE = /^(?:Type|Mode|Role \(now\)|类型)$/;
-
 export function judgeReading(
-  { servers, hasRoles, hasTerms, extraTitles, isUncertain }: PrintedCluster,
+  { servers, hasRoles, hasTerms, extraTitles, hasOtherText, isUncertain }: PrintedCluster,
   reading: Reading | Refusal,
-): 'read' | 'refused rightly' | 'refused needlessly' | 'read without a note' | 'misread' {
+):
+  | 'read'
+  | 'refused rightly'
+  | 'refused needlessly'
+  | 'read without a note'
+  | 'asked needlessly'
+  | 'misread' {
   if ('problem' in reading) {
     const { kind, line } = reading.problem;
     const isRight = isUncertain && UNCERTAIN_ENTRIES.has(kind) && line !== undefined;
     return isRight ? 'refused rightly' : 'refused needlessly';
   }
-  const { logs, names, leader, crashed = [], currentTerms } = reading.question;
-  // Roles under another title than Role, State or Status are dropped if they alone make the logs impossible.
+  const { logs, names, leader, crashed = [], currentTerms, unread = [] } = reading.question;
   const placeOf = (name: string, i: number): number => names?.indexOf(name) ?? i;
-  const printedLeader = servers.flatMap(({ name, role }, i) =>
-    role === 'leader' ? placeOf(name, i) : [],
-  )[0];
-  const dropsRoles =
-    printedLeader !== undefined &&
-    reading.notes.some(
-      ({ kind, columns = [] }) =>
-        kind === 'columns-skipped' && columns.some((title) => GUESSED_ROLE_TITLE.test(title)),
-    ) &&
-    answerLogQuestion(reading.question).possible &&
-    !answerLogQuestion({ ...reading.question, leader: printedLeader }).possible;
   const isRight = servers.every(({ name, log, role, term }, i) => {
     const at = placeOf(name, i);
     const readRole = at === leader ? 'leader' : crashed.includes(at) ? 'crashed' : 'follower';
     const readTerm = typeof currentTerms === 'object' ? currentTerms[at] : currentTerms;
     return (
       logs[at]?.join() === log.join() &&
-      readRole === (hasRoles && !dropsRoles ? role : 'follower') &&
+      readRole === (hasRoles ? role : 'follower') &&
       (readTerm ?? undefined) === (hasTerms ? term : undefined)
     );
   });
   if (!isRight || logs.length !== servers.length) return 'misread';
-  const noted = reading.notes.flatMap(({ columns = [] }) => columns);
-  const isNoted = (title: string) => noted.includes(title.normalize('NFKC'));
-  return extraTitles.every(isNoted) ? 'read' : 'read without a note';
+  const isExtra = (title = ''): boolean =>
+    extraTitles.some((one) => one.normalize('NFKC') === title.normalize('NFKC'));
+  if (unread.length > 0 && !hasOtherText) return 'asked needlessly';
+  const noted = [
+    ...reading.notes.flatMap(({ columns = [] }) => columns),
+    ...unread.map(({ column }) => column),
+  ];
+  return new Set(noted.filter(isExtra)).size === extraTitles.length
+    ? 'read'
+    : 'read without a note';
 }

@@ -36,11 +36,11 @@ it.each([
   'committed: 2',
   'commitIndex: 2 (a majority has it)',
   'commitIndex: 2 <- on 2 of 3 servers',
-])('skips %j with a note', (text) => {
+])('asks about %j', (text) => {
   for (const separator of ['\n', ' | '])
     expect(parseLogs(['S1: 1 1', text, 'S2: 1 1', 'S3: 1'].join(separator))).toEqual({
-      question: { logs: [[1, 1], [1, 1], [1]] },
-      notes: [{ kind: 'line-skipped', text }],
+      question: { logs: [[1, 1], [1, 1], [1]], unread: [{ text }] },
+      notes: [],
     });
 });
 

@@ -60,5 +60,6 @@ it.each([
   '1 2 <- S3 lacks this\n1\n1 1',
   'Can S2 beat S1 and S3?\n1 2\n1\n1 1',
 ])('The rows of %j are numbered in order, because it only refers to servers', (text) => {
-  expect(questionOf(text)).toEqual({ logs: [[1, 2], [1], [1, 1]] });
+  const { logs, names } = questionOf(text);
+  expect([logs, names]).toEqual([[[1, 2], [1], [1, 1]], undefined]);
 });

@@ -140,8 +140,10 @@ const meaningOf = ({
 export function judgeReading(
   parsed: ParsedLogs,
   { question, otherReading }: WrittenLogs,
-): 'read' | 'noted' | 'refused' | 'misread' {
+): 'read' | 'noted' | 'asked' | 'refused' | 'misread' {
   if ('problem' in parsed) return 'refused';
   if (meaningOf(parsed.question) === meaningOf(question)) return 'read';
+  const hasSameLogs = parsed.question.logs.join('|') === question.logs.join('|');
+  if (hasSameLogs && parsed.question.unread) return 'asked';
   return parsed.notes.some(({ kind }) => otherReading.includes(kind)) ? 'noted' : 'misread';
 }

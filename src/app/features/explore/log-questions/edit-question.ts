@@ -71,9 +71,13 @@ export function withEntryTermRaised(
 export const isSingleLogText = (text: string): boolean =>
   !/[\n\r\v\u2028\u2029|;/]/.test(text.trim());
 
+export const withUnreadText = (question: LogQuestion, unread: LogQuestion['unread']): LogQuestion =>
+  questionOf({ ...question, unread });
+
 /**
  * Applies pasted text to a question. A single log pasted into a server's row replaces that row, and any other text
- * replaces the whole question.
+ * replaces the whole question. A row takes only entries, so a line that also gives a role, a term or other indexes
+ * counts as unread.
  */
 export function withPastedText(
   question: LogQuestion,
@@ -86,15 +90,26 @@ export function withPastedText(
     return isSingleLogText(text)
       ? { problem: { ...parsed.problem, name: userEnteredServerName(question, server) } }
       : parsed;
+  const {
+    logs,
+    commands,
+    unread = [],
+    leader,
+    crashed,
+    currentTerms,
+    firstIndex,
+  } = parsed.question;
   const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
-  if (!isSingleLog) return parsed;
+  const saysMore =
+    (leader ?? crashed ?? currentTerms) !== undefined ||
+    (firstIndex !== undefined && firstIndex !== question.firstIndex);
+  if (!isSingleLog || (saysMore && !isSingleLogText(text))) return parsed;
+  const added = saysMore ? [{ text: text.replace(/^S1: /, '').trim() }] : unread;
   return {
-    question: withServerLog(
-      question,
-      server,
-      logOf(parsed.question.logs, 0),
-      parsed.question.commands?.[0] ?? [],
-    ),
+    question: withUnreadText(withServerLog(question, server, logOf(logs, 0), commands?.[0] ?? []), [
+      ...(question.unread ?? []),
+      ...added.map((one) => ({ ...one, server })),
+    ]),
     notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),
   };
 }
@@ -104,6 +119,10 @@ export function withoutServer(question: LogQuestion, server: number): LogQuestio
   const { logs, currentTerms, leader, crashed = [], names, differentCommands } = question;
   const renumber = (other: number) => (other > server ? other - 1 : other);
   return questionOf({
+    firstIndex: question.firstIndex,
+    unread: question.unread
+      ?.filter((one) => one.server !== server)
+      .map((one) => (one.server === undefined ? one : { ...one, server: renumber(one.server) })),
     logs: logs.toSpliced(server, 1),
     currentTerms:
       typeof currentTerms === 'object'

@@ -4,12 +4,11 @@ import { flushSync } from 'react-dom';
 import {
   logParseNotePhrase,
   logProblemPhrase,
-  simulatedServerNamePhrases,
+  namesInRunPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { EXAMPLE_LOGS, isExample } from '../../../../teaching/log-questions/example-logs.js';
 import { withNewServer } from '../../../../teaching/log-questions/reader/log-limits.js';
 import {
-  isShownWithVerdict,
   LOG_QUESTION_LIMITS,
   type LogInputProblem,
   type LogQuestion,
@@ -23,7 +22,6 @@ import {
   findInputProblem,
   createLogEditorState,
   withEmptyRow,
-  withLineSkipped,
   withRowEditingEnded,
   withoutRow,
   withPaste,
@@ -102,7 +100,7 @@ export function LogEditor({
     }
     flushSync(() => onChange(next));
     section.current?.querySelector('textarea')?.focus({ preventScroll: true });
-    section.current?.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
+    section.current?.querySelector('.pasted-logs mark')?.scrollIntoView({ block: 'nearest' });
   }
 
   const onPaste = useEffectEvent((event: ClipboardEvent) => {
@@ -251,8 +249,7 @@ function EditFeedback({
             next: withWholeText(input, `${heading}\n${text}`),
           }))
           .filter(({ next }) => findInputProblem(next) === null);
-  const skipped = problem && withLineSkipped(input, problem);
-  const remedies = skipped ? [{ label: words.skipLine, next: skipped }] : readings;
+  const namesInRun = say(...namesInRunPhrases(input.question));
   return (
     <div>
       <p role="status" id={LOG_FEEDBACK_ID}>
@@ -261,20 +258,17 @@ function EditFeedback({
             {say(logProblemPhrase(problem, LOG_QUESTION_LIMITS))}
           </span>
         )}
-        {say(...notes.filter((note) => !isShownWithVerdict(note)).map(logParseNotePhrase))}
-        {text !== undefined &&
-          input.skippedLines?.map((line) => ` ${words.skippedLine(line.trim())}`).join('')}
+        {say(...notes.map(logParseNotePhrase))}
       </p>
       {(problem !== null || text !== undefined) && (
         <div className="row log-input-actions">
-          {remedies.map(({ label, next }) => (
+          {readings.map(({ label, next }) => (
             <button
               key={label}
               type="button"
               onClick={() => {
-                // This button disappears, unless another line can be skipped.
-                const remaining = findInputProblem(next);
-                if (!remaining || !withLineSkipped(next, remaining)) close.current?.focus();
+                // This button disappears.
+                close.current?.focus();
                 onChange(next);
               }}
             >
@@ -286,15 +280,13 @@ function EditFeedback({
           </button>
         </div>
       )}
-      {problem === null && notes.length === 0 && (
+      {problem === null && notes.length === 0 && !input.question.unread && (
         <p className="note how-to">
           {isExample(input.question) && <b>{words.isExample} </b>}
           {words.howTo}
         </p>
       )}
-      {input.question.names && (
-        <p className="note">{say(...simulatedServerNamePhrases(input.question))}</p>
-      )}
+      {namesInRun !== '' && <p className="note">{namesInRun}</p>}
     </div>
   );
 }

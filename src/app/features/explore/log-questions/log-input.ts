@@ -1,13 +1,20 @@
-import type {
-  LogParseNote,
-  LogInputProblem,
-  LogQuestion,
-  ParsedLogs,
+import {
+  LOG_QUESTION_LIMITS,
+  type LogParseNote,
+  type LogInputProblem,
+  type LogQuestion,
+  type ParsedLogs,
 } from '../../../../teaching/log-questions/log-question.js';
 import { findLogLimitViolation } from '../../../../teaching/log-questions/reader/log-limits.js';
 import { LINE_BREAK } from '../../../../teaching/log-questions/reader/log-lines.js';
 import { parseLogs } from '../../../../teaching/log-questions/reader/parse-logs.js';
-import { isSingleLogText, withServerLog, withoutServer, withPastedText } from './edit-question.js';
+import {
+  isSingleLogText,
+  withServerLog,
+  withoutServer,
+  withPastedText,
+  withUnreadText,
+} from './edit-question.js';
 
 /**
  * The state of the log editor: the last valid logs (`question`), and any typed input that could not be applied to them.
@@ -18,8 +25,6 @@ export interface LogEditorState {
   readonly drafts: readonly (string | undefined)[];
   /** A pasted text that was refused. It stays in an editable box, also once the user has corrected it. */
   readonly text: string | undefined;
-  /** The lines of `text` that the user chose to skip. They stay in the box, and are read again once they are edited. */
-  readonly skippedLines?: readonly string[];
   /**
    * Why the last edit was rejected. It is null if the edit was accepted, or if the invalid text was kept in `drafts` or
    * `text`.
@@ -44,28 +49,15 @@ export function findInputProblem({
   question,
   drafts,
   text: pasted,
-  skippedLines = [],
   refusal,
 }: LogEditorState): LogInputProblem | null {
-  const whole = pasted === undefined ? null : parseWithout(skippedLines, pasted);
-  if (whole !== null && 'problem' in whole) return whole.problem;
+  const whole = pasted === undefined ? null : parseLogs(pasted);
+  if (whole !== null && 'problem' in whole) return refusal ?? whole.problem;
   const problems = drafts.flatMap((text, server) => {
     const parsed = text === undefined ? null : parseDraft(question, server, text);
     return parsed !== null && 'problem' in parsed ? [parsed.problem] : [];
   });
   return refusal ?? problems[0] ?? null;
-}
-
-/** Parses a text without some of its lines. A problem's line number still refers to the whole text. */
-function parseWithout(skippedLines: readonly string[], text: string): ParsedLogs {
-  if (skippedLines.length === 0) return parseLogs(text);
-  const kept = [...text.split(LINE_BREAK).entries()].filter(
-    ([, line]) => !skippedLines.includes(line),
-  );
-  const parsed = parseLogs(kept.map(([, line]) => line).join('\n'));
-  if ('question' in parsed) return parsed;
-  const [position] = kept[(parsed.problem.line ?? 0) - 1] ?? [];
-  return position === undefined ? parsed : { problem: { ...parsed.problem, line: position + 1 } };
 }
 
 /**
@@ -94,7 +86,12 @@ export function withQuestion(input: LogEditorState, question: LogQuestion): LogE
 
 /** Sets a row's text. The row is drawn as entries again once the text contains only valid terms. */
 export function withRowText(input: LogEditorState, server: number, text: string): LogEditorState {
-  const parsed = parseDraft(input.question, server, text);
+  // The text replaces the row's previous text, and with it any remark that was typed there.
+  const previous = input.drafts[server] ?? '';
+  const kept = input.question.unread?.filter(
+    (one) => one.server !== server || !previous.includes(one.text),
+  );
+  const parsed = parseDraft(withUnreadText(input.question, kept), server, text);
   if ('problem' in parsed) return withDraft({ ...input, refusal: null, notes: [] }, server, text);
   return withDraft(withParsed(input, parsed), server, /^[\d ]*$/.test(text) ? undefined : text);
 }
@@ -106,11 +103,16 @@ export function withRowEditingEnded(input: LogEditorState, server: number): LogE
   return isValid ? withDraft(input, server) : input;
 }
 
+/** Such a text is not kept, because drawing and storing it could take long. */
+const isTooLong = (text: string): boolean => text.length > LOG_QUESTION_LIMITS.maxTextLength;
+const TOO_LONG: ParsedLogs = { problem: { kind: 'text-too-long' } };
+
 export function withPaste(
   input: LogEditorState,
   text: string,
   server: number | null,
 ): LogEditorState {
+  if (isTooLong(text)) return withParsed(input, TOO_LONG);
   const parsed = withPastedText(input.question, text, server);
   const staysInRow = server !== null && isSingleLogText(text);
   if ('question' in parsed)
@@ -125,44 +127,10 @@ export function withPaste(
 
 /** Sets the text in the editable box. The logs follow the text whenever it can be read. */
 export function withWholeText(input: LogEditorState, text: string): LogEditorState {
-  const lines = new Set(text.split(LINE_BREAK));
-  const skippedLines = input.skippedLines?.filter((line) => lines.has(line)) ?? [];
-  const parsed = parseWithout(skippedLines, text);
-  return {
-    ...createLogEditorState(input.question),
-    ...('question' in parsed && parsed),
-    text,
-    skippedLines,
-  };
-}
-
-/** Matches a line that gives only indexes or votes, such as `nextIndex: 3 3 2`. */
-const OTHER_STATE =
-  /^[^\p{L}\d]*(?:next|match|commit|lastApplied|votedFor|total)(?!.*(?:log|[|;]))/iu;
-/** Matches what any log has: a number of its own, a list, a name with a colon, or a word for an empty log. */
-const SIGN_OF_LOG =
-  /(?<![a-su-z\d]|(?:server|node|term) )\d|[[:：=]|(?<![\w-])--?(?![\w>-])|empty|none|nothing|空/iu;
-const SERVER_NUMBER = /(?<=\b[a-su-z]|(?:server|node|follower) ?)\d/gi;
-
-/** True if a line has a sign of a log, or is the only one about some server, as `S3 is like S2` may be. */
-function mayHoldLog(line: string, text: string): boolean {
-  const otherServers = new Set(text.replace(line, '').match(SERVER_NUMBER));
-  const hasOwnServer = line.match(SERVER_NUMBER)?.some((server) => !otherServers.has(server));
-  return hasOwnServer === true || (SIGN_OF_LOG.test(line) && !OTHER_STATE.test(line));
-}
-
-/** Skips the line of the pasted text that has the problem. Returns null if that could drop a log, or would leave none. */
-export function withLineSkipped(
-  input: LogEditorState,
-  { kind, line = 0 }: LogInputProblem,
-): LogEditorState | null {
-  const { text = '', skippedLines = [] } = input;
-  const written = text.split(LINE_BREAK)[line - 1];
-  // Any other problem concerns the whole text, a log, or a heading that gives the numbers below it their meaning.
-  const isStray = kind === 'not-a-log' || kind === 'not-a-term';
-  if (!written || !isStray || mayHoldLog(written, text)) return null;
-  const next = withWholeText({ ...input, skippedLines: [...skippedLines, written] }, text);
-  return findInputProblem(next)?.kind === 'no-logs' ? null : next;
+  if (isTooLong(text) && text.length > (input.text?.length ?? 0))
+    return withParsed(input, TOO_LONG);
+  const parsed = parseLogs(text);
+  return { ...createLogEditorState(input.question), ...('question' in parsed && parsed), text };
 }
 
 export const withEmptyRow = (input: LogEditorState, server: number): LogEditorState =>

@@ -2,18 +2,11 @@ import { useEffect } from 'react';
 import {
   electablePhrases,
   entryVerdictPhrases,
-  assumptionPhrases,
   logHeadlinePhrases,
-  logParseNotePhrase,
   possibilityPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
-import {
-  isShownWithVerdict,
-  leavesSomethingOut,
-  type LogInputProblem,
-  type LogParseNote,
-} from '../../../../teaching/log-questions/log-question.js';
+import type { LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
 import { userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
 import {
   LOG_ANSWER_NAMES,
@@ -29,13 +22,14 @@ import { markOf } from './cell-marks.js';
 import { BlankVoteTable, ElectableServersAnswer } from './elect-answer.js';
 import { ExerciseButtons } from './exercise-buttons.js';
 import { LogEditor } from './log-editor.js';
-import { findInputProblem } from './log-input.js';
+import { findInputProblem, withQuestion } from './log-input.js';
 import { LogSlide } from './log-slide.js';
 import { DiscardLogsButton, useLogEditorState } from './logs-draft.js';
 import { CanLogsOccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
 import { SafeEntriesAnswer } from './safe-answer.js';
 import type { QuestionWithPossibleLogs } from './show-how-button.js';
+import { UnreadTextQuestion } from './unread-text.js';
 import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
 import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 import { settingsLostOnContinue, freePlayWorldOf } from './continued-setup.js';
@@ -60,7 +54,10 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   const [input, setInput] = useLogEditorState(sheet);
   const problem = findInputProblem(input);
   const latest = useLogAnswer(question);
-  const answered = problem === null ? latest : null;
+  const asks = problem === null && question.unread !== undefined;
+  // An answer that lags behind may be for a question that was still open.
+  const isOpen = (question.unread ?? latest?.question.unread) !== undefined;
+  const answered = problem === null && !isOpen ? latest : null;
   const possible: QuestionWithPossibleLogs | null =
     answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
   const pending = problem === null ? words.working : words.correctFirst;
@@ -78,39 +75,44 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       style={{ '--servers': question.logs.length }}
       aria-busy={latest?.question !== question}
     >
-      <SheetHeadline
-        sheet={sheet}
-        answered={answered}
-        problem={problem}
-        notes={input.notes}
-        hasSkippedLines={(input.skippedLines ?? []).length > 0}
-      />
+      <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
       <LogEditor
         input={input}
         markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
         onChange={setInput}
       />
-      <AnswerSection
-        {...section('occur')}
-        summary={
-          answered ? say(...possibilityPhrases(answered.question, answered.answer)) : noAnswer
-        }
-      >
-        {answered ? <CanLogsOccurAnswer {...answered} /> : withheld}
-      </AnswerSection>
-      <AnswerSection
-        {...section('elect')}
-        summary={possible ? say(...electablePhrases(possible.question, possible.answer)) : noAnswer}
-        placeholder={<BlankVoteTable question={question} />}
-      >
-        {possible ? <ElectableServersAnswer {...possible} /> : withheld}
-      </AnswerSection>
-      <AnswerSection
-        {...section('safe')}
-        summary={possible ? say(...safetyPhrases(possible)) : noAnswer}
-      >
-        {possible ? <SafeEntriesAnswer {...possible} /> : withheld}
-      </AnswerSection>
+      {asks ? (
+        <UnreadTextQuestion
+          question={question}
+          onChange={(next) => setInput(withQuestion(input, next))}
+        />
+      ) : (
+        <>
+          <AnswerSection
+            {...section('occur')}
+            summary={
+              answered ? say(...possibilityPhrases(answered.question, answered.answer)) : noAnswer
+            }
+          >
+            {answered ? <CanLogsOccurAnswer {...answered} /> : withheld}
+          </AnswerSection>
+          <AnswerSection
+            {...section('elect')}
+            summary={
+              possible ? say(...electablePhrases(possible.question, possible.answer)) : noAnswer
+            }
+            placeholder={<BlankVoteTable question={question} />}
+          >
+            {possible ? <ElectableServersAnswer {...possible} /> : withheld}
+          </AnswerSection>
+          <AnswerSection
+            {...section('safe')}
+            summary={possible ? say(...safetyPhrases(possible)) : noAnswer}
+          >
+            {possible ? <SafeEntriesAnswer {...possible} /> : withheld}
+          </AnswerSection>
+        </>
+      )}
       {/*
        * Do not offer "Continue from here" while "Can these logs occur?" is unrevealed, because the button would give
        * away the answer.
@@ -127,37 +129,26 @@ function SheetHeadline({
   sheet,
   answered,
   problem,
-  notes,
-  hasSkippedLines,
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
   readonly problem: LogInputProblem | null;
-  readonly notes: readonly LogParseNote[];
-  readonly hasSkippedLines: boolean;
 }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
   const { announcer } = useApp();
   const phrases = answered === null ? [] : logHeadlinePhrases(answered.question, answered.answer);
   const verdict = problem === null ? say(...phrases.slice(0, 1)) : words.refused;
-  const hidesAnswers = sheet.hidden.length > 0;
-  const title = hidesAnswers ? words.task(sheet.question.logs.length) : verdict;
-  const why = hidesAnswers ? words.taskHint : say(...phrases.slice(1));
-  const assumes = answered !== null && (hasSkippedLines || notes.some(leavesSomethingOut));
-  const leftOut = say(
-    ...notes.filter(isShownWithVerdict).map(logParseNotePhrase),
-    ...(assumes ? assumptionPhrases(answered.question, 'sheet') : []),
-  );
-  useEffect(
-    () => announcer.announceNow(`${title} ${why} ${leftOut}`.trim(), 'logs'),
-    [announcer, title, why, leftOut],
-  );
+  const answerText =
+    sheet.hidden.length > 0
+      ? { title: words.task(sheet.question.logs.length), why: words.taskHint }
+      : { title: verdict, why: say(...phrases.slice(1)) };
+  const { title, why } = problem === null && sheet.question.unread ? words.unread : answerText;
+  useEffect(() => announcer.announceNow(`${title} ${why}`.trim(), 'logs'), [announcer, title, why]);
   return (
     <header>
       {title !== '' && <h1 className="section-title">{withNonBreakingPhrases(title)}</h1>}
       <p className="muted">{withNonBreakingPhrases(why)}</p>
-      {leftOut !== '' && <p className="left-out-columns">{leftOut}</p>}
     </header>
   );
 }
@@ -187,7 +178,7 @@ function SheetFooter({
       >
         {words.hideAnswers}
       </ToggleSwitch>
-      <p className="note">{words.shareHint}</p>
+      <p className="note">{sheet.question.unread ? words.unread.notShared : words.shareHint}</p>
       <DiscardLogsButton sheet={sheet} />
       <button
         type="button"

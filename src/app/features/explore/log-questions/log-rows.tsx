@@ -5,6 +5,8 @@ import {
   userEnteredServerName,
   serversOf,
 } from '../../../../teaching/log-questions/term-logs.js';
+import { countEarlierEntries } from '../../../../teaching/log-questions/earlier-entries.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { RoleIcon } from '../../../ui/icons.js';
 import { useLogSheetWords } from './words.js';
@@ -35,21 +37,37 @@ export function LogRows({
   readonly hasRoomToGrow?: boolean;
 }) {
   const words = useLogSheetWords();
-  const { logs } = question;
+  const { logs, firstIndex = 1 } = question;
+  const earlier = countEarlierEntries(question);
   const columns = Math.max(
     hasRoomToGrow ? MIN_COLUMNS[question.commands ? 'commands' : 'terms'] : 1,
     ...logs.map((log) => log.length + Number(hasRoomToGrow)),
   );
   return (
     <div className="term-logs" style={{ '--columns': columns }}>
+      {earlier > 0 && (
+        <span className="term-log-indexes earlier caption" aria-hidden="true">
+          {earlier > 1 ? `1–${earlier}` : 1}
+        </span>
+      )}
       <div className="term-log-indexes caption" aria-hidden="true">
         {Array.from({ length: columns }, (_, i) => (
-          <span key={i}>{i + 1}</span>
+          <span key={i}>{firstIndex + i}</span>
         ))}
       </div>
       {serversOf(logs).map((server) => (
         <div className="term-log-row grid-row" key={server}>
           <ServerLabel question={question} server={server} />
+          {earlier > 0 && (
+            <span
+              className="term-log-fold"
+              role="img"
+              aria-label={words.earlierEntries(earlier)}
+              title={words.earlierEntries(earlier)}
+            >
+              ···
+            </span>
+          )}
           {renderLog?.(server) ?? (
             <div
               className="term-log"
@@ -59,9 +77,33 @@ export function LogRows({
               <TermCells question={question} server={server} markCell={markCell} />
             </div>
           )}
+          <UnreadTexts question={question} server={server} />
         </div>
       ))}
+      <UnreadTexts question={question} server={undefined} />
     </div>
+  );
+}
+
+/** Shows the unread text of one server's row, or that of no row. */
+function UnreadTexts({
+  question,
+  server,
+}: {
+  readonly question: LogQuestion;
+  readonly server: number | undefined;
+}): Markup {
+  const texts = question.unread?.filter((one) => one.server === server) ?? [];
+  if (texts.length === 0) return null;
+  return (
+    <p className="unread-texts" translate="no">
+      {texts.map(({ text, column }, i) => (
+        <mark key={i}>
+          {column !== undefined && <b>{column}: </b>}
+          {text}
+        </mark>
+      ))}
+    </p>
   );
 }
 

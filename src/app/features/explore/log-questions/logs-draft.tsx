@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { parseLogSheetHash } from '../../../../formats/parse-logs-link.js';
 import { EXAMPLE_LOGS, isExample } from '../../../../teaching/log-questions/example-logs.js';
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
 import type { LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
@@ -9,7 +8,12 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { createLogEditorState, type LogEditorState } from './log-input.js';
-import { LOGS_DRAFT_KEY, logQuestionFromWorld, type LogsDraft } from './open-log-sheet.js';
+import {
+  LOGS_DRAFT_KEY,
+  logQuestionFromWorld,
+  questionOfDraft,
+  type LogsDraft,
+} from './open-log-sheet.js';
 
 const hashOf = (question: LogQuestion): string => formatLogSheetHash({ question, hidden: [] });
 
@@ -36,7 +40,12 @@ export function useLogEditorState({
     const isPrepared = next.question === question || isExample(next.question);
     const hasText = [next.text, ...next.drafts].some((text) => text !== undefined);
     if (!isPrepared || hash === draft?.hash || hasText)
-      setDraft({ hash, rows: next.drafts.map((text) => text ?? null), text: next.text });
+      setDraft({
+        hash,
+        rows: next.drafts.map((text) => text ?? null),
+        text: next.text,
+        unread: next.question.unread,
+      });
     if (next.question !== question) raftarium.showLogSheet({ question: next.question, hidden });
   }
   return [input, edit];
@@ -48,7 +57,7 @@ export function DiscardLogsButton({ sheet }: { readonly sheet: LogSheet }): Mark
   const ofRun = logQuestionFromWorld(raftarium.playhead().moment.world);
   function show(next: LogsDraft | undefined): void {
     setDraft(next);
-    const question = next === undefined ? ofRun : parseLogSheetHash(next.hash).question;
+    const question = next === undefined ? ofRun : questionOfDraft(next);
     raftarium.showLogSheet({ ...sheet, question: question ?? EXAMPLE_LOGS['figure-8'] });
   }
   const isShown = draft?.hash === hashOf(sheet.question);

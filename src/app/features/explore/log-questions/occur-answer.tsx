@@ -4,12 +4,16 @@ import {
   tenurePhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import {
+  withEarlierEntries,
+  type LogHistory,
+} from '../../../../teaching/log-questions/earlier-entries.js';
+import {
   userEnteredServerName,
   pairTenuresWithPriorLogs,
 } from '../../../../teaching/log-questions/term-logs.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
-import { PlayExampleRunButton, type QuestionWithPossibleLogs } from './show-how-button.js';
+import { PlayExampleRunButton } from './show-how-button.js';
 import type { AnsweredQuestion } from './use-log-answer.js';
 import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 
@@ -19,7 +23,8 @@ import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
  */
 export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
   const say = useLogAnswerFormatter();
-  const phrases = possibilityPhrases(question, answer);
+  const whole = answer.possible ? withEarlierEntries(question, answer) : null;
+  const phrases = possibilityPhrases(question, answer, whole?.tenures);
   const verdict = say(...phrases.slice(0, 1));
   return (
     <>
@@ -27,13 +32,12 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
         <p>
           <b className={answer.possible ? undefined : 'no'}>{verdict}</b> {say(...phrases.slice(1))}
         </p>
-        {answer.possible && answer.tenures.length > 0 && (
+        {answer.possible && whole?.tenures.length !== 0 && (
           <PlayExampleRunButton question={question} answer={answer} about={verdict} />
         )}
       </div>
-      {answer.possible ? (
-        <Tenures question={question} answer={answer} />
-      ) : (
+      {whole && <Tenures {...whole} />}
+      {!answer.possible &&
         answer.pairs.map((pair) => {
           const pairPhrases = logPairPhrases(question, pair);
           return (
@@ -42,13 +46,12 @@ export function CanLogsOccurAnswer({ question, answer }: AnsweredQuestion) {
               {say(...pairPhrases.slice(1))}
             </p>
           );
-        })
-      )}
+        })}
     </>
   );
 }
 
-function Tenures({ question, answer: { tenures } }: QuestionWithPossibleLogs) {
+function Tenures({ question, tenures }: LogHistory) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
   const phrases = pairTenuresWithPriorLogs(question.logs.length, tenures).map(([before, tenure]) =>

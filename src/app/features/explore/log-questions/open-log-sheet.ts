@@ -6,6 +6,7 @@ import {
   LOG_QUESTION_LIMITS,
   type LogInputProblem,
   type LogQuestion,
+  type UnreadText,
 } from '../../../../teaching/log-questions/log-question.js';
 import { questionOf } from '../../../../teaching/log-questions/question-of.js';
 import { findLogLimitViolation } from '../../../../teaching/log-questions/reader/log-limits.js';
@@ -13,7 +14,10 @@ import type { Raftarium } from '../../../store/store.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 import {
   boundedStringValidator,
+  integerRangeValidator,
   listValidator,
+  mergeValidators,
+  optionalFieldsValidator,
   nullableValidator,
   objectValidator,
   validatorWithDefault,
@@ -27,7 +31,21 @@ export interface LogsDraft {
   readonly rows: readonly (string | null)[];
   /** The pasted text that is being corrected. */
   readonly text?: string | undefined;
+  /** The question's unread text, which a link never has. */
+  readonly unread?: readonly UnreadText[] | undefined;
 }
+
+export const questionOfDraft = ({ hash, unread }: LogsDraft): LogQuestion =>
+  questionOf({ ...parseLogSheetHash(hash).question, unread });
+
+const anyText = boundedStringValidator(Infinity);
+const unreadTextValidator = mergeValidators(
+  objectValidator({ text: anyText }),
+  optionalFieldsValidator({
+    column: anyText,
+    server: integerRangeValidator(0, LOG_QUESTION_LIMITS.maxServers - 1),
+  }),
+);
 
 export const LOGS_DRAFT_KEY: DraftKey<LogsDraft> = {
   name: 'logs',
@@ -36,11 +54,9 @@ export const LOGS_DRAFT_KEY: DraftKey<LogsDraft> = {
       typeof hash === 'string' && findLogLimitViolation(parseLogSheetHash(hash).question) === null
         ? hash
         : throwUnexpectedValue(path, 'text'),
-    rows: listValidator(
-      LOG_QUESTION_LIMITS.maxServers,
-      nullableValidator(boundedStringValidator(Infinity)),
-    ),
-    text: validatorWithDefault(undefined, boundedStringValidator(Infinity)),
+    rows: listValidator(LOG_QUESTION_LIMITS.maxServers, nullableValidator(anyText)),
+    text: validatorWithDefault(undefined, anyText),
+    unread: validatorWithDefault(undefined, listValidator(Infinity, unreadTextValidator)),
   }),
 };
 
@@ -55,7 +71,7 @@ export function openLogSheetForRun(raftarium: Raftarium): void {
   const own =
     draft === undefined
       ? logQuestionFromWorld(raftarium.playhead().moment.world)
-      : parseLogSheetHash(draft.hash).question;
+      : questionOfDraft(draft);
   raftarium.showLogSheet({ question: own ?? question, hidden });
 }
 

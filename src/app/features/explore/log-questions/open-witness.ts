@@ -1,5 +1,9 @@
 import { logDemoScenarioWords } from '../../../../i18n/catalogs/witness.js';
 import {
+  countEarlierEntries,
+  withEarlierEntries,
+} from '../../../../teaching/log-questions/earlier-entries.js';
+import {
   tenuresToElect,
   tenuresToCommitEntry,
   tenuresToLoseEntry,
@@ -19,13 +23,18 @@ import { freePlayWorldOf } from './continued-setup.js';
  */
 export async function playRunProducingLogs(
   raftarium: Raftarium,
-  question: LogQuestion,
+  given: LogQuestion,
   answer: PossibleLogs,
-  goal?: LogDemoGoal,
+  givenGoal?: LogDemoGoal,
 ): Promise<void> {
   const { sheet } = raftarium.store.getState();
-  const future = goal && { goal, tenures: tenuresToReach(question, answer, goal) ?? [] };
-  const scenario = scenarioFromTenures(logDemoScenarioWords, question, answer.tenures, future);
+  const { question, tenures, nextTerm } = withEarlierEntries(given, answer);
+  const goal = givenGoal && goalAfter(countEarlierEntries(given), givenGoal);
+  const future = goal && {
+    goal,
+    tenures: tenuresToReach(question, { ...answer, nextTerm }, goal) ?? [],
+  };
+  const scenario = scenarioFromTenures(logDemoScenarioWords, question, tenures, future);
   const suspended = raftarium.captureRun();
   const problems = await openRunDocumentWithProgress(raftarium, scenario);
   if (problems === null) return;
@@ -36,6 +45,11 @@ export async function playRunProducingLogs(
   raftarium.selectTab('story');
 }
 
+const goalAfter = (earlier: number, goal: LogDemoGoal): LogDemoGoal =>
+  goal.kind === 'elect'
+    ? goal
+    : { ...goal, entry: { ...goal.entry, index: earlier + goal.entry.index } };
+
 function tenuresToReach(question: LogQuestion, answer: PossibleLogs, goal: LogDemoGoal) {
   if (goal.kind === 'elect') return tenuresToElect(question, answer, goal.server);
   if (goal.kind === 'lose') return tenuresToLoseEntry(question, answer, goal.entry);
@@ -45,9 +59,10 @@ function tenuresToReach(question: LogQuestion, answer: PossibleLogs, goal: LogDe
 /** Starts free play with the question's logs and leader, paused. */
 export async function continueFromLogs(
   raftarium: Raftarium,
-  question: LogQuestion,
-  { tenures }: PossibleLogs,
+  given: LogQuestion,
+  answer: PossibleLogs,
 ): Promise<void> {
+  const { question, tenures } = withEarlierEntries(given, answer);
   const { settings, capabilities } = freePlayWorldOf(raftarium);
   const freePlay = freePlayFromTenures(question, tenures, { settings, capabilities });
   const problems = await openRunDocumentWithProgress(raftarium, freePlay);

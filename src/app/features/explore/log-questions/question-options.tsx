@@ -7,6 +7,7 @@ import {
 } from '../../../../teaching/log-questions/question-of.js';
 import { userEnteredServerName, serversOf } from '../../../../teaching/log-questions/term-logs.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { useLogSheetWords } from './words.js';
 import { withOptionToggled } from './toggle-option.js';
@@ -37,7 +38,7 @@ export function QuestionOptions({
   readonly onChange: (question: LogQuestion) => boolean;
 }) {
   const words = useLogSheetWords();
-  const { logs, currentTerms = [], leader, crashed = [] } = question;
+  const { logs, currentTerms = [], leader } = question;
   const accepted = formatTerms([currentTerms].flat());
   const [termsText, setTermsText] = useState(accepted);
   const [refused, setRefused] = usePersistedDraft(textDraftKey(`logs.terms.${accepted}`));
@@ -84,19 +85,40 @@ export function QuestionOptions({
           ))}
         </select>
       </label>
-      <fieldset className="row">
-        <legend>{words.crashed}</legend>
-        {servers.map((server) => (
-          <label key={server} className="check">
-            <input
-              type="checkbox"
-              checked={crashed.includes(server)}
-              onChange={() => change({ crashed: withOptionToggled(servers, crashed, server) })}
-            />
-            {userEnteredServerName(question, server)}
-          </label>
-        ))}
-      </fieldset>
+      <CrashedServers legend={words.crashed} question={question} onChange={onChange} />
     </div>
+  );
+}
+
+/** A checkbox for each server, which marks it as crashed. */
+export function CrashedServers({
+  legend,
+  question,
+  onChange,
+}: {
+  readonly legend: string;
+  readonly question: LogQuestion;
+  readonly onChange: (question: LogQuestion) => void;
+}): Markup {
+  const { logs, crashed = [] } = question;
+  const servers = serversOf(logs);
+  return (
+    <fieldset className="row">
+      <legend>{legend}</legend>
+      {servers.map((server) => (
+        <label key={server} className="check">
+          <input
+            type="checkbox"
+            checked={crashed.includes(server)}
+            onChange={() =>
+              onChange(
+                questionOf({ ...question, crashed: withOptionToggled(servers, crashed, server) }),
+              )
+            }
+          />
+          {userEnteredServerName(question, server)}
+        </label>
+      ))}
+    </fieldset>
   );
 }

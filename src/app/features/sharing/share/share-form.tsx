@@ -1,4 +1,6 @@
 import { Suspense, useEffect, useId, useState } from 'react';
+import { logSheetWords } from '../../../../i18n/catalogs/log-sheet.js';
+import { asksAboutUnreadText } from '../../../store/actions/log-sheet-actions.js';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { visibleQuestion, visibleSenderNote } from '../../../store/actions/view-actions.js';
 import {
@@ -33,8 +35,18 @@ const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
 
 const CLASS_TABS: readonly ShareTab[] = ['link', 'pdf', 'embed', 'file'];
 
-/** The content of the Share menu: a tab for each way to share the run or class. The user's note goes with all of them. */
-export function ShareForm({ onClose }: { readonly onClose: () => void }) {
+/** The content of the Share menu. */
+export function ShareForm({ onClose }: { readonly onClose: () => void }): Markup {
+  const { notShared } = useLocalizedCatalog(logSheetWords).unread;
+  return useAppState(asksAboutUnreadText) ? (
+    <p className="share">{notShared}</p>
+  ) : (
+    <ShareTabs onClose={onClose} />
+  );
+}
+
+/** A tab for each way to share the run or class. The user's note goes with all of them. */
+function ShareTabs({ onClose }: { readonly onClose: () => void }) {
   const words = useLocalizedCatalog(shareWords);
   const { title } = useWords().share;
   const { raftarium } = useApp();

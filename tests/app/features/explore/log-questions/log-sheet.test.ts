@@ -4,12 +4,12 @@ import {
   withoutServer,
   withPastedText,
   withEntryTermRaised,
+  withUnreadText,
 } from '../../../../../src/app/features/explore/log-questions/edit-question.js';
 import {
   findInputProblem,
   createLogEditorState,
   withEmptyRow,
-  withLineSkipped,
   withRowEditingEnded,
   withoutRow,
   withPaste,
@@ -23,6 +23,7 @@ import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import { withNewServer } from '../../../../../src/teaching/log-questions/reader/log-limits.js';
 import { formatLogSheetHash } from '../../../../../src/app/urls/log-sheet-hash.js';
 import {
+  LOGS_DRAFT_KEY,
   openLogSheetForRun,
   openLogSheetFromHash,
 } from '../../../../../src/app/features/explore/log-questions/open-log-sheet.js';
@@ -35,6 +36,10 @@ import {
   parseEditedLogField,
   type LogFieldState,
 } from '../../../../../src/app/features/explore/log-questions/type-in-log.js';
+import { overlayHashOf } from '../../../../../src/app/urls/overlay-hash.js';
+import { layOutPanelColumns } from '../../../../../src/app/diagrams/log/panel-columns.js';
+import { layOutRows } from '../../../../../src/app/diagrams/log/row-layout.js';
+import { unreadTextsOf } from '../../../../teaching/log-questions/ask.js';
 import { shortcutActionFor } from '../../../../../src/app/shell/shortcuts.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { visibleLogSheet } from '../../../../../src/app/store/actions/log-sheet-actions.js';
@@ -226,9 +231,10 @@ describe('Editing a question', () => {
 
 describe('The URL of the log questions screen', () => {
   it('restores the question that it encodes', () => {
-    const hash = '#logs=1,12/-/1&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
+    const hash = '#logs=1,12/-/1&first=0&terms=12,0,3&leader=1&crashed=2,3&hide=elect,safe';
     const question = {
       logs: [[1, 12], [], [1]],
+      firstIndex: 0,
       currentTerms: [12, 0, 3],
       leader: 0,
       crashed: [1, 2],
@@ -265,6 +271,8 @@ describe('The URL of the log questions screen', () => {
     '1,/1/1',
     '1/x/1',
     '1/1/1&leader=4',
+    '1/1/1&first=901',
+    '1/1/1&first=x',
     '1/1/1&terms=1,2',
   ])('reports #logs=%s as damaged', (logs) => {
     const raftarium = openPage();
@@ -320,57 +328,121 @@ describe('The log questions screen', () => {
   });
 });
 
-describe('skipping a pasted line', () => {
+describe('Unread text in the editor', () => {
   const empty = createLogEditorState({ logs: [[], [], []] });
+  const paste = () =>
+    withPaste(empty, 'S1: 1 (slow)\nS2: 1\nS3: 1 (gone)\nS4: 1\nS2 is fine', null);
+  const ALL = ['S1 slow', 'S3 gone', 'S2 is fine'];
 
-  it('keeps the text, marks the next problem, and reads the line again once it is edited', () => {
-    const text = 'S1: 1 1\nCommitted on 2/3 of the servers\nS2: 1 1\nS3: 1\nnextIndex: 3';
-    let input = withPaste(empty, text, null);
-    for (const line of [2, 5]) {
-      const problem = findInputProblem(input)!;
-      expect(problem.line).toBe(line);
-      input = withLineSkipped(input, problem)!;
-    }
-    expect(findInputProblem(input)).toBeNull();
-    expect(input).toMatchObject({ text, question: { logs: [[1, 1], [1, 1], [1]] } });
-    expect(findInputProblem(withWholeText(input, `${text}4`))?.line).toBe(5);
-    expect(findInputProblem(withPaste(input, text, null))?.line).toBe(2);
+  it('outlasts every edit of the logs', () => {
+    const input = paste();
+    const edited = [
+      withRowText(input, 0, '1 2'),
+      withRowText(input, 0, '1 2 -'),
+      withPaste(input, '1 1', 2),
+      withEmptyRow(input, 2),
+      withQuestion(input, withNewServer(input.question)),
+      withQuestion(input, withEntryTermRaised(input.question, { server: 0, index: 1 })),
+    ];
+    for (const { question } of edited) expect(unreadTextsOf(question)).toEqual(ALL);
+  });
+
+  it('goes with its row, and otherwise stays with its server', () => {
+    expect(unreadTextsOf(withoutRow(paste(), 0).question)).toEqual(['S2 gone', 'S2 is fine']);
   });
 
   it.each([
-    'Old leader: 1 1 2',
-    'S3: 1 ? 2',
-    'S3: t1 ? t2',
-    'S3 has the entries 1 and 2',
-    'The log of S3 is empty',
-    'S2: 1 2',
-    'S3: one two',
-    'S3 is the same as S2',
-    'nextIndex: 3, log: 1 ? 2',
-    '前任领导者：1 1 2',
-  ])('is not offered for %j, which may have a log', (line) => {
-    const input = withPaste(empty, `S1: 1 1\nS2: 1\n${line}`, null);
-    const problem = findInputProblem(input)!;
-    expect(problem.line).toBe(3);
-    expect(withLineSkipped(input, problem)).toBeNull();
+    ['1 2 (lost power)', 'S2 lost power'],
+    ['1 2 (crashed)', 'S2 1 2 (crashed)'],
+    ['S2 (term 4): 1 2', 'S2 S2 (term 4): 1 2'],
+  ])('includes what a row cannot take from the pasted log %j', (text, unread) => {
+    const { question } = withPaste(empty, text, 1);
+    expect([question.logs[1], unreadTextsOf(question)]).toEqual([[1, 2], [unread]]);
   });
 
-  it.each(['Assume Node 2 is down', 'matchIndex: 2 1 0'])('is offered for %j', (line) => {
-    const input = withPaste(empty, `S1: 1 1\nS2: 1\nS3: 1\n${line}`, null);
-    expect(withLineSkipped(input, findInputProblem(input)!)?.question.logs).toEqual([
-      [1, 1],
-      [1],
-      [1],
+  it('follows a remark while it is typed and deleted', () => {
+    const typed = withRowText(withRowText(empty, 1, '1 slo'), 1, '1 slow');
+    expect(unreadTextsOf(typed.question)).toEqual(['S2 slow']);
+    expect(withRowText(typed, 1, '1 ').question).not.toHaveProperty('unread');
+  });
+
+  it('keeps the logs out of the address until the user has answered', () => {
+    const { question } = paste();
+    const hashes = [question, withUnreadText(question, [])].map((one) =>
+      overlayHashOf(openPage({ question: one, hidden: [] }).store.getState()),
+    );
+    expect(hashes).toEqual([null, '#logs=1/1/1/1']);
+  });
+
+  it('is restored with the draft', () => {
+    const { question } = paste();
+    const raftarium = openPage();
+    raftarium.drafts.write(LOGS_DRAFT_KEY, {
+      hash: '#logs=1/1/1/1',
+      rows: [],
+      unread: question.unread,
+    });
+    openLogSheetForRun(raftarium);
+    expect(sheetOf(raftarium)?.question).toEqual(question);
+  });
+});
+
+it('refuses a text of more than 4,000 characters without keeping it', () => {
+  const start = createLogEditorState(FIGURE_8);
+  const longest = '1\n1\n1'.padEnd(4000);
+  expect(withPaste(start, longest, null).question.logs).toEqual([[1], [1], [1]]);
+  const refused = { ...start, refusal: { kind: 'text-too-long' } };
+  expect(withPaste(start, `${longest} `, 0)).toEqual(refused);
+  expect(withWholeText(start, `${longest} `)).toEqual(refused);
+});
+
+describe('Logs that start at index 10', () => {
+  const question = { logs: [[3, 3, 4], [3, 3, 4, 4], [3]], firstIndex: 10 };
+
+  it('are drawn under their numbers, after one fold', async () => {
+    await loadAllLanguages();
+    const rows = renderInPage(
+      openPage(),
+      createElement(LogRows, { question, hasRoomToGrow: false }),
+    );
+    expect(rows.match(/(?<=>)\d\d?(?:–9)?(?=<)/g)?.slice(0, 5)).toEqual([
+      '1–9',
+      '10',
+      '11',
+      '12',
+      '13',
     ]);
   });
 
-  it('is not offered if no log would remain', () => {
-    const input = withPaste(empty, 'nextIndex: 3\n', null);
-    expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
+  it('keep their numbers when a row is removed', () => {
+    expect(withoutServer(question, 0).firstIndex).toBe(10);
   });
 
-  it('is not offered for the line that has all the logs', () => {
-    const input = withPaste(empty, 'S1: 1 | S2: 1 | nextIndex: 3', null);
-    expect(withLineSkipped(input, findInputProblem(input)!)).toBeNull();
+  it('continue at their indexes, after one fold', async () => {
+    const raftarium = openPage();
+    await continueFromLogs(raftarium, question, answerOf(question));
+    const { servers } = raftarium.playhead().moment.world;
+    expect(servers.map(({ node }) => node.log.slice(10).map(({ term }) => term))).toEqual(
+      question.logs,
+    );
+    const { ranges } = layOutPanelColumns(
+      { servers },
+      { width: 1800, em: 16, ...layOutRows(300, 16, 3) },
+    );
+    expect(ranges.slice(0, 2)).toEqual([
+      { from: 1, to: 9 },
+      { from: 10, to: 10 },
+    ]);
+  });
+
+  it('lose the entry that Show how names', async () => {
+    const raftarium = openPage();
+    await playRunProducingLogs(raftarium, question, answerOf(question), {
+      kind: 'lose',
+      entry: { index: 4, term: 4 },
+    });
+    expect(raftarium.store.getState().runDescription?.title).toMatchObject({
+      en: 'How the entry at index 13 from term 4 can be lost',
+    });
   });
 });

@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { formatLogs, questionOf, unreadTextsOf } from '../ask.js';
+
+const LOGS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
+
+/** Returns the unread text, after checking that the logs themselves were read. */
+function unreadIn(text: string): readonly string[] {
+  const question = questionOf(text);
+  expect(formatLogs({ logs: question.logs })).toBe('1 1 2 | 1 1 | 1');
+  return unreadTextsOf(question);
+}
+
+describe('A line above or below the logs', () => {
+  it.each([
+    'After S1 lost power',
+    'After the outage',
+    'Two nodes are offline',
+    'Logs from index 10',
+    '5 servers',
+    'Leader lost power',
+    '# S1 is a learner',
+    'S1 crashed',
+    'S1 has just failed. Who can be elected?',
+    'S4 is a learner',
+    'Leader is S1',
+    'Assume S1, S2 are down',
+    'Who can be elected without S1?',
+    'learners = [S3]',
+    'snapshot: 5',
+    '(❌ = powered off)',
+    'S1 💀',
+    '机房断电后',
+    'S1 挂了',
+    '注：S1 已断电，不参与投票',
+    '假设 S1 宕机，谁能当选？',
+    'Raft '.repeat(17).trim(),
+  ])('is unread if it is %j', (line) => {
+    expect(unreadIn(`${line}\n${LOGS}`)).toEqual([line]);
+    expect(unreadIn(`${LOGS}\n${line}`)).toEqual([line]);
+  });
+
+  it.each([
+    'Homework 3, question 2',
+    'Midterm 2024',
+    'Figure 8(c)',
+    'Raft logs',
+    'Logs of 3 servers',
+    'Exercise 2b: who can be elected?',
+    'Can S1 win?',
+    '第3题',
+    '三个节点的日志如下：',
+    '练习：谁能当选？',
+    '─────',
+  ])('needs no question if it is %j', (line) => {
+    expect(unreadIn(`${line}\n${LOGS}`)).toEqual([]);
+  });
+});
+
+it.each([
+  ['S1: 1 1 2 (failed)', 'failed'],
+  ['S1: 1 1 2 // lost power at 10:32', 'lost power at 10:32'],
+  ['S1：1 1 2（挂了）', '挂了'],
+  ['S1: 1 1 2 ❌', '❌'],
+  ['S1: 1 1 2 †', '†'],
+  ['S1: 1 1 2 ...', '...'],
+  ['❌ S1: 1 1 2', '❌'],
+  ['S1 ❌: 1 1 2', '❌'],
+  ['* S1: 1 1 2', '*'],
+  ['# S1: 1 1 2', '# S1'],
+  ['dead S1: 1 1 2', 'dead S1'],
+  ['S1 (follower, non-voting): 1 1 2', 'non-voting'],
+  ['S1 (leader but unreachable): 1 1 2', 'leader but unreachable'],
+  ['S1 (leader with a broken disk): 1 1 2', 'with a broken disk'],
+])('The row %j has the unread text %j', (row, text) => {
+  expect(unreadIn(LOGS.replace('S1: 1 1 2', row))).toEqual([`S1 ${text}`]);
+});
+
+const withColumn = (title: string, ...cells: readonly string[]): string =>
+  [
+    `Server,Log,${title}`,
+    ...['1 1 2', '1 1', '1'].map((log, i) => `S${i + 1},${log},${cells[i] ?? ''}`),
+  ].join('\n');
+
+describe('A column', () => {
+  it.each([
+    ['Address', '10.0.0.1:80', '10.0.0.2:80', 'c.example'],
+    ['Region', 'us-east', 'US West', 'Frankfurt'],
+    ['#', '1', '2', '3'],
+    ['机房', '北京', '上海', '北京'],
+    ['序号', '1', '2', '3'],
+    ['lastLogIndex', '3', '2', '1'],
+    ['Length', '3', '2', '1'],
+    ['Last term', '2', '1', '1'],
+    ['Health', 'ok', 'ok', 'down'],
+    ['Notes', '', '-', ''],
+  ])('needs no question if it is %j', (...column) => {
+    expect(unreadIn(withColumn(...column))).toEqual([]);
+  });
+
+  it.each([
+    ['Alive', 'no'],
+    ['IS LEARNER', 'true'],
+    ['角色', '学习者'],
+    ['Status', 'unknown'],
+    ['Status (yesterday)', 'down'],
+    ['Address', 'unreachable'],
+    ['Rack', 'offline'],
+    ['机房', '北京（断电）'],
+    ['Last index', '9'],
+    ['Length', '9'],
+    ['Last term', '1'],
+  ])('called %j has the unread cell %j', (title, cell) => {
+    expect(unreadIn(withColumn(title, cell))).toEqual([`S1 ${title}: ${cell}`]);
+  });
+});
+
+it.each([
+  ['Server,Log (index 10+)\nS1,1 1 2\nS2,1 1\nS3,1', ['Log (index 10+)']],
+  ['Server down,Log\nS1,1 1 2\nS2,1 1\nS3,1', ['Server down']],
+  ['1 2 3 (down)\nS1: 1 1 2\nS2: 1 1\nS3: 1', ['1 2 3 (down)']],
+  ['Server,Up,Log\nS3,no,1\nS1,,1 1 2\nS2,,1 1', ['S3 Up: no']],
+  ['S3: 1 (gone)\nS1: 1 1 2\nS2: 1 1', ['S3 gone']],
+  ['1 1 2 | 1 1 (slow) | 1', ['S2 slow']],
+  ['S1 log=[1,1,2], S2 log=[1,1] voter=false, S3 log=[1]', ['S2 voter: false']],
+  [
+    '[{"id":1,"log":[1,1,2]},{"id":2,"log":[1,1],"alive":false},{"id":3,"log":[1]}]',
+    ['S2 alive: false'],
+  ],
+  [
+    'S1:\n log: 1 1 2\n alive: no\nS2:\n log: 1 1\nS3:\n log: 1\n alive: no',
+    ['S1 alive: no', 'S3 alive: no'],
+  ],
+  ['Leader: 1 1 2\nFollower: 1 1\nLearner: 1', ['S3 Learner']],
+  [
+    'Entries are (index, term), and one node is gone\nS1: (1,1) (2,1) (3,2)\nS2: (1,1) (2,1)\nS3: (1,1)',
+    ['Entries are (index, term), and one node is gone'],
+  ],
+])('The text %j has the unread text %j', (text, unread) => {
+  expect(unreadIn(text)).toEqual(unread);
+});
+
+it('gives a cell to each server that its row names', () => {
+  const question = questionOf('Server | Log | Voter\nS1, S2 | 1 | no\nS3 | 1 | yes');
+  expect(unreadTextsOf(question)).toEqual(['S1 Voter: no', 'S2 Voter: no', 'S3 Voter: yes']);
+});
+
+it('asks about a line of harmless words if the logs can be read only without it', () => {
+  expect(unreadIn(`${LOGS}\n----------> index`)).toEqual(['----------> index']);
+});
+
+it('asks about commands that may be remarks', () => {
+  expect(unreadTextsOf(questionOf('S1: 1 (gone)\nS2: 2 (fine)\nS3: -'))).toEqual([
+    'S1 gone',
+    'S2 fine',
+  ]);
+});
