@@ -76,7 +76,7 @@ export const enLiveCluster = {
     save: 'Save this run',
     saveNote: 'Anyone can load the file into this page; the servers aren’t needed.',
     dropped: (count: number, until: Date) =>
-      `This run is too long for one file. The file omits the first ${count.toLocaleString('en')} events, which the page received up to ${until.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'medium' })}.`,
+      `This run is too long for one file. The file omits the first ${count === 1 ? 'event' : `${count.toLocaleString('en')} events`}, which the page received up to ${until.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'medium' })}.`,
   },
   notices: {
     title: 'Not possible',
