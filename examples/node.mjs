@@ -202,6 +202,8 @@ const routes = new Map([
 
 const { hostname, port } = new URL(`http://${RAFT_LISTEN}`);
 createServer(async (incoming, response) => {
+  // Refuse web pages, which can otherwise send a POST request to any port on this computer.
+  if (incoming.headers.origin) return response.writeHead(403).end();
   const handle = routes.get(incoming.url);
   const body = await json(incoming).catch(() => null);
   if (!handle || !body) response.writeHead(handle ? 400 : 404).end();

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Server, type ServerResponse } from 'node:http';
-import { text as readText } from 'node:stream/consumers';
+import { readLimitedBody, refuseWebPage } from '../http/proxy-guards.js';
+import { MAX_BODY_BYTES } from '../transport/post-json.js';
 
 /** A request from the node to the server with the id `peer`. */
 export interface PeerRequest {
@@ -24,10 +25,19 @@ export class PeerListeners {
   constructor(addresses: readonly string[], onRequest: (request: PeerRequest) => void) {
     this.#servers = addresses.map((address, i) => {
       const server = createServer({ keepAliveTimeout: 0, noDelay: true }, (incoming, response) => {
+        if (refuseWebPage(incoming, response)) return;
         const { method = '', url: path = '' } = incoming;
-        readText(incoming).then(
-          (text) => server.listening && onRequest({ peer: i + 1, method, path, text, response }),
-          () => response.destroy(),
+        void readLimitedBody(incoming, response, MAX_BODY_BYTES).then(
+          (body) =>
+            body !== null &&
+            server.listening &&
+            onRequest({
+              peer: i + 1,
+              method,
+              path,
+              text: new TextDecoder().decode(body),
+              response,
+            }),
         );
       });
       const { hostname, port } = new URL(`http://${address}`);

@@ -138,7 +138,7 @@ export class VirtualProcess {
       setHeader: () => response,
       end: (body = '') => this.ending === null && respond({ status, text: body }),
     };
-    this.#run(() => this.#handler?.({ url, text }, response));
+    this.#run(() => this.#handler?.({ url, text, headers: {} }, response));
   }
 
   #run(action: () => void): void {
