@@ -27,6 +27,13 @@ const electionSteps = () => parseTraceTexts(election()).recordings[0]!.steps;
 const eventsOf = (processes: SimulatedProcesses): readonly NodeStepEvent[] =>
   processes.arrivals.flatMap(({ heard }) => (heard.kind === 'step' ? heard.step : []));
 const electionEvents = () => eventsOf(new SimulatedProcesses({ seed: 2 }).advanceBy(500));
+function writeEvents(): readonly NodeStepEvent[] {
+  const write = {
+    at: 400,
+    command: { do: 'request', to: 'leader', command: 'SET x = 1' },
+  } as const;
+  return eventsOf(new SimulatedProcesses({ seed: 2, agenda: [write] }).advanceBy(800));
+}
 const formatEvents = (events: readonly NodeStepEvent[]) =>
   events.map((event) => `data: ${JSON.stringify(event)}`).join('\n');
 
@@ -184,15 +191,41 @@ describe('saved events', () => {
   });
 
   it('get no verdict if they begin after the entries that the servers have', () => {
-    const write = {
-      at: 400,
-      command: { do: 'request', to: 'leader', command: 'SET x = 1' },
-    } as const;
-    const events = eventsOf(new SimulatedProcesses({ seed: 2, agenda: [write] }).advanceBy(800));
+    const events = writeEvents();
     expect([events, events.slice(-12)].map((some) => verdictOn(formatEvents(some)))).toEqual([
       'right',
       'state',
     ]);
+  });
+
+  it('are two clusters only if the later starts are marked', () => {
+    const first = electionEvents();
+    const again = (mark: object) =>
+      first.map((event) => ({
+        ...event,
+        boot: `new ${event.boot}`,
+        at: event.at + 10_000,
+        ...(event.input.kind === 'start' && mark),
+      }));
+    expect(
+      [{}, { cluster: 2 }].map((mark) => verdictOn(formatEvents([...first, ...again(mark)]))),
+    ).toEqual(['cluster', 'right']);
+  });
+
+  it('accuse no server, wherever they begin', { tags: 'slow' }, () => {
+    const events = writeEvents();
+    for (const from of events.keys()) {
+      const latest = new Map(events.slice(0, from + 1).map((event) => [event.node, event]));
+      const states = [...latest.values()].map((event): NodeStepEvent => ({
+        ...event,
+        input: { kind: 'snapshot' },
+        sends: [],
+      }));
+      expect([from, judge(formatEvents([...states, ...events.slice(from + 1)])).wrong]).toEqual([
+        from,
+        [],
+      ]);
+    }
   });
 
   it('get no verdict if they say that their beginning is missing', () => {

@@ -96,8 +96,9 @@ class EventStreamParser {
       this.#parseInput(input, objectsOf(answers), state, node) ??
       eventFromFacts(objectsOf(facts)) ??
       (isAfterGap ? { event: 'other' } : null);
+    const cluster = parseNonNegativeInteger(event['cluster'])?.toString();
     if (parsed !== null)
-      this.#builder.addLine(line, { ...common, ...parsed, ...this.#parseState(state) });
+      this.#builder.addLine(line, { ...common, ...parsed, cluster, ...this.#parseState(state) });
     for (const sent of objectsOf(sends)) {
       const { exchange, to } = sent;
       const request = this.#parseRequest(sent, node);
@@ -158,7 +159,9 @@ class EventStreamParser {
         return { event: 'request', peer, request, reply };
       }
       case 'reply': {
-        const request = this.#calls.get(stringifyValue(exchange)) ?? null;
+        const request = this.#calls.get(stringifyValue(exchange));
+        // A reply whose request precedes the file cannot be checked, but it can change the state.
+        if (request === undefined) return { event: 'reply', peer };
         if (request === null) return null;
         return { event: 'reply', peer, request, reply: this.#structs.reply(body, request) };
       }
