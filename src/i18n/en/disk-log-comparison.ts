@@ -47,7 +47,7 @@ export const enDiskLogComparison: DiskLogComparisonWords = {
       .map(({ name, term, command }) => `${name} has “${command || 'no-op'}” from term ${term}`)
       .join(', ')}.`,
   broken:
-    'Raft cannot repair these logs. They have two different entries at the same index, and those entries are either both committed or both from the same term.',
+    'Raft cannot repair these logs. They have two different entries at the same index, and those entries are both committed, or from the same term, or a later leader has replaced a committed one.',
   repairable:
     'This is normal after a change of leader: followers replace any entries that conflict with the leader’s.',
   lacks: (name, first, last) => `${name} lacks ${entries(first, last)}.`,

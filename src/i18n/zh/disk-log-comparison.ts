@@ -22,7 +22,7 @@ export const zhDiskLogComparison: DiskLogComparisonWords = {
       .map(({ name, term, command }) => `${name} 上是任期 ${term} 的“${command || 'no-op'}”`)
       .join('，')}。`,
   broken:
-    'Raft 无法修复这些日志：同一索引上有两个不同的条目，而且它们要么都已提交，要么属于同一任期。',
+    'Raft 无法修复这些日志：同一索引上有两个不同的条目，而且它们要么都已提交，要么属于同一任期，要么是后来的领导者替换了已提交的条目。',
   repairable: '领导者更替后，日志不一致是正常的：跟随者会把有冲突的条目换成领导者的条目。',
   lacks: (name, first, last) => `${name} 缺少${entries(first, last)}。`,
   otherClusters: '这些成员属于不同的集群。',

@@ -69,8 +69,8 @@ async function judgeArguments(args: readonly string[], output: CliOutput): Promi
   const names = new Set<string>();
   const ignored: string[] = [];
   for (const path of paths) {
-    const folders = findEtcdDataDirectories(path);
     const { recordings, others } = await listRecordings(path);
+    const folders = findEtcdDataDirectories(path, recordings.length > 0);
     if (folders.length + recordings.length === 0) return refuse(`${path}: ${usage.emptyFolder}`);
     dataFolders.push(...folders);
     for (const name of recordings) if (folders.length === 0 || name !== path) names.add(name);

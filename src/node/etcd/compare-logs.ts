@@ -36,8 +36,8 @@ export interface EtcdLogComparison {
   /** True if all directories belong to the same cluster. */
   readonly isOneCluster: boolean;
   /**
-   * True if the logs differ in a way that no leader can repair: the conflicting entries have the same term, or both are
-   * committed.
+   * True if the logs differ in a way that no leader can repair: the conflicting entries have the same term, both are
+   * committed, or a later leader has replaced a committed one.
    */
   readonly isBroken: boolean;
   /** The first index at which the logs differ, with their entries there, or null if all logs agree. */
@@ -84,7 +84,9 @@ export function compareEtcdLogs(
     logs,
     unreadable: uniqueFolders.filter((folder) => !members.some((item) => item.folder === folder)),
     hasOverlap: pairs.some(([a, b]) => Math.max(a.first, b.first) <= Math.min(a.last, b.last)),
-    isOneCluster: new Set(members.flatMap(({ cluster }) => cluster || [])).size <= 1,
+    isOneCluster:
+      new Set(members.flatMap(({ cluster }) => (['', '0'].includes(cluster) ? [] : cluster)))
+        .size <= 1,
     isBroken: differences.some(({ isBroken }) => isBroken),
     differs: differences.length === 0 ? null : { index, entries },
   };
@@ -108,9 +110,13 @@ function firstDifference(a: EtcdDataDirectoryContents, b: EtcdDataDirectoryConte
   const entry = a.entries.find((item) => !isSameEntry(item, b.at(item.index) ?? item));
   if (entry === undefined) return null;
   const { index, term } = entry;
-  // Different terms are an error only if both members have committed the index. A member that was cut off can still
-  // hold an old, uncommitted entry there.
-  return { index, isBroken: term === b.at(index)?.term || index <= Math.min(a.commit, b.commit) };
+  const otherTerm = b.at(index)?.term ?? 0;
+  // A member that was cut off can hold an old, uncommitted entry where another member has committed one. That entry
+  // must come from a term before the other member's, because every later leader has the committed entry.
+  const replacesCommit =
+    (index <= a.commit && otherTerm >= a.term) || (index <= b.commit && term >= b.term);
+  const areCommitted = index <= Math.min(a.commit, b.commit);
+  return { index, isBroken: term === otherTerm || areCommitted || replacesCommit };
 }
 
 const isSameEntry = (a: RawEtcdEntry, b: RawEtcdEntry) =>

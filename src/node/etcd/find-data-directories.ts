@@ -1,6 +1,5 @@
 import { readdirSync, statSync, type Stats } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { selectRecordings } from '../../external/traces/folder-files.js';
 import { listWalFiles, walFolderOf } from './wal-reader.js';
 
 /**
@@ -8,7 +7,7 @@ import { listWalFiles, walFolderOf } from './wal-reader.js';
  * directories that cannot be read, so that no member is left out silently. If there are neither data directories nor
  * recordings, it looks for folders that were given to etcd as `--wal-dir`.
  */
-export function findEtcdDataDirectories(path: string): readonly string[] {
+export function findEtcdDataDirectories(path: string, hasRecordings = false): readonly string[] {
   const folder = resolve(path);
   if (basename(folder) === 'member' && hasLog(dirname(folder))) return [dirname(folder)];
   const grandparent = dirname(dirname(folder));
@@ -18,8 +17,7 @@ export function findEtcdDataDirectories(path: string): readonly string[] {
   const paths = names.map((name) => join(folder, name)).toSorted();
   const members = paths.filter(mayBeDataDirectory);
   // A folder of recordings can contain an unreadable folder too.
-  const files = names.map((name) => ({ name, size: statOf(join(folder, name))?.size ?? 0 }));
-  if (!members.some(hasLog) && selectRecordings(files).length > 0) return [];
+  if (!members.some(hasLog) && hasRecordings) return [];
   return members.length > 0 ? members : [folder, ...paths].filter(hasLog);
 }
 

@@ -109,7 +109,7 @@ describe('raftarium judge with etcd’s data directories', () => {
       for (const size of [end, bytes.length]) {
         writeFileSync(file, Buffer.concat([bytes.subarray(0, end), Buffer.alloc(size - end)]));
         const { outcome } = judgeEtcdDataFolders([first, second, folder], 'en');
-        expect([end, size, outcome]).not.toEqual([end, size, 'undecided']);
+        expect([end, size, outcome]).toEqual([end, size, 'right']);
       }
     }
     writeFileSync(file, Buffer.from(bytes).fill(0, bytes.lastIndexOf('two')));

@@ -58,6 +58,21 @@ describe('comparing etcd data directories', () => {
     expect([outcome, lines[3]]).toEqual(['wrong', words.broken]);
   });
 
+  it.each([
+    [4, 'wrong'],
+    [5, 'right'],
+  ])(
+    'judges an entry of term 4 against another that a member in term %i has committed as %s',
+    (term, outcome) => {
+      const committed = [first, putRecord(2, 2, 'a'), stateRecord(term, 2)];
+      const replaced = [first, putRecord(2, 4, 'b'), stateRecord(4, 1)];
+      expect([
+        compareWals(committed, replaced).outcome,
+        compareWals(replaced, committed).outcome,
+      ]).toEqual([outcome, outcome]);
+    },
+  );
+
   it.each(['lines', 'json'] as const)('prints no values in its %s without --values', (form) => {
     const outputFor = (value: string, values: boolean) =>
       JSON.stringify(compareWals(leaderRecords, [first, putRecord(2, 2, value)], values)[form]);
