@@ -105,6 +105,15 @@ it.each([
   expect(refusalOf(text).sentence).toMatch(/^This text has no logs/);
 });
 
+it('The advice for logs that start later works', () => {
+  const text = 'S1: ... 3 4\nS2: ... 3\nS3: ... 3';
+  const line = /a line such as “(.*?)”/.exec(refusalOf(text).sentence)?.[1];
+  expect(questionOf(`${text.replaceAll('... ', '')}\n${line}`)).toEqual({
+    logs: [[3, 4], [3], [3]],
+    firstIndex: 10,
+  });
+});
+
 it('does not advise renaming a title if another refusal would follow', () => {
   expect(refusalOf('Process,Term,1,2\nP1,3,1,?\nP2,3,1,').kind).toBe('other-columns');
 });

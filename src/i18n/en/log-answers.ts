@@ -129,7 +129,7 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'It is unclear whether “{written}” marks the current leader. If it does, write just “leader”. Otherwise, remove it.',
   'not-a-log':
     '“{written}” was not understood as a log or a setting. If it has a server’s log, write it like the others, as in “S1: 1 1 2”. Otherwise, remove it.',
-  hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”.',
+  hole: '“{written}” has a gap, so it was not read. Give a term for every entry up to the last, as in “1 1 2”. If all logs start later, remove the gap and add a line such as “index: 10 11 12”.',
   pairs:
     '“{written}” seems to have pairs of numbers that cannot be read. Write every entry in the same way, or write only the terms, as in “S1: 1 1 2”.',
   'pair-order':

@@ -9,15 +9,15 @@ const MAX_TITLE_LENGTH = 80;
 
 /** Words that a number or a letter may follow, as in `Figure 8(c)`. Any other number could be an index or a server. */
 const CAPTION =
-  'fig(?:ure)?|table|question|q|problem|exercise|example|quiz|exam|midterm|final|test|homework|hw|assignment|lab|task|part|case|scenario|lecture|slide|page|week|chapter|section|sheet|marks|points|spring|summer|fall|autumn|winter|cs|mit';
-const CAPTION_ZH = '[图表例题]|问题|[习例]题|练习|作业|测验|实验|示例|场景|案例';
+  'fig(?:ure)?|table|question|q|problem(?: set)?|tutorial|worksheet|handout|exercise|example|quiz|exam|midterm|final|test|homework|hw|assignment|lab|task|part|case|scenario|lecture|slide|page|week|chapter|section|sheet|marks|points|spring|summer|fall|autumn|winter|cs|mit';
+const CAPTION_ZH = '问题|[习例试]题|思考题|[图表例题]|练习|作业|测验|实验|示例|场景|案例';
 const NUMBER = String.raw`\d+(?:[.-]\d+)*[a-z]?`;
 const CAPTION_WITH_NUMBER = new RegExp(
   String.raw`(?:\b(?:${CAPTION})|${CAPTION_ZH})[ .:#]*(?:${NUMBER}|[a-z一二三四五六七八九十])(?![a-z])|第 ?[\d一二三四五六七八九十]+ ?[题周章节讲页次]|\b20\d\d(?:[-/]\d\d?){0,2}\b|\d+ ?(?:marks|points|min(?:utes)?|分钟?)(?![a-z])|^\W*[a-z][).]|\([a-z]\)`,
   'gi',
 );
 const TITLE_WORDS = new RegExp(
-  String.raw`\b(?:leader election|(?:${CAPTION}|raft|consensus|distributed|system|paper|course|class|practice|review|report|export|data|title|name|source|see|answer|solution|note|time|log|entry|entrie|term|number|value|command|index|indexe|server|node|replica|peer|cluster|state|status|diagram|overview|summary|comparison|replication|election|content|list|pair|triple|format|current|now|following|follow|below|above|shown|written|given|consider|oldest first|here|these|this|each|my|our|the|a|an|of|in|for|from|per|by|and|as|is|are)s?)\b|领导[者人]选举|${CAPTION_ZH}|日志|条目|任期号?|索引|命令|序列|内容|节点|服务器|副本|集群|状态|当前|如下|所示|下面|以下|复制|选举|对比|一览|数据|报告|笔记|答案|来源|格式|课堂|课后|期[中末]|考试|复习|论文|算法|分布式|系统|[各每][个台]?|[的中是为]`,
+  String.raw`\b(?:leader election|(?:${CAPTION}|raft|consensus|distributed|system|paper|course|class|practice|sample|mock|study|initial|review|report|export|data|title|name|source|see|answer|solution|note|time|log|entry|entrie|term|number|value|command|index|indexe|server|node|replica|peer|cluster|state|status|diagram|overview|summary|comparison|replication|election|content|list|pair|triple|format|current|now|following|follow|below|above|shown|written|given|consider|oldest first|here|these|this|each|my|our|the|a|an|of|in|for|from|per|by|and|as|is|are)s?)\b|领导[者人]选举|${CAPTION_ZH}|日志|条目|任期号?|索引|命令|序列|内容|节点|服务器|副本|集群|状态|当前|如下|所示|下面|以下|复制|选举|对比|一览|数据|报告|笔记|答案|来源|格式|课堂|课后|期[中末]|考试|复习|论文|算法|分布式|系统|[各每][个台]?|[的中是为]`,
   'gi',
 );
 /** Matches a question that only asks. `S1 is the leader?` states something. */
@@ -38,11 +38,9 @@ export function isHarmlessTitle(title: string, servers = 0): boolean {
     String.raw`(?<![a-z\d])(?:${servers}|${COUNTS[servers] || servers})[ -]?(?=servers?|nodes?|replicas?|logs|[台个份])[台个份]?`,
     'gi',
   );
-  const rest = text
-    .replaceAll(CAPTION_WITH_NUMBER, ' ')
-    .replaceAll(count, ' ')
-    .replaceAll(TITLE_WORDS, ' ');
-  const unknown = QUESTION.test(text) ? rest.replaceAll(QUESTION_WORDS, ' ') : rest;
+  const rest = text.replaceAll(CAPTION_WITH_NUMBER, ' ').replaceAll(count, ' ');
+  const said = QUESTION.test(text) ? rest.replaceAll(QUESTION_WORDS, ' ') : rest;
+  const unknown = said.replaceAll(TITLE_WORDS, ' ');
   return text.length <= MAX_TITLE_LENGTH && !/[\p{L}\p{N}\p{So}←-⇿^]/u.test(unknown);
 }
 
@@ -51,15 +49,15 @@ type CellTest = (cell: string, log: TermLog, firstIndex: number) => boolean;
 /** The titles of the columns that need no question, each with a test for its cells. */
 const HARMLESS_COLUMNS: readonly (readonly [title: RegExp, isHarmless: CellTest])[] = [
   [
-    /^(?:#|no\.?|nr\.?|row(?: number)?|序号|行号?|编号|port|端口)$/,
+    /^(?:#|no\.?|nr\.?|row(?: number| #)?|序号|行号?|编号|port|端口)$/,
     (cell) => /^\d+\.?0*$/.test(cell),
   ],
   [
-    /^(?:(?:ip |peer |client )?(?:addr(?:ess)?|url)s?|ip|endpoint|(?:node |server |member )?id|(?:ip ?)?地址)$/,
+    /^(?:(?:ip |peer |client )?(?:addr(?:ess)?|url)s?|ip|endpoint|host:port|(?:node |server |member )?id|(?:ip ?)?地址)$/,
     (cell) => /^(?=.*[\d.:])[\w.:/[\]-]+$/.test(cell),
   ],
   [
-    /^(?:name|host(?: ?name)?|region|zone|az|rack|site|location|data ?cent(?:er|re)|dc|名称|主机名?|机房|机架|区域|地区|地域|可用区|位置)$/,
+    /^(?:name|host(?: ?name)?|region|city|(?:availability )?zone|az|rack|site|location|data ?cent(?:er|re)|dc|名称|主机名?|机房|数据中心|城市|机架|区域|地区|地域|可用区|位置)$/,
     (cell) => /^[\p{L}\d._-]+(?: [\p{Lu}\d][\p{L}\d]*)?$/u.test(cell) && !mayChangeAnswers(cell),
   ],
   // These only repeat the log, if they agree with it.

@@ -37,7 +37,7 @@ function isProse(lines: readonly string[], at: number, kind: LogInputProblem['ki
     SEVERAL_CELLS.test(line.text)
   )
     return false;
-  if (label === '') return !/^\W*t?\d+(?! ?\p{L}|\d)/iu.test(body);
+  if (label === '') return !/^\W*t?\d+(?! ?\p{L}|\d|\.\d{3})/iu.test(body);
   // The refusal of `leader: S9` says how to correct it.
   if (kind === 'unknown-server') return !line.text.includes(':') || isBlank(body.trim());
   // The reader has ruled out a log in `snapshot: 5`, whose name is unlike the others.

@@ -29,6 +29,7 @@ describe('A line above or below the logs', () => {
     'snapshot: 5',
     '(❌ = powered off)',
     'S1 💀',
+    '6.824 Exam 1',
     '机房断电后',
     'S1 挂了',
     '注：S1 已断电，不参与投票',
@@ -50,6 +51,8 @@ describe('A line above or below the logs', () => {
     '第3题',
     '三个节点的日志如下：',
     '练习：谁能当选？',
+    '哪些节点可以成为领导者？',
+    'Problem set 2',
     '─────',
   ])('needs no question if it is %j', (line) => {
     expect(unreadIn(`${line}\n${LOGS}`)).toEqual([]);
