@@ -78,7 +78,9 @@ export async function runLogsCommand(
   const { question, notes } = parsed;
   const unread = (question.unread ?? []).map((text) => say(unreadTextPhrase(question, text)));
   if (unread.length > 0 && !args.includes(IGNORE_UNREAD))
-    return refuse(words.unread(unread, userEnteredServerName(question, 0)));
+    return refuse(
+      words.unread(unread, userEnteredServerName(question, question.unread?.[0]?.server ?? 0)),
+    );
 
   const answer = answerLogQuestion(question);
   const read = [

@@ -50,6 +50,10 @@ describe('raftarium logs', () => {
       expect([code, JSON.parse(out)]).toMatchObject([0, { electable: ['S2'] }]);
     });
 
+    it('gives the server whose row has the text as its example', async () => {
+      expect((await run('1 | 1 (lost power) | 1')).err).toContain('“crashed: S2”');
+    });
+
     it('lists the text that it was told to ignore', async () => {
       const { out } = await run('1 (slow) | 1 | 1', '--ignore-unread', '--json');
       expect(JSON.parse(out)).toMatchObject({ assumed: ['Ignored: “slow”, in the row of S1'] });
