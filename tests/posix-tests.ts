@@ -13,6 +13,7 @@ export const POSIX_TESTS: readonly string[] = [
   'tests/node/check/program-under-test.test.ts',
   'tests/node/check/restart.test.ts',
   'tests/node/check/student-mistakes.test.ts',
+  'tests/node/check/web-pages.test.ts',
   'tests/node/cli/check-command.test.ts',
   'tests/node/cli/node-commands.test.ts',
   'tests/node/cli/page-option.test.ts',
