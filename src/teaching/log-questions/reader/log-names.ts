@@ -235,17 +235,24 @@ function numberRows(logs: readonly Row[], titles: readonly Row[]): string[] {
   throw new LogParseError(given[at] ? 'given-twice' : 'no-name', logs[at]!, given[at] || undefined);
 }
 
-/** Reports the names that may say more than a name: `Learner` beside followers, and `dead S1` beside S2 and S3. */
+/**
+ * Reports the names that may say more than a name: `Learner` beside followers, `dead S1` beside S2 and S3, and the
+ * lower-case `quorum: 3` beside Ann and Bob.
+ */
 export function notesForDoubtfulNames(logs: readonly Row[]): readonly LeftOutText[] {
   const hasRoles = logs.some(
     ({ label, name }) => isFollower(label) || (name.length > 1 && isRoleName(name)),
   );
   const sharedStyles = repeatedIn(logs.filter(({ name }) => name !== '').map(styleOf));
+  const hasCapitals = logs.filter(({ name }) => /^\p{Lu}/u.test(name)).length > 1;
+  const mayBeSetting = ({ name, body }: Row): boolean =>
+    hasCapitals && /^\p{Ll}/u.test(name) && /^ *\d+ *$/.test(body);
   const isDoubtful = (log: Row): boolean =>
     log.name !== '' &&
     !isRoleName(log.name.replace(/ \w\d?$/, '')) &&
     !isServerName(log.name) &&
-    ((hasRoles && isFreeFormName(log.name)) ||
+    (mayBeSetting(log) ||
+      (hasRoles && isFreeFormName(log.name)) ||
       (sharedStyles.size > 0 && !sharedStyles.has(styleOf(log))));
   return logs.flatMap((log, row) => (isDoubtful(log) ? { ...noteSkipped(log.name), row } : []));
 }

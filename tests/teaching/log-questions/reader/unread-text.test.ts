@@ -157,3 +157,11 @@ it('asks about commands that may be remarks', () => {
     'S2 fine',
   ]);
 });
+
+it.each([
+  ['quorum: 3', ['S4 quorum']],
+  ['Dee: 3', []],
+  ['dee: 1 3', []],
+])('Below the logs of Ann, Bob and Cy, the row %j leaves %j unread', (row, unread) => {
+  expect(unreadTextsOf(questionOf(`Ann: 1 1 2\nBob: 1 1\nCy: 1\n${row}`))).toEqual(unread);
+});
