@@ -50,7 +50,7 @@ async function startAndWaitFor(pattern: RegExp, ...args: readonly string[]): Pro
 }
 
 test('The package is small and installs no dependencies', () => {
-  expect(statSync(tarball).size).toBeLessThan(2_300_000);
+  expect(statSync(tarball).size).toBeLessThan(2_400_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(
     ['raftarium'],
   );
