@@ -129,8 +129,8 @@ export function parseRole(value: unknown): Role | undefined {
   if (isParsedJsonObject(value))
     return parseRole(Object.keys(value)[0]) ?? parseRole(onlyValueOf(value));
   const word = typeof value === 'string' ? value.toLowerCase().replace(/^state[_:]*/, '') : '';
-  // A pre-candidate counts as a follower, because it has not changed its term or vote.
-  if (isPreCandidateRole(word)) return 'follower';
+  // A pre-candidate counts as a follower, because it has not changed its term or vote. A learner is no leader.
+  if (isPreCandidateRole(word) || word === 'learner') return 'follower';
   const [first] = word;
   return first === undefined ? undefined : ROLE_BY_INITIAL[first];
 }

@@ -161,7 +161,7 @@ function linesOutside(
 
 /** Matches a field that is typical of our own format, `GET /events`, etcd-raft or CCF, even in a damaged line. */
 const PART_OF_RECORD = new RegExp(
-  `"ev": ?"(?:${TRACE_EVENT_NAMES.join('|')})"|\\{"seq":\\d+,"boot":|"event":\\{"name":|"leadership_state":`,
+  `["']ev["']: ?["'](?:${TRACE_EVENT_NAMES.join('|')})["']|\\{"seq":\\d+,"boot":|"event":\\{"name":|"leadership_state":`,
 );
 
 /** Words that any implementation of Raft may print. */

@@ -102,20 +102,25 @@ function findBoundaries(runs: Clusters): readonly Boundary[] {
   let offset = 0;
   let mark: string | undefined;
   for (const steps of runs) {
-    const known = new Set<NodeId>();
+    const markOf = createMarkReader(steps);
+    const known = new Map<NodeId, TermRange>();
     const active = new Set<NodeId>();
     let startsEndAt = 0;
     let hasOnlyStarts = true;
     for (const [i, step] of steps.entries()) {
-      const isMarked = step.cluster !== undefined && step.cluster !== mark;
-      mark = step.cluster ?? mark;
+      const isMarked = (markOf(step) ?? mark) !== mark;
+      mark = markOf(step) ?? mark;
       const mayBeginCluster = i >= startsEndAt && active.has(step.node) && isBlankStart(step);
       const end = mayBeginCluster ? endOfBlankStarts(steps, i, known.size) : null;
       let sign: Boundary['sign'] | null = null;
       if (i === 0 && offset > 0) sign = isMarked ? 'mark' : 'file';
       // Servers that start together belong together, even if only a later one has the mark.
       else if (isMarked && !hasOnlyStarts) sign = 'mark';
-      else if (end !== null) sign = signOfBlankStarts(steps.slice(i, end), mark);
+      else if (end !== null) {
+        const series = steps.slice(i, end);
+        const hasNewMark = series.some((start) => (markOf(start) ?? mark) !== mark);
+        sign = hasNewMark ? 'mark' : repeatsEarlierRun(series, known) ? 'boot' : 'blank';
+      }
       if (sign !== null) {
         boundaries.push({ position: offset + i, sign });
         startsEndAt = end ?? 0;
@@ -123,7 +128,8 @@ function findBoundaries(runs: Clusters): readonly Boundary[] {
         hasOnlyStarts = true;
       }
       hasOnlyStarts &&= step.event === 'start';
-      known.add(step.node);
+      const { currentTerm: latest = 0 } = step.state;
+      known.set(step.node, { first: known.get(step.node)?.first ?? latest, latest });
       // Do not count a server in term 0 as active. It may be waiting to be added, so its restart with an empty disk does
       // not indicate a new cluster.
       if (step.state.currentTerm !== 0) active.add(step.node);
@@ -133,10 +139,39 @@ function findBoundaries(runs: Clusters): readonly Boundary[] {
   return boundaries;
 }
 
-function signOfBlankStarts(series: readonly TraceStep[], mark?: string): Boundary['sign'] {
-  if (series.some(({ cluster = mark }) => cluster !== mark)) return 'mark';
-  return series.some(({ repeatsBoot }) => repeatsBoot) ? 'boot' : 'blank';
+/**
+ * Returns a function that reads a step's mark. It ignores values that differ between servers that start together, because
+ * such a value names a process, and not a cluster.
+ */
+function createMarkReader(steps: readonly TraceStep[]): (step: TraceStep) => string | undefined {
+  const ignored = new Set<string | undefined>();
+  const together = new Map<NodeId, string | undefined>();
+  for (const { node, event, cluster } of steps) {
+    if (event !== 'start' || together.has(node)) together.clear();
+    if (cluster === undefined) continue;
+    const other = [...together.values()].at(-1) ?? cluster;
+    if (other !== cluster) ignored.add(other).add(cluster);
+    together.set(node, cluster);
+  }
+  return ({ cluster }) => (ignored.has(cluster) ? undefined : cluster);
 }
+
+/** The terms in a server's first and latest steps. */
+interface TermRange {
+  readonly first: number;
+  readonly latest: number;
+}
+
+/** True if every server that has run before starts with a `boot` that it has used, and none remembers a term that it reached. */
+const repeatsEarlierRun = (
+  series: readonly TraceStep[],
+  known: ReadonlyMap<NodeId, TermRange>,
+): boolean =>
+  series.every(({ node, repeatsBoot, state: { currentTerm } }) => {
+    const terms = known.get(node);
+    if (terms === undefined) return true;
+    return repeatsBoot === true && (currentTerm !== terms.latest || currentTerm === terms.first);
+  });
 
 type NewServerTest = (step: TraceStep, last: TraceStep | undefined) => boolean;
 

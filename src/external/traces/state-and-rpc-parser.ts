@@ -28,7 +28,7 @@ import type { TraceFieldName, TraceRpcReply, TraceRpcRequest, TraceNodeState } f
 /** The part of a line that is about its server's state. */
 export interface ParsedStateFields extends Pick<
   ParsedTraceLine,
-  'changes' | 'snapshot' | 'rewrites'
+  'changes' | 'snapshot' | 'rewrites' | 'hasUnreadableRole'
 > {
   /** True if the term, commitIndex or log has a value that cannot be read. */
   readonly isDamaged?: boolean;
@@ -161,11 +161,13 @@ export class TraceStateAndRpcParser {
     let log: unknown;
     let snapshot = takenSnapshot;
     let isDamaged = false;
+    let hasUnreadableRole = false;
     for (const key in raw) {
       const value = raw[key];
       switch (normalizeFieldName(key)) {
         case 'role':
           changes.role = parseRole(value);
+          hasUnreadableRole = value != null && changes.role === undefined;
           changes.isPreCandidate = isPreCandidateRole(value);
           break;
         case 'voters':
@@ -218,7 +220,7 @@ export class TraceStateAndRpcParser {
     }
     const located = this.#locateEntries(log, from, snapshot);
     isDamaged ||= Array.isArray(log) && located.rewrites === undefined;
-    return { changes, snapshot, isDamaged, ...located };
+    return { changes, snapshot, isDamaged, hasUnreadableRole, ...located };
   }
 
   /**

@@ -29,8 +29,10 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'log
   readonly reply?: TraceStep['reply'];
   readonly command?: TraceStep['command'];
   readonly earlierVote?: NodeId | undefined;
+  /** The trace's name for the cluster. Only a `start` can begin a new one. */
   readonly cluster?: string | undefined;
   readonly hasPanicked?: boolean;
+  readonly hasUnreadableRole?: boolean | undefined;
   readonly countsFromZero?: boolean;
   /** The trace's ID for this incarnation of the server. Each `start` also begins a new one. */
   readonly boot?: string | undefined;
@@ -79,6 +81,8 @@ export class TraceBuilder {
   readonly #snapshots = new SnapshotContentResolver();
   /** The last state of each server's earlier boots. */
   readonly #endedBoots = new Map<NodeId, Map<string, TraceNodeState>>();
+  /** For each server, the cluster of its latest start, and all clusters in which it has started. */
+  readonly #clusters = new Map<NodeId, { readonly latest: string; readonly all: Set<string> }>();
   /** The servers of which steps may be missing since their latest line. */
   readonly #interrupted = new Set<NodeId>();
   /** The lines that could not be read, in order. */
@@ -106,13 +110,18 @@ export class TraceBuilder {
     this.lines++;
     const { node, event } = parsed;
     const repeatsBoot = event === 'start' && this.#hasSeenBoot(node, parsed.boot);
-    const record = this.#recordFor(node, event, parsed.boot);
+    const record = this.#isFromEarlierCluster(parsed)
+      ? null
+      : this.#recordFor(node, event, parsed.boot);
     if (record === null) {
       const last = this.#endedBoots.get(node)?.get(parsed.boot ?? '') ?? this.stateOf(node);
       this.skipped.push({ ...this.#placeOf(line), showsProgress: showsProgress(parsed, last) });
       this.outlived.add(node);
       return;
     }
+    // Among readable roles, another word may mean "leader". A server that stops may have any role.
+    if (parsed.hasUnreadableRole && event !== 'stop' && this.recordedFields.has('role'))
+      return this.addUnreadableLine(line, 'damaged');
     const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
     // Forget the known state after an unreadable line, which may have changed it.
     const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
@@ -120,6 +129,11 @@ export class TraceBuilder {
     // In a server's log file, the line about the next start may be missing.
     const hasStopped = event === 'stop' && parsed.logged === undefined;
     this.#servers.set(node, { boot, incarnationCount, incarnation, state, hasStopped, line });
+    const cluster = event === 'start' ? parsed.cluster : undefined;
+    if (cluster !== undefined) {
+      const all = this.#clusters.get(node)?.all ?? new Set();
+      this.#clusters.set(node, { latest: cluster, all: all.add(cluster) });
+    }
     if (isComplete(parsed)) this.recordedFields.add(event);
     if (parsed.at !== undefined) this.recordedFields.add('time');
     this.steps.push({
@@ -137,7 +151,7 @@ export class TraceBuilder {
       ...(parsed.logged && { logged: parsed.logged }),
       ...(parsed.earlierVote !== undefined && { earlierVote: parsed.earlierVote }),
       ...(repeatsBoot && { repeatsBoot }),
-      ...(parsed.cluster !== undefined && { cluster: parsed.cluster }),
+      ...(cluster !== undefined && { cluster }),
       ...(parsed.hasPanicked === true && { hasPanicked: true }),
       ...(parsed.countsFromZero === true && { countsFromZero: true }),
     });
@@ -158,6 +172,13 @@ export class TraceBuilder {
   markOmission(node?: NodeId): void {
     for (const one of node === undefined ? this.#servers.keys() : [node])
       this.#interrupted.add(one);
+  }
+
+  /** True for a line of an earlier test's server, which is still running beside its namesake. */
+  #isFromEarlierCluster({ node, event, cluster }: ParsedTraceLine): boolean {
+    const started = this.#clusters.get(node);
+    if (event === 'start' || cluster === undefined || started === undefined) return false;
+    return cluster !== started.latest && started.all.has(cluster);
   }
 
   #hasSeenBoot(node: NodeId, boot: string | undefined): boolean {

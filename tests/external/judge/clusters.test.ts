@@ -235,3 +235,42 @@ describe(
     });
   },
 );
+
+const booted = (boot: number, lines: readonly object[]) => lines.map((line) => ({ ...line, boot }));
+const firstBoot = booted(1, FIRST_TEST);
+const inTermOne = (node: number) => ({ node, ev: 'start', state: { ...blank, currentTerm: 1 } });
+const perProcess = (prefix: string, lines: readonly object[]) =>
+  lines.map((line) => ({ ...line, cluster: `${prefix}${(line as { node: number }).node}` }));
+
+describe('a sign that does not prove a new cluster', () => {
+  it.each([
+    [
+      'a repeated boot with the latest term',
+      [...firstBoot, ...booted(1, [1, 2, 3].map(inTermOne))],
+    ],
+    [
+      'a boot that only one server repeats',
+      [...firstBoot, ...booted(2, start(3)), ...booted(2, idle(3)), ...booted(2, SECOND_TEST)],
+    ],
+    ['a mark for each process', [...perProcess('a', FIRST_TEST), ...perProcess('b', SECOND_TEST)]],
+  ])('gets a question if it is %s', (_, lines) => {
+    expect(judge(toRecording(...lines))).toMatchObject({
+      checked: false,
+      unchecked: [{ what: 'cluster' }],
+    });
+  });
+});
+
+const withLateLine = (role: string) =>
+  judge(
+    toRecording(
+      ...marked('a', FIRST_TEST),
+      ...marked('b', SECOND_TEST),
+      ...marked('a', [{ node: 3, ev: 'other', state: { role, currentTerm: 2, log: [] } }]),
+    ),
+  );
+
+it('skips a late line of an earlier cluster, and gives no verdict if it shows a leader', () => {
+  expect(withLateLine('candidate')).toMatchObject({ checked: true, wrong: [], skipped: 1 });
+  expect(withLateLine('leader')).toMatchObject({ checked: false, wrong: [] });
+});

@@ -263,3 +263,17 @@ describe('a log file', () => {
     expect([status, lines[0]]).toEqual([0, words.onlyLeaders]);
   });
 });
+
+it.each([
+  [{ node: 2, ev: 'other', state: { role: 'leader' } }, 'wrong'],
+  [{ node: 2, ev: 'other', state: { role: 'master' } }, 'damage'],
+  [{ node: 2, ev: 'other', state: { role: 2 } }, 'damage'],
+  [{ node: 2, ev: 'other', state: { role: 'learner' } }, 'right'],
+  [{ node: 2, ev: 'stop', state: { role: 'dead' } }, 'right'],
+  ["{'node': 2, 'ev': 'other', 'state': {'role': 'leader'}}", 'damage'],
+  ["{'node': 2, 'passed': True}", 'right'],
+  ['{"node":3,"ev":"other"}{"node":2,"ev":"other"}', 'right'],
+  ['{"node":3,"ev":"other"}{"node":2,"ev":"other","state":{"role":"leader"}}', 'wrong'],
+])('After a commit by S1, the line %j makes the verdict %s', (line, verdict) => {
+  expect(verdictOn(toRecording(...FIRST_TEST, line, { node: 1, ev: 'other' }))).toBe(verdict);
+});

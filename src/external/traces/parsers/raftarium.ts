@@ -31,18 +31,34 @@ export const raftariumTraceFormat: TraceFormat = {
     const damageAt = createDamageDetector(lines, raftariumTraceFormat.matchesLine);
     for (const [i, line] of lines.entries()) {
       yield;
-      // Tests print other text between the records, and not always on a line of its own.
-      const fields = parseJsonLine(line) ?? parseJsonLine(objectAmidText(line) ?? '');
-      const parsed = fields === null ? null : parseLine(fields, structs);
-      if (parsed !== null) {
-        builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
-        continue;
+      const objects = parseObjectsIn(line);
+      if (objects.length === 0) {
+        const damage = PYTHON_DICT.test(line) ? 'damaged' : damageAt(i);
+        if (damage !== null) builder.addUnreadableLine(i + 1, damage);
       }
-      const damage = fields !== null && resemblesStep(fields) ? 'damaged' : damageAt(i);
-      if (damage !== null) builder.addUnreadableLine(i + 1, damage);
+      for (const fields of objects) {
+        const parsed = parseLine(fields, structs);
+        if (parsed !== null)
+          builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
+        else if (resemblesStep(fields)) builder.addUnreadableLine(i + 1, 'damaged');
+      }
     }
   },
 };
+
+/** Matches a record that Python has printed without `json.dumps`. */
+const PYTHON_DICT = /^\{(?=.*'node': )(?=.*'ev': ')/;
+
+/**
+ * Returns the objects in a line. Tests print other text between the records, and not always on a line of its own. Joining
+ * files that lack a final line break puts two records in one line.
+ */
+function parseObjectsIn(line: string): readonly ParsedJsonObject[] {
+  const one = parseJsonLine(line) ?? parseJsonLine(objectAmidText(line) ?? '');
+  if (one !== null) return [one];
+  const parts = line.split(/(?<=\})(?=\{")/).map(parseJsonLine);
+  return parts.every((part) => part !== null) ? parts : [];
+}
 
 /** True if an object is meant as a step, even if its `node` or its `ev` is missing. */
 function resemblesStep({ t, node, ev, req, state }: ParsedJsonObject): boolean {
@@ -79,13 +95,14 @@ function parseLine(
     event,
     at: parseTimestamp(t, TIME_UNITS_PER_MS.ms),
     boot: boot === undefined ? undefined : stringifyValue(boot),
-    cluster: event === 'start' && isClusterMark(cluster) ? String(cluster) : undefined,
+    cluster: isClusterMark(cluster) ? String(cluster) : undefined,
     peer,
     request,
     reply: request === null || hasNoReply ? null : structs.reply(res, request),
     hasPanicked: panic === true,
     countsFromZero: structs.countsFromZero,
     command: event === 'command' ? stringifyValue(req) : null,
+    hasUnreadableRole: finalState.hasUnreadableRole,
     changes: finalState.changes,
     snapshot: finalState.snapshot,
     rewrites: finalState.rewrites,
