@@ -21,7 +21,7 @@ export interface TraceCoverageGap {
 
 /** The fields that each aspect needs, with the most important aspect first. */
 const REQUIRED_RECORDS: readonly TraceCoverageGap[] = [
-  { aspect: 'receivers', record: ['request', 'answer'] },
+  { aspect: 'receivers', record: ['request', 'res'] },
   { aspect: 'logs', record: ['log'] },
   { aspect: 'votes', record: ['votedFor'] },
   { aspect: 'commitment', record: ['commitIndex'] },

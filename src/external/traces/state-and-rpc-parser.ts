@@ -275,9 +275,9 @@ export class TraceStateAndRpcParser {
     if (path === '/install_snapshot' || path === '/timeout_now') return { term };
     if (recordedTerm === undefined && accepted !== undefined)
       this.#recordedFields.add('replyWithoutTerm');
-    if (typeof accepted === 'boolean') this.#recordedFields.add('answer');
+    if (typeof accepted === 'boolean') this.#recordedFields.add('res');
     // Some programs omit false values, so a missing field means a rejection if an earlier reply had the field.
-    else if (accepted !== undefined || !this.#recordedFields.has('answer')) return null;
+    else if (accepted !== undefined || !this.#recordedFields.has('res')) return null;
     if (path !== '/append_entries') return { term, voteGranted: accepted === true };
     const matchIndex = accepted === true ? body.prevLogIndex + body.entries.length : 0;
     return { term, success: accepted === true, matchIndex };

@@ -203,7 +203,7 @@ type OptionalMessageField =
   | 'prevLogIndex'
   | 'prevLogTerm'
   | 'leaderCommit'
-  | 'answer';
+  | 'res';
 
 export type TraceFormatName =
   | 'own'

@@ -48,7 +48,7 @@ export const etcdRaftTraceFormat: TraceFormat = {
 };
 
 const ALWAYS_RECORDED = [
-  'answer',
+  'res',
   'lastLogIndex',
   'lastLogTerm',
   'prevLogIndex',

@@ -29,7 +29,7 @@ const FIELDS = [
   'send',
   'request',
   'reply',
-  'answer',
+  'res',
   'lastLogIndex',
   'lastLogTerm',
 ] as const;
