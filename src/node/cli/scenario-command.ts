@@ -283,7 +283,8 @@ The exit code is 0 if everything is as expected, 1 if not, and 2 if the file can
 because a field is misspelt.`,
   oneFile: 'Which scenario? Name one file, or one scenario from --list. See --help.',
   until: `--until must be a whole number of ms, at most ${MAX_UNTIL_MS}.`,
-  notPlayed: (name: string) => `${name}: nothing was checked. Correct the file, and try again.`,
+  notPlayed: (name: string) =>
+    `${name}: nothing was checked, because part of the file would be lost. Correct it, and try again.`,
   summary: (name: string, met: number, of: number, events: number, ms: number) =>
     `${name}: ${of === 0 ? '' : `${met} of ${pluralize(of, 'expectation')} met, in `}${pluralize(events, 'event')} up to ${ms} ms.`,
   classSummary: (name: string, items: number, problems: number) =>
