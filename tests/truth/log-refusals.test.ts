@@ -37,6 +37,12 @@ const ADVICE: Readonly<Record<LogInputProblem['kind'], Advice>> = {
     /\[E(\d)\]/g,
     '$1(E$1) ',
   ],
+  'unclear-term-row': [
+    'term: 1 2\nS1: a b\nS2: a b',
+    'remove it and give each entry its term',
+    /.*/s,
+    'S1: 1(a) 2(b)\nS2: 1(a) 2(b)',
+  ],
   'unclear-leader': ['S1: 1 2 | S2 (our leader): 1 | S3: 1 2', 'write just “leader”', 'our ', ''],
   'not-a-log': ['The first has 1 2\nS2: 1', 'write it like the others', 'The first has', 'S1:'],
   hole: ['S1: _ 2\nS2: 1', 'Give a term for every entry', '_', '1'],

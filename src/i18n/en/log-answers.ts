@@ -125,6 +125,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'The entries of “{written}” have no terms, and differ from another log. Give each its term, as in “S1: 1(a) 2(b)”.',
   'terms-missing':
     'The terms are missing from “{written}”. Give each entry its term, as in “S1: 1(E1) 2(E2)”.',
+  'unclear-term-row':
+    'If “{written}” gives the terms of the entries, remove it and give each entry its term, as in “S1: 1(a) 2(b)”. If it gives the servers’ current terms, call it “currentTerm”.',
   'unclear-leader':
     'It is unclear whether “{written}” marks the current leader. If it does, write just “leader”. Otherwise, remove it.',
   'not-a-log':

@@ -114,6 +114,8 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'no-terms':
     '“{written}”的条目没有任期，且与另一份日志不同。请为每个条目写上任期，例如“S1: 1(a) 2(b)”。',
   'terms-missing': '“{written}”缺少任期。请为每个条目写上任期，例如“S1: 1(E1) 2(E2)”。',
+  'unclear-term-row':
+    '如果“{written}”是各条目的任期，请删去这一行，并给每个条目写上任期，例如“S1: 1(a) 2(b)”。如果它是各服务器的当前任期，请把行首改为“currentTerm”。',
   'unclear-leader':
     '无法确定“{written}”是否表示当前的领导者。如果是，请只写“领导者”；否则请删除它。',
   'not-a-log':

@@ -222,6 +222,7 @@ export interface LogInputProblem {
     | 'not-a-term'
     | 'no-terms'
     | 'terms-missing'
+    | 'unclear-term-row'
     | 'unclear-leader'
     | 'not-a-log'
     | 'hole'

@@ -6,6 +6,7 @@ import {
   RAFT_KEYWORD_REGEX,
   type WrittenLog,
 } from './log-entries.js';
+import { isPlainTermLabel } from './log-labels.js';
 import {
   areConsecutiveNumbers,
   LogParseError,
@@ -47,6 +48,14 @@ const NUMBERED_ENTRY = new RegExp(
 
 const lacksTerms = ({ body }: Row): boolean =>
   /\d/.test(body) && !/[\p{L}\d]/u.test(body.replaceAll(NUMBERED_ENTRY, ''));
+
+/** Throws for a row such as `term: 1 2 1` beside entries without terms, because it may give their terms. */
+export function checkNoRowOfEntryTerms(logs: readonly Row[], settings: readonly Row[]): void {
+  const row = settings.find((one) => isPlainTermLabel(one.label) && filledCellsOf(one).length > 1);
+  const filled = logs.filter((log) => filledCellsOf(log).length > 0);
+  if (row && filled.length > 0 && filled.every((log) => lacksTerms(log) || hasOnlyNames(log)))
+    throw new LogParseError('unclear-term-row', row);
+}
 
 function withTerms(log: Row): Row {
   const entries = wordsOf(log).map((name) => `1(${name})`);

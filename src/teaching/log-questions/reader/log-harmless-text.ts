@@ -3,6 +3,7 @@
  * dangerous: a word that is missing here costs the user a click, but a missing word for a crash would cost a wrong answer.
  */
 import type { TermLog } from '../log-question.js';
+import { CRASHED_KEYWORD_PATTERN, matchesWholeText } from './log-labels.js';
 import { mayChangeAnswers } from './log-roles.js';
 
 const MAX_TITLE_LENGTH = 80;
@@ -17,7 +18,7 @@ const CAPTION_WITH_NUMBER = new RegExp(
   'gi',
 );
 const TITLE_WORDS = new RegExp(
-  String.raw`\b(?:leader election|(?:${CAPTION}|raft|consensus|distributed|system|paper|course|class|practice|sample|mock|study|initial|review|report|export|data|title|name|source|see|answer|solution|note|time|log|entry|entrie|term|number|value|command|index|indexe|server|node|replica|peer|cluster|state|status|diagram|overview|summary|comparison|replication|election|content|list|pair|triple|format|current|now|following|follow|below|above|shown|written|given|consider|oldest first|here|these|this|each|my|our|the|a|an|of|in|for|from|per|by|and|as|is|are)s?)\b|领导[者人]选举|${CAPTION_ZH}|日志|条目|任期号?|索引|命令|序列|内容|节点|服务器|副本|集群|状态|当前|如下|所示|下面|以下|复制|选举|对比|一览|数据|报告|笔记|答案|来源|格式|课堂|课后|期[中末]|考试|复习|论文|算法|分布式|系统|[各每][个台]?|[的中是为]`,
+  String.raw`\b(?:leader election|terms only|(?:${CAPTION}|raft|consensus|distributed|system|paper|course|class|practice|sample|mock|study|initial|review|report|export|data|title|name|source|see|answer|solution|note|time|log|entry|entrie|term|number|value|command|index|indexe|server|node|replica|peer|cluster|state|status|diagram|overview|summary|comparison|replication|election|content|list|pair|triple|format|current|now|following|follow|below|above|shown|written|given|consider|oldest first|here|these|this|each|my|our|the|a|an|of|in|for|from|per|by|and|as|is|are)s?)\b|领导[者人]选举|${CAPTION_ZH}|日志|条目|任期号?|索引|命令|序列|内容|节点|服务器|副本|集群|状态|当前|如下|所示|下[面列]|以下|这些|复制|选举|对比|一览|数据|报告|笔记|答案|来源|格式|课堂|课后|期[中末]|考试|复习|论文|算法|分布式|系统|[各每][个台]?|[的中是为]`,
   'gi',
 );
 /** Matches a question that only asks. `S1 is the leader?` states something. */
@@ -35,7 +36,7 @@ export function isHarmlessTitle(title: string, servers = 0): boolean {
   const text = title.normalize('NFKC').replace(/[\s,;|]+$/, '');
   if (/^[\s─-╿|~=_+#*,;-]*$/.test(text)) return true;
   const count = new RegExp(
-    String.raw`(?<![a-z\d])(?:${servers}|${COUNTS[servers] || servers})[ -]?(?=servers?|nodes?|replicas?|logs|[台个份])[台个份]?`,
+    String.raw`(?<![a-z\d]|term ?|任期 ?)(?:${servers}|${COUNTS[servers] || servers})[ -]?(?=servers?|nodes?|replicas?|logs|[台个份])[台个份]?`,
     'gi',
   );
   const rest = text.replaceAll(CAPTION_WITH_NUMBER, ' ').replaceAll(count, ' ');
@@ -43,6 +44,10 @@ export function isHarmlessTitle(title: string, servers = 0): boolean {
   const unknown = said.replaceAll(TITLE_WORDS, ' ');
   return text.length <= MAX_TITLE_LENGTH && !/[\p{L}\p{N}\p{So}←-⇿^]/u.test(unknown);
 }
+
+/** True for `crashed: none`. */
+export const deniesCrashes = (line: string): boolean =>
+  matchesWholeText(`${CRASHED_KEYWORD_PATTERN} *[:=] *(?:none|无)`, line.normalize('NFKC'));
 
 type CellTest = (cell: string, log: TermLog, firstIndex: number) => boolean;
 

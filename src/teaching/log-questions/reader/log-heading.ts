@@ -1,5 +1,5 @@
 /* Finds the rows of indexes, such as one under each log, and a heading row that names the column of logs. */
-import { countRowEntries, filledCellsOf } from './log-entries.js';
+import { countRowEntries, filledCellsOf, parseTermCell } from './log-entries.js';
 import {
   isFreeFormName,
   containsKeyword,
@@ -14,6 +14,7 @@ import {
   areConsecutiveNumbers,
   rowOf,
   LogParseError,
+  noteSkipped,
   wordsOf,
   type Row,
   type RowsWithNotes,
@@ -43,11 +44,27 @@ export function splitOffHeading(headingRows: readonly Row[], logRows: readonly R
   const kind = labelled ? 'heading' : kindOfFirstRow(first, others);
   if (kind === 'heading') return readHeading(first, others);
   const doubtful = kind === 'probably-log' ? first : all.find((row) => mayNumberOtherRow(row, all));
-  if (doubtful) return { rows: all, notes: [{ kind: 'header-kept', text: doubtful.text }] };
+  if (doubtful) {
+    const isUnclear = kind === 'probably-log' && isUnlikeLogs(first, others);
+    const asked = isUnclear ? [{ ...noteSkipped(first.text), row: 0 }] : [];
+    return { rows: all, notes: [{ kind: 'header-kept', text: doubtful.text }, ...asked] };
+  }
   const isUnnamedTable =
     all.every(({ label }) => label === '') && all.some(({ body }) => body.includes('\t'));
   const mayBeNumbered = isUnnamedTable && firstColumnCountsUp(all);
   return { rows: all, notes: mayBeNumbered ? [{ kind: 'first-column-as-terms' }] : [] };
+}
+
+const startOf = (row: Row): number => parseTermCell(filledCellsOf(row)[0] ?? '0');
+
+/** True for a first row such as `5 6 7` above a whole cluster in which every log starts with a lower term. */
+function isUnlikeLogs(first: Row, logs: readonly Row[]): boolean {
+  return (
+    logs.length >= LOG_QUESTION_LIMITS.minServers &&
+    !first.text.startsWith('[') &&
+    startOf(first) > 1 &&
+    logs.every((log) => startOf(log) < startOf(first))
+  );
 }
 
 /** True for an unnamed row 1 2 3 that is exactly as long as another log. */

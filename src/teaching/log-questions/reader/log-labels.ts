@@ -137,6 +137,9 @@ export const isLeaderLabel = (label: string): boolean =>
   matchesWholeText(LEADER_KEYWORD_PATTERN, label);
 export const isTermLabel = (label: string): boolean =>
   matchesWholeText(TERM_KEYWORD_PATTERN, label);
+/** True for `term`, which may mean the terms of entries or a university's term, unlike `currentTerm`. */
+export const isPlainTermLabel = (label: string): boolean =>
+  isTermLabel(label) && !/^(?:current|当前)/i.test(label);
 export const isSettingLabel = (label: string): boolean =>
   isLeaderLabel(label) || isTermLabel(label) || matchesWholeText(CRASHED_KEYWORD_PATTERN, label);
 export const isLogLabel = (label: string): boolean => /^(?:log|entries|日志|条目)$/i.test(label);

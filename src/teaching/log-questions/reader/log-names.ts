@@ -28,6 +28,7 @@ import {
   type Row,
   type RowsWithNotes,
 } from './log-rows.js';
+import { hasWordAboutNumbers } from './log-titles.js';
 import { serverName } from '../term-logs.js';
 
 const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
@@ -235,15 +236,29 @@ function numberRows(logs: readonly Row[], titles: readonly Row[]): string[] {
   throw new LogParseError(given[at] ? 'given-twice' : 'no-name', logs[at]!, given[at] || undefined);
 }
 
+/** Matches the words for several servers. A number that stands alone or ends `Server two` is a name. */
+const GROUP_WORD = String.raw`others?|rest|remaining|all|both|(?:two|three|four|five|six)(?= \p{L})|其[余他它]|剩[余下]|所有|(?<!第)[两三四五六][个台]`;
+const PLURAL = /[^isu]s$/;
+
+/** True for a name that may stand for several servers or for a count, such as `Other three` or `Votes`. */
+function mayNameQuantity({ name }: Row, logs: readonly Row[]): boolean {
+  if (!isFreeFormName(name)) return false;
+  // Beside a row called `Leader`, a label may describe its row instead of naming it.
+  const mayBePlural = PLURAL.test(name) && logs.some(({ label }) => isLeaderLabel(label));
+  return mayBePlural || containsKeyword(GROUP_WORD, name) || hasWordAboutNumbers(name);
+}
+
 /**
- * Reports the names that may say more than a name: `Learner` beside followers, `dead S1` beside S2 and S3, and the
- * lower-case `quorum: 3` beside Ann and Bob.
+ * Reports the names that may say more than a name: `Learner` beside followers, `dead S1` or `Spare` beside S2, and
+ * `Votes` or the lower-case `quorum: 3` beside Ann and Bob.
  */
 export function notesForDoubtfulNames(logs: readonly Row[]): readonly LeftOutText[] {
   const hasRoles = logs.some(
     ({ label, name }) => isFollower(label) || (name.length > 1 && isRoleName(name)),
   );
   const sharedStyles = repeatedIn(logs.filter(({ name }) => name !== '').map(styleOf));
+  const hasUsualStyle =
+    sharedStyles.size > 0 || (logs.length > 2 && logs.some(({ name }) => isServerName(name)));
   const hasCapitals = logs.filter(({ name }) => /^\p{Lu}/u.test(name)).length > 1;
   const mayBeSetting = ({ name, body }: Row): boolean =>
     hasCapitals && /^\p{Ll}/u.test(name) && /^ *\d+ *$/.test(body);
@@ -252,8 +267,9 @@ export function notesForDoubtfulNames(logs: readonly Row[]): readonly LeftOutTex
     !isRoleName(log.name.replace(/ \w\d?$/, '')) &&
     !isServerName(log.name) &&
     (mayBeSetting(log) ||
+      mayNameQuantity(log, logs) ||
       (hasRoles && isFreeFormName(log.name)) ||
-      (sharedStyles.size > 0 && !sharedStyles.has(styleOf(log))));
+      (hasUsualStyle && !sharedStyles.has(styleOf(log))));
   return logs.flatMap((log, row) => (isDoubtful(log) ? { ...noteSkipped(log.name), row } : []));
 }
 
@@ -270,7 +286,14 @@ export function readNames(logs: readonly Row[], titles: readonly Row[]) {
   const rowsBesides = (name: string): Row[] => named.filter((row) => row.name !== name);
   const isRespelled = ({ name }: Row): boolean => hasServer(rowsBesides(name), name);
   const unclear = oddRows.find((row) => !isClearlyLog(row, logs.indexOf(row)) || isRespelled(row));
-  if (unclear) throw new LogParseError('not-a-log', unclear);
+  if (unclear) {
+    // If only two rows have names, a numbered one such as `Follower 1` is more likely to be a log than a free one.
+    const isTie = named.length === 2 && isFreeFormName(typical.name) && !isRoleName(typical.name);
+    throw new LogParseError(
+      'not-a-log',
+      isTie && /^\S+ ?\d+$/.test(unclear.name) ? typical : unclear,
+    );
+  }
   checkOneLogPerRow(logs);
 
   const names = logs.map(nameOf);

@@ -1,7 +1,8 @@
 /*
  * Tells the prose around the logs from their rows and entries.
  */
-import { commandsIn, isBlank } from './log-entries.js';
+import { commandsIn, isBlank, parseTermCell } from './log-entries.js';
+import { deniesCrashes } from './log-harmless-text.js';
 import {
   styleOf,
   CLOSE,
@@ -9,6 +10,7 @@ import {
   CRASH_SYNONYM,
   isFollower,
   isLogLabel,
+  isPlainTermLabel,
   isSettingLabel,
   hasServer,
   FOLLOWER_KEYWORD_PATTERN,
@@ -30,7 +32,8 @@ import {
   NON_LOG_STATE_REGEX,
   withoutMentions,
 } from './log-roles.js';
-import { hasNoEntries, wordsOf, type LeftOutText, type Row } from './log-rows.js';
+import { LOG_QUESTION_LIMITS } from '../log-question.js';
+import { hasNoEntries, isLoneLabel, wordsOf, type LeftOutText, type Row } from './log-rows.js';
 
 const WORD = /\p{L}{2}|\p{Script=Han}/u;
 export const STARTS_WITH_WORD_REGEX = new RegExp(`^(?:[a-z] )?(?:${WORD.source})`, 'iu');
@@ -59,9 +62,11 @@ const SYMBOL = String.raw`(?!\uFFFD)[\p{So}√×]\p{Variation_Selector}?`;
 /** The end of an entry, of a list of entries, or of an empty log. */
 const AFTER_ENTRY = String.raw`(?<=\d|${CLOSE}|^\s*-)`;
 const REMARK_TEXT = String.raw`(?=[^\p{L}]{0,4}(?:${WORD.source}|[a-z]\d? \p{L}|${COMPARISON}))`;
+/** Refusals recommend `//`, so any text but a number can follow it, even in a row without entries. */
+const COMMENT_START = String.raw`(?:^|${AFTER_ENTRY})[\s,]*//+ *(?=[^\s\d/])`;
 /** Matches `<- longest log`, `# slow`, `-- slow`, `✓`, and words that a wide space sets apart. */
 export const MARKED_REMARK = new RegExp(
-  String.raw`(?:(?<=[^\s,])[\s,]*(?=${SYMBOL}(?:[\s,]*$| *${REMARK_TEXT}))|${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2})))(?<remark>.*)$`,
+  String.raw`(?:(?<=[^\s,])[\s,]*(?=${SYMBOL}(?:[\s,]*$| *${REMARK_TEXT}))|${AFTER_ENTRY}(?:[\s,]*(?:<[-=]+|←|#+|//|--+|[–—]+|(?<= )- ) *${REMARK_TEXT}|(?:\t| {2})\s*(?=\p{L}{2,} \p{L}+(?: |$)|\p{Script=Han}{2}))|${COMMENT_START})(?<remark>.*)$`,
   'iu',
 );
 const IN_BRACKETS = String.raw`\p{Ps}${REMARK_TEXT}(?<remark>[^\p{Ps}\p{Pe}]*)\p{Pe}[\s,]*$`;
@@ -123,6 +128,18 @@ function isChinesePhrase(row: Row, rows: readonly Row[]): boolean {
   return !mayBeName && rows.find((other) => other.label !== '' || TERMS.test(other.text)) === row;
 }
 
+/** True for `Term 2 Exam` and `Term 1, 2024`, unless the row is in a server's block or may be one of several logs. */
+function isTitleWithTerm(row: Row, rows: readonly Row[]): boolean {
+  const [, second] = wordsOf(row);
+  if (!isPlainTermLabel(row.label) || !/^\p{L}+ ?\d/u.test(row.text) || second === undefined)
+    return false;
+  if (isBlank(second) || parseTermCell(second) <= LOG_QUESTION_LIMITS.maxTerm) return false;
+  const isInBlock = rows.some(
+    (other) => other.line < row.line && isLoneLabel(other) && isServerName(other.name),
+  );
+  return !isInBlock && rows.filter(({ label }) => label === row.label).length === 1;
+}
+
 /**
  * True if a row is prose: a comparison, a question, or a phrase that merely starts with a keyword, such as
  * `Leader election`.
@@ -130,6 +147,7 @@ function isChinesePhrase(row: Row, rows: readonly Row[]): boolean {
 export function isSentence(row: Row, rows: readonly Row[]): boolean {
   const { text, label, name } = row;
   if (matchesWholeText(String.raw`\(${COMPARISON}\)`, text)) return true;
+  if (deniesCrashes(text) || isTitleWithTerm(row, rows)) return true;
   if (isServerName(name) && /^\W*t?\d/i.test(row.body) && MARKED_REMARK.test(row.body))
     return false;
   if (label !== '' && !containsKeyword(`${TITLE_WORD}|q`, name) && STARTS_WITH_TERM.test(row.body))
@@ -205,10 +223,13 @@ export function splitOffRemarks(
     const hasEntry = ENTRY_IN_REMARK.test(text) && !/^\s+(?:<-|←|#|\/\/) \d/.test(match[0]);
     if (isLikeEntries || hasEntry || LOG_IN_REMARK.test(text)) return log;
     const roles = `(${text.replace(/^[^\p{L}\d]+/u, '').replace(CRASH_SYNONYM, 'crashed')})`;
-    if (body === before && TRAILING_ROLES_REGEX.test(roles))
-      return { ...log, body, rolesAfter: `${log.rolesAfter ?? ''}${roles}` };
-    if (!isOrdinaryRole(text)) notes.push({ kind: 'left-out', text, row });
-    return { ...log, body };
+    const isRole = body === before && TRAILING_ROLES_REGEX.test(roles);
+    // In `S2: // crashed`, the log may be unknown instead of empty. Without a label, the row is no log at all.
+    const replacesLog = body.trim() === '';
+    if (replacesLog && log.label === '') return log;
+    if (replacesLog || !(isRole || isOrdinaryRole(text)))
+      notes.push({ kind: 'left-out', text, row });
+    return { ...log, body, ...(isRole && { rolesAfter: `${log.rolesAfter ?? ''}${roles}` }) };
   }
   return {
     rows: logs.map((log, row) => forms.reduce((rest, form) => withoutRemark(rest, form, row), log)),

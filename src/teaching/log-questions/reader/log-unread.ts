@@ -4,7 +4,7 @@
  */
 import type { LogParseNote, ParsedLogs, UnreadText } from '../log-question.js';
 import { logOf } from '../term-logs.js';
-import { isHarmlessCell, isHarmlessTitle } from './log-harmless-text.js';
+import { deniesCrashes, isHarmlessCell, isHarmlessTitle } from './log-harmless-text.js';
 import {
   CRASH_SYNONYMS,
   CRASHED_KEYWORD_PATTERN,
@@ -164,7 +164,10 @@ export function finishReading(reading: ReadLogs, typed: string): ParsedLogs {
     const { column = '', row } = note;
     const server = sources[row ?? -1]?.server;
     const log = logOf(question.logs, server ?? -1);
-    if (row === undefined && !note.wasInTheWay && isHarmlessTitle(note.text, sources.length))
+    const isHarmlessLine =
+      (!note.wasInTheWay && isHarmlessTitle(note.text, sources.length)) ||
+      (question.crashed === undefined && deniesCrashes(note.text));
+    if (row === undefined && isHarmlessLine)
       notes.push({ kind: 'line-skipped', text: asTyped(note.text) });
     else if (isHarmlessCell(column, note.text, log, question.firstIndex ?? 1)) columns.add(column);
     else {

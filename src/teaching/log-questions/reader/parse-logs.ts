@@ -12,6 +12,7 @@
  * Text that is left out and could change an answer becomes the question's `unread` (log-unread.ts).
  */
 import {
+  checkNoRowOfEntryTerms,
   withAssumedTerms,
   withoutPlaceholders,
   notesForDoubtfulNumbers,
@@ -264,10 +265,11 @@ function readRows(lines: readonly Line[]) {
 }
 
 /** Separates the logs from their indexes, and rewrites entries that are not plain terms. */
-function readTable(headings: readonly Row[], logs: readonly Row[]) {
+function readTable(headings: readonly Row[], logs: readonly Row[], settings: readonly Row[]) {
   const written = withoutPlaceholders([...headings, ...logs]);
   const marked = withBareCommandsMarked(written.rows.slice(headings.length));
   const table = splitOffHeading(written.rows.slice(0, headings.length), marked);
+  checkNoRowOfEntryTerms(table.rows, settings);
   const { rows, notes } = withAssumedTerms(table.rows);
   return { ...table, rows, notes: [...written.notes, ...table.notes, ...notes] };
 }
@@ -283,7 +285,7 @@ function readQuestion(
     rows: logRows,
     notes: tableNotes,
     ...indexes
-  } = readTable(rows.heading, remarks.rows);
+  } = readTable(rows.heading, remarks.rows, rows.setting);
   const { margin, notes: marginNotes } = countLeadingLayoutCells(logRows, heading);
   const written = readLogs(logRows, margin);
   const entries = paired === null ? written : withTermsOfPairs(written.logs, paired);

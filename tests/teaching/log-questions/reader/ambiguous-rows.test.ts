@@ -23,7 +23,7 @@ describe('A first row that counts up', () => {
     [
       'is a log if it does not start at 1',
       '2 3 4 5\n1 1\n1 1\n1 2',
-      '2 3 4 5 | 1 1 | 1 1 | 1 2; header-kept',
+      '2 3 4 5 | 1 1 | 1 1 | 1 2; unread; header-kept',
     ],
     [
       'is a heading if it starts at 10, above all terms',
@@ -33,7 +33,7 @@ describe('A first row that counts up', () => {
     [
       'is a log if another log reaches its first term',
       '10 11 12\n3 10\n3\n3',
-      '10 11 12 | 3 10 | 3 | 3; header-kept',
+      '10 11 12 | 3 10 | 3 | 3; unread; header-kept',
     ],
     [
       'is a log if only two logs would remain',

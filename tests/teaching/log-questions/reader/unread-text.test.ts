@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatLogs, questionOf, unreadTextsOf } from '../ask.js';
+import { formatLogs, questionOf, summarizeReading, unreadTextsOf } from '../ask.js';
 
 const LOGS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
 
@@ -30,6 +30,9 @@ describe('A line above or below the logs', () => {
     '(❌ = powered off)',
     'S1 💀',
     '6.824 Exam 1',
+    'Term 2 Exam',
+    'Term 1, 2024',
+    'Term 3 logs',
     '机房断电后',
     'S1 挂了',
     '注：S1 已断电，不参与投票',
@@ -53,6 +56,10 @@ describe('A line above or below the logs', () => {
     '练习：谁能当选？',
     '哪些节点可以成为领导者？',
     'Problem set 2',
+    '下列日志是否可能出现？',
+    '这些日志可能出现吗？',
+    'Server logs (terms only)',
+    'crashed: none',
     '─────',
   ])('needs no question if it is %j', (line) => {
     expect(unreadIn(`${line}\n${LOGS}`)).toEqual([]);
@@ -65,6 +72,7 @@ it.each([
   ['S1：1 1 2（挂了）', '挂了'],
   ['S1: 1 1 2 ❌', '❌'],
   ['S1: 1 1 2 †', '†'],
+  ['S1: 1 1 2 // X', 'X'],
   ['S1: 1 1 2 ...', '...'],
   ['❌ S1: 1 1 2', '❌'],
   ['S1 ❌: 1 1 2', '❌'],
@@ -164,4 +172,50 @@ it.each([
   ['dee: 1 3', []],
 ])('Below the logs of Ann, Bob and Cy, the row %j leaves %j unread', (row, unread) => {
   expect(unreadTextsOf(questionOf(`Ann: 1 1 2\nBob: 1 1\nCy: 1\n${row}`))).toEqual(unread);
+});
+
+it.each([
+  ['Leader: 1 1 2\nS2: 1 1\nOther three: 1', ['S3 Other three']],
+  ['Leader: 1 1 2\nS2: 1 1\n其余三个节点: 1', ['S3 其余三个节点']],
+  ['Leader: 1 1 2\nS2: 1 1\nSpare: 1', ['S3 Spare']],
+  ['Leader: 1 1 2\nAlice: 1 1\nAcks: 1', ['S3 Acks']],
+  ['Ann: 1 1 2\nBob: 1 1\nVotes: 1', ['S3 Votes']],
+  ['Ann: 1 1 2\nBob: 1 1\nTwo more: 1', ['S3 Two more']],
+  ['Leader: 1 1 2\nAlice: 1 1\nBob: 1', []],
+  ['James: 1 1 2\nAlastair: 1 1\nNew York: 1', []],
+  ['张三: 1 1 2\n李四: 1 1\n王五: 1', []],
+])('The names in %j leave %j unread', (text, unread) => {
+  expect(unreadIn(text)).toEqual(unread);
+});
+
+it('blames the free name, and not the numbered follower, if only two rows have names', () => {
+  const above = 'Leader: 1 1 2\nFollower 1: 1 1 2';
+  expect(summarizeReading(`${above}\nOther three: 1 1`)).toBe('not-a-log in line 3');
+  expect(unreadTextsOf(questionOf(`${above}\nOther three: 1`))).toEqual(['Other three: 1']);
+});
+
+it.each([
+  ['5 6 7\n2 2 3\n2 2\n2 4', ['S1 5 6 7']],
+  ['2 3 4\n2 3\n2\n2', []],
+])('The first row of %j leaves %j unread', (text, unread) => {
+  expect(unreadTextsOf(questionOf(text))).toEqual(unread);
+});
+
+it('asks about a remark that takes the place of a log', () => {
+  expect(summarizeReading('S1: 1 1 2\nS2: // crashed\nS3: 1')).toBe(
+    '1 1 2 | - | 1 | crashed: S2; unread',
+  );
+});
+
+it('asks about `crashed: none` if a server is marked as crashed', () => {
+  expect(unreadIn(`${LOGS} (crashed)\ncrashed: none`)).toEqual(['crashed: none']);
+});
+
+it.each([
+  ['term: 1 2 1', 'unclear-term-row in line 1'],
+  ['任期: 1 2 1', 'unclear-term-row in line 1'],
+  ['index: 1 2 3\nterm: 1 2 1', 'unclear-term-row in line 2'],
+  ['currentTerm: 1 2 1', '1 1 1 | 1 1 1 | 1 1 1 | currentTerm: 1 2 1; term-assumed'],
+])('Above entries without terms, %j gives %j', (rows, reading) => {
+  expect(summarizeReading(`${rows}\nS1: a b c\nS2: a b c\nS3: a b c`)).toBe(reading);
 });
