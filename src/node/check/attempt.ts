@@ -1,4 +1,4 @@
-import { lacksVerdict, type CaseExchange, type CaseOutcome } from './case-result.js';
+import { countsAsUndecided, type CaseExchange, type CaseOutcome } from './case-result.js';
 import {
   RuleViolationError,
   RetryableCaseError,
@@ -94,7 +94,7 @@ async function startAndPlay(
   if (wrong !== null)
     return { outcome: describeWrongMessage(wrong, ofPlay, node), isFinal: true, ...measured };
   const { outcome, isFinal } = ofPlay;
-  const isInDoubt = outcome.verdict === 'passed' || (!isFinal && !lacksVerdict(outcome));
+  const isInDoubt = outcome.verdict === 'passed' || (!isFinal && !countsAsUndecided(outcome));
   return { ...(hasStalled && isInDoubt ? STALLED : ofPlay), ...measured };
 }
 

@@ -1,6 +1,6 @@
 import { playAttempt, LONGEST_STALL, type Attempt, type AttemptPlan } from './attempt.js';
 import { AttemptQueue } from './attempt-queue.js';
-import { lacksVerdict, type CaseOutcome } from './case-result.js';
+import { countsAsUndecided, type CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
 import { measureFollowerTimeout } from './cases/follower-timeouts.js';
 import { checkTexts } from './check-texts.js';
@@ -48,10 +48,10 @@ export class TestCaseRunner {
     const outcomes: (CaseOutcome | undefined)[] = [];
     const firstThatIs = (verdict: CaseOutcome['verdict']) =>
       outcomes.find((outcome) => outcome?.verdict === verdict);
-    const firstObstacle = () =>
-      firstThatIs('broken') ?? outcomes.find((outcome) => outcome && lacksVerdict(outcome));
+    const firstThatPreventsPass = () =>
+      firstThatIs('broken') ?? outcomes.find((outcome) => outcome && countsAsUndecided(outcome));
     // Once the node cannot pass any more, only a failure can change the outcome.
-    const canPass = () => firstObstacle() === undefined;
+    const canPass = () => firstThatPreventsPass() === undefined;
     const waiting = plays.entries();
     const playInTurn = async () => {
       for (const [i, play] of waiting) {
@@ -61,7 +61,7 @@ export class TestCaseRunner {
       }
     };
     await runCopies(this.#concurrency, playInTurn);
-    const outcome = firstObstacle() ?? firstThatIs('undecided') ?? { verdict: 'passed' };
+    const outcome = firstThatPreventsPass() ?? firstThatIs('undecided') ?? { verdict: 'passed' };
     return testCase.isSizeOptional ? excuseSize(testCase.servers, outcome) : outcome;
   }
 

@@ -71,7 +71,7 @@ export type CaseOutcome =
     };
 
 /** True if a case is undecided and not left out, so that the node cannot pass. */
-export const lacksVerdict = (outcome: CaseOutcome): boolean =>
+export const countsAsUndecided = (outcome: CaseOutcome): boolean =>
   outcome.verdict === 'undecided' && !outcome.isLeftOut;
 
 /** Returns the sentence in `observed` or `reason`, without the program output that may follow it. */

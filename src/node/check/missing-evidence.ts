@@ -1,4 +1,4 @@
-import { lacksVerdict, type CaseDescription, type CaseResult } from './case-result.js';
+import { countsAsUndecided, type CaseDescription, type CaseResult } from './case-result.js';
 import { CASES } from './cases.js';
 import { checkTexts } from './check-texts.js';
 
@@ -14,13 +14,20 @@ export function whyCheckIsInconclusive(
 ): string | null {
   if (results.some(({ verdict }) => verdict === 'broken')) return null;
   const counted = results.filter(({ name }) => chosen.some((one) => one.name === name));
-  const ofReplies = counted.filter(({ name }) => REPLY_CASES.has(name));
-  if (chosen.length < CASES.length) {
-    if (counted.every(({ verdict }) => verdict === 'undecided')) return checkTexts.noneDecided;
-  } else if (ofReplies.every((result) => result.verdict === 'undecided'))
-    return ofReplies.some(({ isDueToStall }) => isDueToStall)
-      ? checkTexts.tooBusy
-      : checkTexts.neverReplied;
-  const { length } = counted.filter(lacksVerdict);
+  const missing =
+    chosen.length < CASES.length ? whyNoneIsDecided(counted) : whyNoReplyIsDecided(counted);
+  if (missing !== null) return missing;
+  const { length } = counted.filter(countsAsUndecided);
   return isStrict && length > 0 ? checkTexts.incomplete(length) : null;
+}
+
+const whyNoneIsDecided = (results: readonly CaseResult[]): string | null =>
+  results.every(({ verdict }) => verdict === 'undecided') ? checkTexts.noneDecided : null;
+
+function whyNoReplyIsDecided(results: readonly CaseResult[]): string | null {
+  const ofReplies = results.filter(({ name }) => REPLY_CASES.has(name));
+  if (!ofReplies.every((result) => result.verdict === 'undecided')) return null;
+  return ofReplies.some(({ isDueToStall }) => isDueToStall)
+    ? checkTexts.tooBusy
+    : checkTexts.neverReplied;
 }

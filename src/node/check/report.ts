@@ -1,6 +1,6 @@
 import {
   firstLineOf,
-  lacksVerdict,
+  countsAsUndecided,
   TEST_CASE_GROUPS,
   type FailedCaseResult,
   type CaseExchange,
@@ -68,8 +68,11 @@ export function formatReport(report: CheckReport, storyFiles: ReadonlyMap<string
         ...indent([observedOnce(other), other.correct, ...foundIn(other), ...story(other)]),
       ]),
     ),
-    headed(checkTexts.undecided, formatUndecided(report.results.filter(lacksVerdict))),
-    headed(checkTexts.leftOut, formatUndecided(report.results.filter((one) => !lacksVerdict(one)))),
+    headed(checkTexts.undecided, formatUndecided(report.results.filter(countsAsUndecided))),
+    headed(
+      checkTexts.leftOut,
+      formatUndecided(report.results.filter((one) => !countsAsUndecided(one))),
+    ),
     [
       ...report.notes.map(checkTexts.note),
       ...(first && report.translator.dialect.firstIndex === 0 ? [checkTexts.countsFromOne] : []),
@@ -162,7 +165,7 @@ export function toJsonReport(report: CheckReport, stories: ReadonlyMap<string, u
     return { name, stage, title, rule, verdict, ...detailsOf(result) };
   });
   const isPartial = notRun.length > 0;
-  const complete = problem === null && !isPartial && !results.some(lacksVerdict);
+  const complete = problem === null && !isPartial && !results.some(countsAsUndecided);
   return {
     verdict: verdictOf(report),
     complete,

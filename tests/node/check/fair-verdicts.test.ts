@@ -1,6 +1,6 @@
 /* Pairs each mistake that is easy to miss or to misname with the correct designs that resemble it, on a virtual clock. */
 import { describe, expect, it } from 'vitest';
-import { lacksVerdict } from '../../../src/node/check/case-result.js';
+import { countsAsUndecided } from '../../../src/node/check/case-result.js';
 import { checkNode } from '../../../src/node/check/check-node.js';
 import { editedExample, NO_OP, type Edit } from './example-node.js';
 import { decideVirtually, virtualNodes } from './mutants/check-program.js';
@@ -143,6 +143,6 @@ describe('in a cluster of four', () => {
   ])('a server that %s passes', async (_, code) => {
     const results = await check(NAMES, [['// All servers', `if (peers.length === 3) ${code}`]]);
     expect(results).toMatchObject(NAMES.map(() => because('need not run in a cluster of 4')));
-    expect(results.filter(lacksVerdict)).toEqual([]);
+    expect(results.filter(countsAsUndecided)).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import type { AppendEntries, RequestVote } from '../../../../src/core/raft/messages.js';
 import { TestCaseRunner } from '../../../../src/node/check/case-decider.js';
 import {
-  lacksVerdict,
+  countsAsUndecided,
   type CaseResult,
   type FailedCaseResult,
 } from '../../../../src/node/check/case-result.js';
@@ -117,7 +117,9 @@ export async function checkProgram(
   }
   const failure = findFailure();
   if (failure !== undefined) return { exitCode: 1, failure };
-  const undecided = results.filter(lacksVerdict).find((result) => result.verdict === 'undecided');
+  const undecided = results
+    .filter(countsAsUndecided)
+    .find((result) => result.verdict === 'undecided');
   if (problem === null) return { exitCode: 0 };
   return { exitCode: 2, reason: undecided ? `${undecided.name}: ${undecided.reason}` : problem };
 }
