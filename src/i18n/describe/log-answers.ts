@@ -134,7 +134,7 @@ function impossibleReasonPhrase(question: LogQuestion, reason: ImpossibleReason)
   }
 }
 
-/** These reasons hold whatever the earlier entries are. */
+/** These reasons do not depend on the earlier entries. */
 const IN_GIVEN_ENTRIES = /terms-fall|log-matching|different-commands|term-ahead|leader-lacks/;
 
 function impossiblePhrases(question: LogQuestion, { isCertain, reason }: ImpossibleLogs) {

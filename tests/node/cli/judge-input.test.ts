@@ -25,7 +25,7 @@ describe('raftarium judge with a folder', () => {
     expect([status, lines[1]]).toEqual([1, expect.stringContaining(name)]);
   });
 
-  it('skips and names the files that are no recordings, whatever their names', async () => {
+  it('skips and names the files that are not recordings, regardless of their names', async () => {
     const folder = writeFolder({ run: clean, 'build.log': 'compiled', core: new Uint8Array(9) });
     expect(await runJudge(folder)).toMatchObject({
       status: 0,

@@ -62,7 +62,7 @@ describe('comparing etcd data directories', () => {
     [4, 'wrong'],
     [5, 'right'],
   ])(
-    'judges an entry of term 4 against another that a member in term %i has committed as %s',
+    'when a member in term %i has committed another entry, reports a conflicting entry from term 4 as %s',
     (term, outcome) => {
       const committed = [first, putRecord(2, 2, 'a'), stateRecord(term, 2)];
       const replaced = [first, putRecord(2, 4, 'b'), stateRecord(4, 1)];
