@@ -2,7 +2,7 @@
 import type { LogInputProblem } from '../log-question.js';
 import { isBlank } from './log-entries.js';
 import { isFreeFormName, isServerName } from './log-labels.js';
-import { LINE_BREAK, linesOf } from './log-lines.js';
+import { LINE_BREAK, linesOf, withoutCommentMarks } from './log-lines.js';
 import { rowOf, TERM_SEQUENCE_REGEX } from './log-rows.js';
 import { lacksLogColumn } from './log-table-heading.js';
 
@@ -18,6 +18,8 @@ const START_OF_LOG = /^[^\p{L}\d]*(?:t?\d|$)|^\W*-\W*\s|^ *(?:empty|none|空) *$
 const SIGN_OF_LOG =
   /\d[:(]\p{L}|[@:(]t\d|[[<][^\]>]*(?<![a-su-z])\d|[\s:=[]-\]? *$|[,;|\t](?:t?\d|-)|(?:log|日志) *[:=]/iu;
 const SEVERAL_CELLS = /\S *[|\t] *\S.*[|\t]|,[^\s\p{Script=Han}].*,/u;
+/** Matches a line that starts as a comment does in Go, LaTeX or SQL. `-- 2` can be a log. */
+const COMMENTED_OUT = /^\s*(?:\/[/*]|%|--\s*\p{L})/u;
 const MARKS = String.raw`(?:(?![─-╿\uFFFD])[\p{So}*†‡]\p{Variation_Selector}?)+`;
 /** Matches the marks around a name or after a log. A mark between two entries may stand for an entry. */
 const OUTER_MARKS = new RegExp(
@@ -25,9 +27,14 @@ const OUTER_MARKS = new RegExp(
   'gu',
 );
 
-/** True for words without a log. A damaged row such as `S4: one two` is not prose, unless S4 has another row. */
+/**
+ * True for a comment among other lines, or words without a log. A damaged row such as `S4: one two` is not prose,
+ * unless S4 has another row.
+ */
 function isProse(lines: readonly string[], at: number, kind: LogInputProblem['kind']): boolean {
   const [line] = linesOf(lines[at] ?? '');
+  if (COMMENTED_OUT.test(lines[at] ?? '') && withoutCommentMarks(lines.join('\n')) === null)
+    return true;
   if (line === undefined || !/\p{L}{2}|\p{Script=Han}|\p{So}/u.test(line.text)) return false;
   if (OTHER_STATE.test(line.text)) return true;
   const { label, name, body } = rowOf(line);

@@ -117,6 +117,18 @@ export function settingNotes({ logs, settings, names }: Table): readonly LogPars
   return isByOrder ? [...notes, { kind: 'named-by-order' }] : notes;
 }
 
+/** Finds a single current term between two logs. It may belong to all servers, or only to the one next to it. */
+export function findTermBetweenLogs(
+  logs: readonly Row[],
+  settings: readonly Row[],
+): Row | undefined {
+  const [row, second] = settings.filter((one) => hasInLabel(TERM_KEYWORD_PATTERN, one));
+  if (row === undefined || second !== undefined || wordsOf(row).length !== 1) return undefined;
+  const isBetween =
+    logs.some(({ line }) => line < row.line) && logs.some(({ line }) => line > row.line);
+  return isBetween ? row : undefined;
+}
+
 const TERM_IN_LABEL = new RegExp(String.raw`${TERM_KEYWORD_PATTERN}\D*(\d+)`, 'i');
 
 /** Returns the current terms: none, one for all servers, or one each. An unknown term is null. */

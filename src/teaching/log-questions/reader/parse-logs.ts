@@ -33,6 +33,7 @@ import { countLeadingLayoutCells } from './log-gaps.js';
 import {
   checkGuessedLeader,
   findGuessedLeader,
+  findTermBetweenLogs,
   readSettings,
   settingNotes,
 } from './log-settings.js';
@@ -261,7 +262,10 @@ function readRows(lines: readonly Line[]) {
   const labelled = disambiguateLeadingNumbers(joined.rows);
   const notes = [split, joined, labelled, sheet].flatMap((step) => step.notes);
   notes.push(...commitRows.map(({ text }) => noteSkipped(text)));
-  return { ...classifyRows(labelled.rows), notes };
+  const rows = classifyRows(labelled.rows);
+  const unclearTerm = findTermBetweenLogs(rows.log, rows.setting);
+  if (unclearTerm) notes.push(noteSkipped(unclearTerm.text));
+  return { ...rows, setting: rows.setting.filter((row) => row !== unclearTerm), notes };
 }
 
 /** Separates the logs from their indexes, and rewrites entries that are not plain terms. */

@@ -20,11 +20,14 @@ it.each([
   });
 });
 
-it.each([
-  ['only some lines have a mark', '// S1: 1 1 2\n// S2: 1 1\nS3: 1 3'],
-  ['the marks may be the numbers of servers', '#1 1 1 2\n#2 2 2\n#3 3 3'],
-])('refuses the text if %s', (_, text) => {
-  expect(parseLogs(text)).toHaveProperty('problem');
+it('asks about the marked lines if only some lines have a mark', () => {
+  expect(parseLogs('// S1: 1 1 2\n// S2: 1 1\nS3: 1 3')).toMatchObject({
+    question: { unread: [{ text: '// S1: 1 1 2' }, { text: '// S2: 1 1' }] },
+  });
+});
+
+it('refuses the text if the marks may be the numbers of servers', () => {
+  expect(parseLogs('#1 1 1 2\n#2 2 2\n#3 3 3')).toHaveProperty('problem');
 });
 
 it('keeps # as the label of an index row if the text can be read so', () => {

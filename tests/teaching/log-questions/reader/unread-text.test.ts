@@ -219,3 +219,23 @@ it.each([
 ])('Above entries without terms, %j gives %j', (rows, reading) => {
   expect(summarizeReading(`${rows}\nS1: a b c\nS2: a b c\nS3: a b c`)).toBe(reading);
 });
+
+it.each(['// S4: 1 1', '//S4: 1 1', '/* S4: 1 1 */', '% S4: 1 1', '-- S4: 1 1'])(
+  'asks about the row %j, which is commented out',
+  (row) => {
+    for (const at of [0, 1, 3]) {
+      const question = questionOf(LOGS.split('\n').toSpliced(at, 0, row).join('\n'));
+      expect([formatLogs(question), unreadTextsOf(question)]).toEqual(['1 1 2 | 1 1 | 1', [row]]);
+    }
+  },
+);
+
+it.each([
+  ['S1: 1 1 2\nterm: 2\nS2: 1 1 3\nS3: 1', '1 1 2 | 1 1 3 | 1; unread'],
+  ['S1: 1 1 2\nS2: 1 1\ncurrentTerm: 4\nS3: 1', '1 1 2 | 1 1 | 1; unread'],
+  ['S1: 1 1 2\ncurrentTerm: 2 2 1\nS2: 1 1\nS3: 1', '1 1 2 | 1 1 | 1 | currentTerm: 2 2 1'],
+  [`term: 2\n${LOGS}`, '1 1 2 | 1 1 | 1 | currentTerm: 2'],
+  [`${LOGS}\nterm: 2`, '1 1 2 | 1 1 | 1 | currentTerm: 2'],
+])('A single term counts for all servers only outside the logs: %j gives %j', (text, reading) => {
+  expect(summarizeReading(text)).toBe(reading);
+});
