@@ -156,7 +156,7 @@ const findings: DivergenceWords = {
   'term-reused': ({ term }, node) =>
     `${node} starts an election in term ${term}, but it was already in that term. Each election needs a new term.`,
   'elected-by-few': ({ term, votes, needed, late }, node) =>
-    `${node} leads term ${term} with ${votes.length === 1 ? 'one vote' : `${votes.length} votes`} (${list(votes)}); it needs ${needed}.${late === null ? '' : ` ${late.voter}’s vote is from term ${late.term} and does not count in this election.`}`,
+    `${node} leads term ${term} with ${votes.length === 1 ? 'one vote' : `${votes.length} votes`}${votes.length === 0 ? '' : ` (${list(votes)})`}; it needs ${needed}.${late === null ? '' : ` ${late.voter}’s vote is from term ${late.term} and does not count in this election.`}`,
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} hears from ${leader}, which leads term ${term}, but remains a candidate in that term. It must become a follower.`,
   'timer-restarted': ({ by, term }, node) =>

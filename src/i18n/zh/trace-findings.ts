@@ -75,7 +75,7 @@ const findings: DivergenceWords = {
   'term-reused': ({ term }, node) =>
     `${node} 没有增加任期，就在任期 ${term} 发起选举。每次选举都需要新的任期。`,
   'elected-by-few': ({ term, votes, needed, late }, node) =>
-    `${node} 凭 ${votes.length} 票（${list(votes)}）成为任期 ${term} 的领导者，但当选需要 ${needed} 票。${late === null ? '' : `${late.voter} 的票是在任期 ${late.term} 投出的，在这个任期不算数。`}`,
+    `${node} 凭 ${votes.length} 票${votes.length === 0 ? '' : `（${list(votes)}）`}成为任期 ${term} 的领导者，但当选需要 ${needed} 票。${late === null ? '' : `${late.voter} 的票是在任期 ${late.term} 投出的，在这个任期不算数。`}`,
   'candidate-goes-on': ({ leader, term }, node) =>
     `${node} 收到任期 ${term} 的领导者 ${leader} 的消息，却仍是这个任期的候选人。它应当转为跟随者。`,
   'timer-restarted': ({ by, term }, node) =>

@@ -127,3 +127,24 @@ describe('a recording that counts entries from 0', () => {
     );
   });
 });
+
+it('lists no voters for a leader that had given up its election', () => {
+  const req = { ...vote, candidateId: 1 };
+  const { findings } = judge(
+    start(),
+    { t: 150, node: 1, ev: 'timeout', state: { role: 'candidate', currentTerm: 3, votedFor: 1 } },
+    handles({ ...append, term: 3 }, { term: 3, success: true }, { role: 'follower' }),
+    {
+      t: 300,
+      node: 1,
+      ev: 'reply',
+      peer: 3,
+      req,
+      res: { term: 3, voteGranted: true },
+      state: { role: 'leader' },
+    },
+  );
+  const sentenceIn = (language: 'en' | 'zh') => formatFinding(findings[0]!, language, () => '');
+  expect(sentenceIn('en')).toContain('S1 leads term 3 with 0 votes; it needs 2.');
+  expect(sentenceIn('zh')).toContain('S1 凭 0 票成为任期 3 的领导者');
+});
