@@ -78,9 +78,7 @@ export async function runLogsCommand(
   const { question, notes } = parsed;
   const unread = (question.unread ?? []).map((text) => say(unreadTextPhrase(question, text)));
   if (unread.length > 0 && !args.includes(IGNORE_UNREAD))
-    return refuse(
-      words.unread(unread, userEnteredServerName(question, question.unread?.[0]?.server ?? 0)),
-    );
+    return refuse(words.unread(unread, serverInUnreadText(question)));
 
   const answer = answerLogQuestion(question);
   const read = [
@@ -96,6 +94,17 @@ export async function runLogsCommand(
     );
   } else for (const line of formatReport(question, answer)) out(line);
   return EXIT_ANSWERED;
+}
+
+/** Returns the first server that has unread text in its row or is named in such text, or else the first of all. */
+function serverInUnreadText(question: LogQuestion): string {
+  const names = question.logs.map((_, server) => userEnteredServerName(question, server));
+  const concerned = (question.unread ?? []).flatMap(({ server, text }) =>
+    server === undefined
+      ? text.split(/\W+/).filter((word) => names.includes(word))
+      : names[server]!,
+  );
+  return concerned[0] ?? names[0]!;
 }
 
 const say = (...phrases: readonly Phrase[]) => formatPhrases(enLogAnswers, phrases);

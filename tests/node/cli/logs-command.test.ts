@@ -50,8 +50,12 @@ describe('raftarium logs', () => {
       expect([code, JSON.parse(out)]).toMatchObject([0, { electable: ['S2'] }]);
     });
 
-    it('gives the server whose row has the text as its example', async () => {
-      expect((await run('1 | 1 (lost power) | 1')).err).toContain('“crashed: S2”');
+    it.each([
+      '1 | 1 (lost power) | 1',
+      'After S2 lost power\nS1: 1\nS2: 1\nS3: 1',
+      'S1: 1\nS2: 1\nS3: 1\nS2已断电',
+    ])('gives the server that %j is about as its example', async (text) => {
+      expect((await run(text)).err).toContain('“crashed: S2”');
     });
 
     it('lists the text that it was told to ignore', async () => {
