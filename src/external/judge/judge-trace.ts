@@ -78,6 +78,12 @@ export function* judgeTraceWithProgress(
 export const needsClusterAnswer = ({ unchecked }: TraceVerdict): boolean =>
   unchecked.some(({ what }) => what === 'cluster');
 
+/** Returns the violations, except one that is itself the most severe finding because its cause was not recorded. */
+export function consequencesOf({ findings, violations }: TraceVerdict): readonly TraceViolation[] {
+  const cause = mostSevereFinding(findings)?.divergence;
+  return violations.filter((one) => cause?.kind !== 'promise-broken' || cause.violation !== one);
+}
+
 export const countErrors = (findings: readonly JudgeFinding[]): number =>
   findings.filter(({ weight }) => weight !== 'remark').length;
 

@@ -1,6 +1,7 @@
 /* The report of `raftarium judge` on a recording, as text and as JSON. */
 import { FINDING_SEVERITIES } from '../../external/judge/finding.js';
 import {
+  consequencesOf,
   groupFindingsByKind,
   mostSevereFinding,
   needsClusterAnswer,
@@ -67,7 +68,7 @@ export function formatReport(
   names: readonly string[],
   language: Language,
 ): readonly string[] {
-  const { findings, violations, matchingBugs, gaps, noDisk, hasEmptyRestart } = verdict;
+  const { findings, matchingBugs, gaps, noDisk, hasEmptyRestart } = verdict;
   const words = traceFindingWords[language];
   const { bugNames: bugTitles } = loadedWords(language);
   const formatLocation = locationFormatter(names, language);
@@ -89,6 +90,7 @@ export function formatReport(
       }
     }
   }
+  const violations = consequencesOf(verdict);
   if (violations.length > 0) lines.push(words.consequences);
   for (const violation of violations)
     lines.push(

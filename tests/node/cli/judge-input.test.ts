@@ -78,3 +78,10 @@ describe('the limits of a recording', () => {
     expect(() => judge(range(501).map(() => file))).toThrow('at most 500 million characters');
   });
 });
+
+it('does not list a violation without a recorded cause as its own consequence', async () => {
+  const { lines } = await runJudgeOnText(twoLeaders);
+  expect(lines.filter((line) => /Election Safety:|Consequences/.test(line))).toEqual([
+    expect.stringContaining('Election Safety:'),
+  ]);
+});

@@ -13,7 +13,11 @@ import {
   type JudgeFinding,
   type FindingSeverity,
 } from '../../../../external/judge/finding.js';
-import { groupFindingsByKind, needsClusterAnswer } from '../../../../external/judge/judge-trace.js';
+import {
+  consequencesOf,
+  groupFindingsByKind,
+  needsClusterAnswer,
+} from '../../../../external/judge/judge-trace.js';
 import type { RecordedRun } from '../../../../external/trace-replay/recorded-run.js';
 import { splitLocationsOf } from '../../../../external/traces/split-clusters.js';
 import {
@@ -209,7 +213,7 @@ function ViolationList({ run }: RunProps) {
   const formatLocation = useTraceLocationFormatter(run);
   const where: FormatTraceLocation = ({ place }) => formatLocation(place);
   const language = useAppState((state) => state.preferences.language);
-  const { violations } = run.report.verdict;
+  const violations = consequencesOf(run.report.verdict);
   if (violations.length === 0) return null;
   return (
     <>
