@@ -40,6 +40,7 @@ export function readSettings(table: Table): Omit<LogQuestion, 'logs'> {
 }
 
 const namesLeader = (row: Row): boolean => hasInLabel(LEADER_KEYWORD_PATTERN, row);
+const givesTerm = (row: Row): boolean => hasInLabel(TERM_KEYWORD_PATTERN, row);
 
 /** Returns the words from which the leader was guessed, unless a setting or a plain role confirms them. */
 export function findGuessedLeader({ logs, settings }: Table): GuessedLeader | undefined {
@@ -51,7 +52,7 @@ export function findGuessedLeader({ logs, settings }: Table): GuessedLeader | un
   const label = guesses.reduce((rest, guess) => rest.replace(guess, ''), log.label);
   const [text] = guesses;
   if (text === undefined || namesLeader({ ...log, label })) return undefined;
-  const hasTermSetting = settings.some((row) => hasInLabel(TERM_KEYWORD_PATTERN, row));
+  const hasTermSetting = settings.some(givesTerm);
   return { line: log.line, text, givesAllTerms: !hasTermSetting };
 }
 
@@ -107,9 +108,7 @@ function mayListCrashedServers(row: Row, logs: readonly Row[]): boolean {
 }
 
 export function settingNotes({ logs, settings, names }: Table): readonly LogParseNote[] {
-  const listed = settings
-    .filter((row) => !hasInLabel(TERM_KEYWORD_PATTERN, row))
-    .flatMap((row) => namesIn(row, names));
+  const listed = settings.filter((row) => !givesTerm(row)).flatMap((row) => namesIn(row, names));
   const notes = logs
     .filter((row) => mayListCrashedServers(row, logs))
     .map(({ text }): LogParseNote => ({ kind: 'crashed-as-log', text }));
@@ -122,7 +121,7 @@ export function findTermBetweenLogs(
   logs: readonly Row[],
   settings: readonly Row[],
 ): Row | undefined {
-  const [row, second] = settings.filter((one) => hasInLabel(TERM_KEYWORD_PATTERN, one));
+  const [row, second] = settings.filter(givesTerm);
   if (row === undefined || second !== undefined || wordsOf(row).length !== 1) return undefined;
   const isBetween =
     logs.some(({ line }) => line < row.line) && logs.some(({ line }) => line > row.line);
@@ -134,7 +133,7 @@ const TERM_IN_LABEL = new RegExp(String.raw`${TERM_KEYWORD_PATTERN}\D*(\d+)`, 'i
 /** Returns the current terms: none, one for all servers, or one each. An unknown term is null. */
 function currentTermsOf({ logs, settings }: Table, leader = -1): readonly (number | null)[] {
   const byServer = logs.map((row) => Number(TERM_IN_LABEL.exec(wholeLabelOf(row))?.[1]));
-  const [setting, second] = settings.filter((row) => hasInLabel(TERM_KEYWORD_PATTERN, row));
+  const [setting, second] = settings.filter(givesTerm);
   if (second) throw new LogParseError('given-twice', second, second.label);
   if (setting) {
     const terms = wordsOf(setting).map((word) => (isBlank(word) ? null : parseTermCell(word)));
