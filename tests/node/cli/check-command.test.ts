@@ -1,9 +1,11 @@
 // @module-tag slow
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { text as readText } from 'node:stream/consumers';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { checkTexts } from '../../../src/node/check/check-texts.js';
 import { runCheckCommand } from '../../../src/node/cli/check-command.js';
 import { runWatchCommand } from '../../../src/node/cli/watch-command.js';
@@ -29,10 +31,23 @@ const QUICK_RETRIES = [
   "(1 + Math.random()) / (role === 'candidate' ? 2 : 1)",
 ] as const;
 
+const allChecks = new AbortController();
+afterAll(() => allChecks.abort());
+
+/**
+ * Runs the command in a process of its own. Starting a node blocks a large test worker for so long that the checker
+ * would count a stall and repeat its cases, one at a time.
+ */
 async function check(...args: readonly string[]) {
-  const [out, err]: [string[], string[]] = [[], []];
-  const code = await runCheckCommand(args, { out: (t) => out.push(t), err: (t) => err.push(t) });
-  return { code, out: out.join('\n'), err: err.join('\n') };
+  const cli = spawn(process.execPath, [await buildCli(), 'check', ...args], {
+    signal: allChecks.signal,
+  });
+  const [out, err] = await Promise.all([
+    readText(cli.stdout),
+    readText(cli.stderr),
+    once(cli, 'close'),
+  ]);
+  return { code: cli.exitCode, out, err };
 }
 
 describe.concurrent('raftarium check (slow tests with a real node)', () => {
@@ -164,7 +179,9 @@ describe('raftarium check', () => {
     const started = join(createTempFolder(), 'started');
     const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
     onTestFinished(() => platform.mockRestore());
-    expect((await check('--', 'touch', started)).err).toContain('WSL');
+    const err = vi.fn<(text: string) => void>();
+    await runCheckCommand(['--', 'touch', started], { out: () => undefined, err });
+    expect(err).toHaveBeenCalledWith(expect.stringContaining('WSL'));
     await expect(runWatchCommand([], ['touch', started])).rejects.toThrow('WSL');
     expect(existsSync(started)).toBe(false);
   });
