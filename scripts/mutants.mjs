@@ -9,8 +9,7 @@ import { resolve } from 'node:path';
 import { argv, exit } from 'node:process';
 import { pathToFileURL } from 'node:url';
 
-/** Version 10 needs Node.js 22. */
-const STRYKER_VERSION = '9.6.1';
+const STRYKER_VERSION = '10.3.0';
 const FOLDER = '.cache/mutants';
 
 /**

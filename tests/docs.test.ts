@@ -71,10 +71,14 @@ it(
   },
 );
 
-it('package.json asks for the same versions of Node.js as Vite', () => {
-  expect(JSON.parse(readFileSync('node_modules/vite/package.json', 'utf8'))).toMatchObject({
-    engines,
-  });
+it('package.json, the READMEs, the types and the workflows name one version of Node.js', () => {
+  const workflows = readdirSync('.github/workflows').map((name) => `.github/workflows/${name}`);
+  const mentions = ['package.json', 'README.md', 'README.zh-CN.md', ...workflows].flatMap(
+    (file) =>
+      readFileSync(file, 'utf8').match(/(?<=Node\.js |node-version: |"@types\/node": ")\d+/g) ??
+      `none in ${file}`,
+  );
+  expect([...new Set(mentions)].map((version) => ({ node: `>=${version}` }))).toEqual([engines]);
 });
 
 /** Addresses that a release has printed or linked to. */

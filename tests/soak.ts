@@ -34,6 +34,7 @@ import {
   summarizeFindings,
   formatOwnTrace,
 } from './support/traces.js';
+import { runProperty } from './support/run-property.js';
 
 /*
  * `npm run soak`: plays any number of random runs with all faults that Raft must survive, and checks every safety
@@ -188,7 +189,7 @@ async function soak(numRuns: number, seed: number): Promise<void> {
     }
     if (!isBroken && totals.runs % 1000 === 0) printError(summary(seed, startedAt));
   });
-  const { failed, counterexample, errorInstance } = fc.check(property, { numRuns, seed });
+  const { failed, counterexample, errorInstance } = await runProperty(property, { numRuns, seed });
   printLine(summary(seed, startedAt));
   if (!failed || counterexample === null) {
     printLine('Every check passed.');

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run typecheck
@@ -27,14 +27,11 @@ jobs:
   unit-test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    strategy:
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - uses: actions/setup-go@v7
         with:
@@ -56,7 +53,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The runner has Chromium and Firefox. Tests that need etcd, pdftoppm or WebKit are skipped without them.
       # It has no Chinese font. Without one, Chinese text is too narrow for the tests of overflow to fail.
@@ -77,7 +74,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test

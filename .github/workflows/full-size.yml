@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - uses: actions/setup-go@v7
         with:
@@ -45,7 +45,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server fonts-wqy-microhei poppler-utils webkit2gtk-driver xvfb
       - run: npm ci

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The build takes preview pictures in a browser, and the runner has no Chinese font.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-wqy-microhei

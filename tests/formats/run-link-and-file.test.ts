@@ -97,7 +97,7 @@ describe('The generated test runs', () => {
 describe('A link', { tags: 'slow' }, () => {
   it('restores the run and the view', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryDocument, async (document) => {
+      fc.property(arbitraryDocument, async (document) => {
         expect(await decodeRunLink(await linkTo(document))).toEqual({ ok: true, value: document });
       }),
     );
@@ -105,7 +105,7 @@ describe('A link', { tags: 'slow' }, () => {
 
   it('contains only letters, digits, - and _', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryDocument, async (document) => {
+      fc.property(arbitraryDocument, async (document) => {
         expect(await linkTo(document)).toMatch(/^[\w-]+$/);
       }),
       { numRuns: 20 },
@@ -288,18 +288,13 @@ describe('An invalid link', () => {
 describe('A damaged link', { tags: 'slow' }, () => {
   it('yields a run or a problem when any bit is flipped', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        arbitrarySampleDocument,
-        fc.nat(),
-        fc.nat(7),
-        async (document, where, bit) => {
-          const bytes = Buffer.from(await linkTo(document), 'base64url');
-          bytes[where % bytes.length]! ^= 1 << bit;
-          expect(ALLOWED_RESULTS).toContain(
-            readOutcome(await decodeRunLink(bytes.toString('base64url'))),
-          );
-        },
-      ),
+      fc.property(arbitrarySampleDocument, fc.nat(), fc.nat(7), async (document, where, bit) => {
+        const bytes = Buffer.from(await linkTo(document), 'base64url');
+        bytes[where % bytes.length]! ^= 1 << bit;
+        expect(ALLOWED_RESULTS).toContain(
+          readOutcome(await decodeRunLink(bytes.toString('base64url'))),
+        );
+      }),
       { numRuns: 100 },
     );
   });
@@ -311,7 +306,7 @@ describe('A damaged link', { tags: 'slow' }, () => {
       fc.constantFrom('[', ']', ',', '-', '0', '9', '"', 'k', 'z'),
     );
     await fc.assert(
-      fc.asyncProperty(changed, async ([document, where, by]) => {
+      fc.property(changed, async ([document, where, by]) => {
         const packed = inflateLink(await linkTo(document)).toString();
         const at = where % packed.length;
         expect(ALLOWED_RESULTS).toContain(
@@ -326,7 +321,7 @@ describe('A damaged link', { tags: 'slow' }, () => {
 
   it('yields a run or a problem for any packed JSON', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.jsonValue(), { maxLength: 6 }), async (rest) => {
+      fc.property(fc.array(fc.jsonValue(), { maxLength: 6 }), async (rest) => {
         expect(ALLOWED_RESULTS).toContain(
           readOutcome(await decodeRunLink(linkWithContent(JSON.stringify([1, 1, ...rest])))),
         );
@@ -336,7 +331,7 @@ describe('A damaged link', { tags: 'slow' }, () => {
 
   it('yields a run or a problem for any text', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(fc.string({ unit: 'binary' }), fc.base64String(), fc.stringMatching(/^[\w-]*$/)),
         async (text) => {
           expect(ALLOWED_RESULTS).toContain(readOutcome(await decodeRunLink(text)));
@@ -348,8 +343,8 @@ describe('A damaged link', { tags: 'slow' }, () => {
 });
 
 describe('A file', () => {
-  it('restores the run and the view', { tags: 'slow' }, () => {
-    fc.assert(
+  it('restores the run and the view', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(arbitraryDocument, (document) => {
         const text = formatRunFile(document);
         expect(parseRunFile(text, Buffer.byteLength(text))).toEqual({ ok: true, value: document });
@@ -417,8 +412,8 @@ describe('A file', () => {
     }
   });
 
-  it('yields a run or a problem when any character is changed', { tags: 'slow' }, () => {
-    fc.assert(
+  it('yields a run or a problem when any character is changed', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(
         arbitrarySampleDocument,
         fc.nat(),

@@ -249,7 +249,7 @@ export const arbitraryDocument: fc.Arbitrary<RunWithSavedView> = fc
   );
 
 /** A fixed sample, and one of its members: for tests that try many changes to a document. */
-export const sampleDocuments = fc.sample(arbitraryDocument, { seed: 1, numRuns: 40 });
+export const sampleDocuments = await fc.sample(arbitraryDocument, { seed: 1, numRuns: 40 });
 export const arbitrarySampleDocument = fc.constantFrom(...sampleDocuments);
 
 /** Throws if a problem has no well-formed sentence. */

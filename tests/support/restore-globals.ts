@@ -9,6 +9,6 @@ afterAll(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
-  // Node.js has no storage, so a lesson's progress stays in memory.
+  // The workers have no storage, so a lesson's progress stays in memory.
   discardUnsavedProgress();
 });

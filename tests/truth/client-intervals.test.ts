@@ -42,7 +42,7 @@ function withDeposedLeader(): Raftarium {
 test(
   'An interval lasts from the event that opens its call to the event that closes it',
   { tags: 'slow' },
-  () => {
+  async () => {
     let count = 0;
     const property = fc.property(arbitraryMixedScript, (script) => {
       const page = playMixedScript(script);
@@ -61,7 +61,7 @@ test(
         expect(answer === null).toBe(isOpen.at(-1));
       }
     });
-    fc.assert(property, { numRuns: 60, seed: 8 });
+    await fc.assert(property, { numRuns: 60, seed: 8 });
     expect(count).toBeGreaterThan(20);
   },
 );

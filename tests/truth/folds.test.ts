@@ -25,7 +25,7 @@ const { quiet } = en.headline;
 const { list } = en.facts.grammar;
 
 /** Runs a check on two known talks and on random ones. The check returns how many cases it has seen. */
-function checkTalks(check: (page: Raftarium) => number): number {
+async function checkTalks(check: (page: Raftarium) => number): Promise<number> {
   const talks = fc.oneof(
     arbitraryTalk,
     arbitraryFaultyOrigin.map((origin): Talk => ({ origin, actions: [] })),
@@ -34,7 +34,7 @@ function checkTalks(check: (page: Raftarium) => number): number {
   const property = fc.property(talks, fc.constantFrom(300, 3000), (talk, waitMs) => {
     cases += check(giveTalk(talk, waitMs));
   });
-  fc.assert(property, {
+  await fc.assert(property, {
     numRuns: RUNS + 2,
     examples: [
       [README_TALK, 3000],
@@ -90,8 +90,8 @@ function isInMinority({ servers, cuts }: World, id: string): boolean {
   return 2 * reached.length <= servers.length;
 }
 
-it('A fold hides no action, answer or change of a leader or a log, and only the votes of a minority', () => {
-  const hidden = checkTalks((page) => {
+it('A fold hides no action, answer or change of a leader or a log, and only the votes of a minority', async () => {
+  const hidden = await checkTalks((page) => {
     const events = foldsOf(page.store.getState()).flatMap(({ newsAt, to }) =>
       eventsBetween(page, newsAt, to - 1),
     );
@@ -109,8 +109,8 @@ it('A fold hides no action, answer or change of a leader or a log, and only the 
   expect(hidden).toBeGreaterThan(500);
 });
 
-it('The headline of a step across a fold says what happened there', () => {
-  const steps = checkTalks((page) => {
+it('The headline of a step across a fold says what happened there', async () => {
+  const steps = await checkTalks((page) => {
     const headlines = stepThrough(page, () => {
       const state = page.store.getState();
       return (
@@ -153,8 +153,8 @@ it('The headline of a step across a fold says what happened there', () => {
   expect(steps).toBeGreaterThan(5);
 });
 
-it('Nothing changes after the headline has said so', () => {
-  const promises = checkTalks((page) => {
+it('Nothing changes after the headline has said so', async () => {
+  const promises = await checkTalks((page) => {
     page.stepOver(1);
     if (!currentHeadline(page.store.getState(), en).why?.includes(quiet.atRest)) return 0;
     const { world } = page.playhead().moment;
@@ -168,8 +168,8 @@ it('Nothing changes after the headline has said so', () => {
   expect(promises).toBeGreaterThan(1);
 });
 
-it('A row of Votes for several terms names their candidates, and none of the terms had a leader', () => {
-  const count = checkTalks((page) => {
+it('A row of Votes for several terms names their candidates, and none of the terms had a leader', async () => {
+  const count = await checkTalks((page) => {
     const all = eventsBetween(page, 0, Infinity);
     const start = all.findLastIndex(
       ([, { event }]) => event.kind === 'command' && event.command.do === 'cluster',

@@ -87,7 +87,7 @@ describe('A run that starts with a leader', () => {
         })
         .filter((question) => answerLogQuestion(question).possible);
       await fc.assert(
-        fc.asyncProperty(questions, async (question) => {
+        fc.property(questions, async (question) => {
           const page = await continued(question, { settings: { heartbeatInterval: 70 } });
           const world = worldOf(page);
           expect(logsOf(page)).toEqual(question.logs.map((terms) => terms.join('')));

@@ -27,7 +27,7 @@ interface MixedRun {
   readonly collect: (from?: number, to?: number) => SpaceTimeData;
 }
 
-function forMixedRuns(check: (run: MixedRun) => void): void {
+async function forMixedRuns(check: (run: MixedRun) => void): Promise<void> {
   const property = fc.property(arbitraryMixedScript, (script) => {
     const page = playMixedScript(script);
     const [run, branch] = [page.run(), page.branch()];
@@ -43,15 +43,15 @@ function forMixedRuns(check: (run: MixedRun) => void): void {
       collect: (from = 0, to = 1e6) => collectSpaceTimeData(run, branch, from, to),
     });
   });
-  fc.assert(property, { numRuns: sampleSize(10, 60), seed: 8, endOnFailure: true });
+  await fc.assert(property, { numRuns: sampleSize(10, 60), seed: 8, endOnFailure: true });
 }
 
 const ms = ({ time }: World): string => time.toLocaleString('en');
 const commandOf = ({ event }: World) => (event.kind === 'command' ? event.command : null);
 
-test('An arrow and its sentence go from the sending event to the event that ends the message', () => {
+test('An arrow and its sentence go from the sending event to the event that ends the message', async () => {
   const seen = new Set<MessageFlight['byHand']>();
-  forMixedRuns(({ worlds, axis, at, collect }) => {
+  await forMixedRuns(({ worlds, axis, at, collect }) => {
     const { flights } = collect();
     for (const flight of flights) {
       const { id, phase } = flight.exchange;
@@ -90,8 +90,8 @@ test('An arrow and its sentence go from the sending event to the event that ends
   );
 });
 
-test('An arrow that was handled by hand has the same ends in every window', () => {
-  forMixedRuns(({ collect }) => {
+test('An arrow that was handled by hand has the same ends in every window', async () => {
+  await forMixedRuns(({ collect }) => {
     for (const { exchange, sentAt, endsAt } of collect().flights.filter((one) => one.byHand)) {
       for (const from of [sentAt, endsAt - 6]) {
         const same = collect(from, from + 1).flights.find(
@@ -108,8 +108,8 @@ const entriesOf = ({ servers }: World): string[] =>
     Array.from(node.log, ({ term, command }, i) => `${id} ${i + 1} ${term} ${command}`),
   );
 
-test('A server “stores” exactly the entries that an event chosen by hand adds to its log, or the last with which it catches up', () => {
-  forMixedRuns(({ worlds, axis, collect }) => {
+test('A server “stores” exactly the entries that an event chosen by hand adds to its log, or the last with which it catches up', async () => {
+  await forMixedRuns(({ worlds, axis, collect }) => {
     const stores = collect().events.filter((one) => one.kind === 'store');
     for (const [i, world] of worlds.slice(1).entries()) {
       const old = entriesOf(worlds[i]!);
@@ -125,8 +125,8 @@ test('A server “stores” exactly the entries that an event chosen by hand add
   });
 });
 
-test('A clip starts and ends at the chosen events, and moves through each event between them', () => {
-  forMixedRuns(({ page, worlds, axis, at }) => {
+test('A clip starts and ends at the chosen events, and moves through each event between them', async () => {
+  await forMixedRuns(({ page, worlds, axis, at }) => {
     const chosen = worlds.filter(({ events }) => axis.hasSlot(events)).slice(1, 7);
     const [first, last] = [chosen[0], chosen.at(-1)];
     if (first === undefined || last === undefined) return;

@@ -253,8 +253,8 @@ const QUESTIONS: readonly (readonly [string, LogQuestion])[] = [
 ];
 
 describe('the scenario that shows how given logs can occur', () => {
-  it('plays any tenures, with correct text at each stop', { tags: 'slow' }, () => {
-    fc.assert(
+  it('plays any tenures, with correct text at each stop', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(randomHistory, ({ logs, tenures }) => {
         expect(logsIn(expectStoryOf({ logs }, tenures).last)).toEqual(logs);
       }),

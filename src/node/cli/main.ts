@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { argv, stderr, stdout } from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { version } from '../../../package.json';
 import { parseCommandLine, parseIntegerFlag } from '../http/cli-options.js';
 import { UsageError } from '../terminal/usage-error.js';
@@ -14,7 +13,7 @@ import type { CliOutput } from './output.js';
 /* The entry point of `raftarium`, and of `npm run judge`, `npm run cluster` and so on in a checkout. */
 
 /** The path of this script after the build. A cluster runs it to start each node. */
-const CLI_FILE = fileURLToPath(import.meta.url);
+const CLI_FILE = import.meta.filename;
 /** The folder of the built page, which exists only in the npm package. */
 const PAGE_FOLDER = join(import.meta.dirname, 'page');
 /** The first port tried for the page. Nodes start from 7001. */

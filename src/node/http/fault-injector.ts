@@ -33,8 +33,7 @@ const MAX_HELD_MESSAGES = 100;
 /** The faults of `--allow-faults`: holds messages while the process is paused, and drops those of cut links. */
 export class FaultInjector {
   #faults: ActiveFaults = { paused: false, cut: [] };
-  #resumed: Promise<void> | null = null;
-  #resume: () => void = () => undefined;
+  #pause: PromiseWithResolvers<void> | null = null;
   #heldCount = 0;
 
   get faults(): ActiveFaults {
@@ -43,7 +42,7 @@ export class FaultInjector {
 
   /** A promise that resolves when the process resumes, or null if it is not paused. */
   get resumed(): Promise<void> | null {
-    return this.#resumed;
+    return this.#pause?.promise ?? null;
   }
 
   isCut(peer: NodeId): boolean {
@@ -58,7 +57,7 @@ export class FaultInjector {
     if (this.#faults.paused) {
       if (this.#heldCount >= MAX_HELD_MESSAGES) return false;
       this.#heldCount++;
-      await this.#resumed;
+      await this.resumed;
       this.#heldCount--;
     }
     return !this.isCut(from);
@@ -68,11 +67,11 @@ export class FaultInjector {
     const { paused, cut } = this.#faults;
     if (fault === 'pause' && !paused) {
       this.#faults = { paused: true, cut };
-      this.#resumed = new Promise((resolve) => (this.#resume = resolve));
+      this.#pause = Promise.withResolvers();
     } else if (fault === 'resume' && paused) {
       this.#faults = { paused: false, cut };
-      this.#resumed = null;
-      this.#resume();
+      this.#pause?.resolve();
+      this.#pause = null;
     } else if (fault === 'cut' || fault === 'heal') {
       this.#faults = { paused, cut: cutOffPeersAfterLinkChange(fault, peers, this.#faults) };
     }

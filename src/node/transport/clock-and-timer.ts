@@ -42,7 +42,7 @@ export class DeadlineTimer {
         if (this.#deadline > epochNowMs()) this.#restartTimer();
         else this.#onDeadline();
       },
-      // The deadline may have passed, and Node.js 24 warns about a negative delay.
+      // The deadline may have passed, and Node.js warns about a negative delay.
       Math.max(0, Math.ceil(this.#deadline - epochNowMs())),
     );
   }

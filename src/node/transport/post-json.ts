@@ -20,7 +20,7 @@ export const CAPABILITIES_HEADER = 'x-capabilities';
  */
 const MAX_IDLE_CONNECTIONS = 32;
 
-const agent = new Agent({ keepAlive: true, noDelay: true, maxFreeSockets: MAX_IDLE_CONNECTIONS });
+const agent = new Agent({ keepAlive: true, maxFreeSockets: MAX_IDLE_CONNECTIONS });
 
 /** Posts a JSON body, and resolves with the response or the reason for the failure. It never rejects. */
 export function postJsonWithTimeout(

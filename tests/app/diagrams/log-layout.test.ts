@@ -5,8 +5,8 @@ import { layOutRows } from '../../../src/app/diagrams/log/row-layout.js';
 
 const EM = 14;
 
-it('The rows of one to nine servers fit, and each cell fits in its row', () => {
-  fc.assert(
+it('The rows of one to nine servers fit, and each cell fits in its row', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 140, max: 900 }),
       fc.integer({ min: 1, max: 9 }),

@@ -50,24 +50,24 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     );
   }
 
-  it('are whole in a short log', () => {
-    fc.assert(
+  it('are whole in a short log', async () => {
+    await fc.assert(
       fc.property(writes(1, 1, whole), (log) => {
         expect(draw([log])).toEqual([log.map(({ command }) => shortCommand(command))]);
       }),
     );
   });
 
-  it('keep the two newest values in a long log', () => {
-    fc.assert(
+  it('keep the two newest values in a long log', async () => {
+    await fc.assert(
       fc.property(writes(1, 3, 40), (log) => {
         for (const i of [-1, -2]) expect(draw([log])[0]!.at(i)).toContain(valueOf(log.at(i)!));
       }),
     );
   });
 
-  it('keep both values where the logs disagree in one of the two newest entries', () => {
-    fc.assert(
+  it('keep both values where the logs disagree in one of the two newest entries', async () => {
+    await fc.assert(
       fc.property(writes(1, 0, 30), writes(1, 1, 1), writes(2, 1, 2), (common, lost, kept) => {
         const [a, b] = draw([common.concat(lost), common.concat(kept)]);
         expect(a![common.length]).toContain(valueOf(lost[0]!));
@@ -76,8 +76,8 @@ describe.each(SCREENS)('Ordinary commands on $name with $nodes servers', (screen
     );
   });
 
-  it('look different at one index, even if only their keys differ', () => {
-    fc.assert(
+  it('look different at one index, even if only their keys differ', async () => {
+    await fc.assert(
       fc.property(writes(1, 0, 30), writes(2, 0, 1), (common, later) => {
         const [a, b] = draw([
           [...common, { term: 1, command: 'SET checking = 100' }],

@@ -59,7 +59,7 @@ it(
     );
     const agendas = fc.array(fc.record({ at: time, command }), { minLength: 3, maxLength: 8 });
     let checked = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(9999), agendas, time, (seed, agenda, now) => {
         const run = playEvents(
           { seed, nodes: 5, agenda: agenda.toSorted((a, b) => a.at - b.at) },

@@ -6,12 +6,12 @@ it('Stops keep their positions when they have room', () => {
   expect(spreadWithoutOverlap([40, 100, 130], 24, 500)).toEqual([40, 100, 130]);
 });
 
-it('Crowded stops never overlap or pass the right edge', () => {
+it('Crowded stops never overlap or pass the right edge', async () => {
   const arbitraryTimes = fc.array(fc.integer({ min: 0, max: 400 }), {
     minLength: 1,
     maxLength: 12,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryTimes, (times) => {
       const positions = spreadWithoutOverlap(
         times.toSorted((a, b) => a - b),

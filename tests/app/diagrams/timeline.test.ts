@@ -131,8 +131,8 @@ describe('The band of terms', () => {
 
 describe('The visible spans of a lane', () => {
   const scale = createTimeScale([0, 1000], [0, 1000]);
-  it('follow each other without a gap, from edge to edge, however many there are', () => {
-    fc.assert(
+  it('follow each other without a gap, from edge to edge, however many there are', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 4000 }), { maxLength: 300 }),
         fc.nat(900),
@@ -246,8 +246,8 @@ const request = (at: number) =>
   ({ at, command: { do: 'request', to: CURRENT_LEADER_ALIAS, command: `SET x = ${at}` } }) as const;
 
 describe('The timeline’s markers', () => {
-  it('have labels that overlap neither each other, the times nor an edge', () => {
-    fc.assert(
+  it('have labels that overlap neither each other, the times nor an edge', async () => {
+    await fc.assert(
       fc.property(anyItems(anyEvent, 80), (items) => {
         const placed = placeTimelineEvents(items, labelOf, wholeRun, layout);
         expect(
@@ -271,8 +271,8 @@ describe('The timeline’s markers', () => {
     expect(placed.map(({ label }) => label?.text)).toContain('S1 crashes');
   });
 
-  it('include every stop, with room to press it, and put no name under another stop', () => {
-    fc.assert(
+  it('include every stop, with room to press it, and put no name under another stop', async () => {
+    await fc.assert(
       fc.property(anyItems(anyStop, 12), fc.nat(11), (stops, index) => {
         const placed = placeTimelineStops(stops, stops[index], labelOf, wholeRun, layout);
         expect(placed.map(({ item }) => item)).toEqual(stops);

@@ -266,7 +266,7 @@ it(
   async () => {
     const sequences = fc.commands([anyCommand], { maxCommands: 30, size: 'max' });
     await fc.assert(
-      fc.asyncProperty(sequences, async (commands) => {
+      fc.property(sequences, async (commands) => {
         const [local, progress] = [new MemoryStorage(), new Map<string, SavedInput>()];
         const tabs = [new BrowserTab(local), new BrowserTab(local)];
         const models = tabs.map(({ page }): TabModel => ({

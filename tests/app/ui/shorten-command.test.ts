@@ -21,9 +21,9 @@ it.each([
   expect(shortenCommand(text, upTo(max))).toBe(short);
 });
 
-it('A shortened command fits, and its value is whole or marked as cut outside a number', () => {
+it('A shortened command fits, and its value is whole or marked as cut outside a number', async () => {
   const word = fc.stringMatching(/^[ab12]{1,12}$/);
-  fc.assert(
+  await fc.assert(
     fc.property(word, word, fc.integer({ min: 3, max: 20 }), (key, value, max) => {
       const short = shortenCommand(`${key}=${value}`, upTo(max));
       const shown = short.split('=').at(-1)!;

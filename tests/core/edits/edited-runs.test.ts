@@ -29,8 +29,8 @@ const readsAndTransfers = [500, 900, 1300, 1700].flatMap((at): readonly TimedCom
 it(
   'gives the same run with interpreted lines as with built-in rules, for any capabilities',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         arbitraryFaultyOrigin,
         fc.subarray([...CAPABILITY_NAMES]),

@@ -60,16 +60,16 @@ function problemIn(value: unknown): ValidationProblem {
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('A run file', () => {
-  it('is read back as the run and the view that were written', { tags: 'slow' }, () => {
-    fc.assert(
+  it('is read back as the run and the view that were written', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(arbitraryDocument, (document) => {
         expect(read(viaJson(toRunFileJson(document.run, document.view)))).toEqual(document);
       }),
     );
   });
 
-  it('replays to the same worlds after it is written and read', { tags: 'slow' }, () => {
-    fc.assert(
+  it('replays to the same worlds after it is written and read', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(arbitraryDocument, ({ run, view }) => {
         const opened = SavedRunReplayer.of(read(toRunFileJson(run, view)).run).run;
         expect(opened.toData()).toEqual(run);
@@ -124,17 +124,17 @@ describe('A run file', () => {
     });
   });
 
-  it('rounds the time of the view down to 0.001 ms, and not again when it is saved twice', () => {
+  it('rounds the time of the view down to 0.001 ms, and not again when it is saved twice', async () => {
     const { run } = read({ raftarium: 1, seed: 1 });
     const savedTime = (time: number) =>
       read(toRunFileJson(run, { ...DEFAULT_VIEW, time })).view.time;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1e7, noNaN: true }), (time) => {
         expect(time - savedTime(time)).toBeLessThan(0.001_01);
         expect(savedTime(time)).toBeGreaterThanOrEqual(Math.floor(time));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(10_000_000), (thousandths) => {
         expect(savedTime(thousandths / 1000)).toBe(thousandths / 1000);
       }),
@@ -627,15 +627,15 @@ function outcomeOf(value: unknown): string {
 const OUTCOMES = ['run', 'problem'];
 
 describe('Reading a run file', () => {
-  it('never throws for any JSON', () => {
-    fc.assert(
+  it('never throws for any JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(OUTCOMES).toContain(outcomeOf(value));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
-        fc.dictionary(fc.constantFrom('seed', 'branches', 'view'), fc.jsonValue()),
+        fc.dictionary(fc.constantFrom<string[]>('seed', 'branches', 'view'), fc.jsonValue()),
         (rest) => {
           expect(OUTCOMES).toContain(outcomeOf({ raftarium: 1, seed: 1, ...rest }));
         },
@@ -643,12 +643,12 @@ describe('Reading a run file', () => {
     );
   });
 
-  it('never throws when one value of a valid file is replaced', { tags: 'slow' }, () => {
+  it('never throws when one value of a valid file is replaced', { tags: 'slow' }, async () => {
     const other = fc.oneof(
       fc.jsonValue(),
       fc.constantFrom(undefined, null, -1, 0.5, 1e15, Number.NaN, '', 'S9', 'toString', [], {}),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrarySampleDocument, fc.nat(), other, ({ run, view }, where, by) => {
         const value = viaJson(toRunFileJson(run, view));
         const paths = pathsIn(value);

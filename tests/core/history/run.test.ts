@@ -331,12 +331,12 @@ function cachedPlayer(script: Script): Player {
   return player;
 }
 
-function forAll(
+async function forAll(
   numRuns: number,
   check: (player: Player, random: () => number) => void,
   playerOf = cachedPlayer,
-): void {
-  fc.assert(
+): Promise<void> {
+  await fc.assert(
     fc.property(script, fc.nat(), (script, start) => {
       let state = start;
       // A different but repeatable order each time.
@@ -357,9 +357,9 @@ function shuffled(length: number, random: () => number): readonly number[] {
 }
 
 describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
-  it('returns the original moment for any event of any branch, in any order', () => {
+  it('returns the original moment for any event of any branch, in any order', async () => {
     const coverage = { branches: 0, events: 0, kinds: new Set<string>() };
-    forAll(20, ({ run, records }, random) => {
+    await forAll(20, ({ run, records }, random) => {
       const mismatches: unknown[] = [];
       for (const { id, fork } of run.branches) {
         const moments = records.get(id) ?? [];
@@ -388,8 +388,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     expect(kinds.filter((kind) => !coverage.kinds.has(kind))).toEqual([]);
   });
 
-  it('returns the last moment up to a time when it seeks by time', () => {
-    forAll(12, ({ run, records }, random) => {
+  it('returns the last moment up to a time when it seeks by time', async () => {
+    await forAll(12, ({ run, records }, random) => {
       for (const [id, moments] of records) {
         const end = run.branch(id).tip.world.time;
         const times = [0, end, end + 100, -1, 0.5];
@@ -408,8 +408,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     });
   });
 
-  it('starts a new branch for a command in the past, and leaves the others alone', () => {
-    forAll(12, ({ acts }) => {
+  it('starts a new branch for a command in the past, and leaves the others alone', async () => {
+    await forAll(12, ({ acts }) => {
       for (const { inPast, isNew, events, timed, recorded, branch, before, after } of acts) {
         expect(isNew).toBe(inPast);
         // Times outside the possible interval are moved into it.
@@ -422,8 +422,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     });
   });
 
-  it('passes through the same moments when it is played again', () => {
-    forAll(12, ({ run, records }) => {
+  it('passes through the same moments when it is played again', async () => {
+    await forAll(12, ({ run, records }) => {
       const mismatches: unknown[] = [];
       for (const [id, moments] of records) {
         const { tip } = run.branch(id);
@@ -441,8 +441,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     });
   });
 
-  it('finds the last moment that two branches share', () => {
-    forAll(12, ({ run, records }) => {
+  it('finds the last moment that two branches share', async () => {
+    await forAll(12, ({ run, records }) => {
       for (const [a, one] of records) {
         for (const [b, other] of records) {
           const shared = one.findIndex((moment, i) => moment !== other[i]);
@@ -453,8 +453,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     });
   });
 
-  it('is the same after a replay from its saved data', () => {
-    forAll(12, ({ run, records }, random) => {
+  it('is the same after a replay from its saved data', async () => {
+    await forAll(12, ({ run, records }, random) => {
       const data = run.toData();
       const again = SavedRunReplayer.of(JSON.parse(JSON.stringify(data)) as RunData).run;
       expect(again.toData()).toEqual(data);
@@ -470,8 +470,8 @@ describe(`any run (SEED=${SEED})`, { tags: 'slow', timeout: 600_000 }, () => {
     });
   });
 
-  it('keeps all other branches intact when one is removed', () => {
-    forAll(
+  it('keeps all other branches intact when one is removed', async () => {
+    await forAll(
       12,
       ({ run, records }, random) => {
         const { branches } = run;

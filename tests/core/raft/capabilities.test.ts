@@ -78,11 +78,13 @@ describe('random faults', { tags: 'slow' }, () => {
   describe('with any capability or pair of capabilities', () => {
     let runs: readonly TestRun[] = [];
 
-    beforeAll(() => {
+    beforeAll(async () => {
       const pairs = CAPABILITY_NAMES.flatMap((one, i) =>
         CAPABILITY_NAMES.slice(i).map((other) => [one, other]),
       ).filter(areCapabilitiesCompatible);
-      const scripts = fc.sample(fc.noBias(arbitraryScriptWith(fc.constant([]))), pairs.length);
+      const scripts = await fc.sample(fc.noBias(arbitraryScriptWith(fc.constant([]))), {
+        numRuns: pairs.length,
+      });
       runs = scripts.map((one, i) =>
         playCapabilityScript({ ...one, capabilities: withRequiredCapabilities(pairs[i]!) }),
       );
@@ -101,11 +103,11 @@ describe('random faults', { tags: 'slow' }, () => {
     });
   });
 
-  it('leave a cluster with any capabilities able to make progress', () => {
+  it('leave a cluster with any capabilities able to make progress', async () => {
     const recovers = fc.property(arbitraryScriptWith(arbitraryCapabilities), (one) => {
       expect(() => checkProgress(playSafely(one), one.seed)).not.toThrow();
     });
-    fc.assert(recovers, { numRuns: 30 });
+    await fc.assert(recovers, { numRuns: 30 });
   });
 });
 

@@ -178,7 +178,7 @@ const effectsOf = ({ event, exchanges }: World) => ({
 it(
   'a timer that is fired early has the effects that it has when it runs out',
   { tags: 'slow' },
-  () => {
+  async () => {
     let compared = 0;
     const property = fc.property(arbitraryScriptWith(arbitraryCapabilities), (script) => {
       const run = new WorldCollectingRun(scriptOrigin(script));
@@ -208,7 +208,7 @@ it(
         }
       }
     });
-    fc.assert(property, { numRuns: sampleSize(20, 60) });
+    await fc.assert(property, { numRuns: sampleSize(20, 60) });
     expect(compared).toBeGreaterThan(100);
   },
 );

@@ -104,9 +104,9 @@ describe('a run in which the user picks each event', { timeout: 600_000 }, () =>
     expect(run.world.time).toBe(0);
   });
 
-  it('never has a choice refused, and never violates safety', { tags: 'slow' }, () => {
+  it('never has a choice refused, and never violates safety', { tags: 'slow' }, async () => {
     const picks = fc.array(fc.nat(1000), { minLength: 60, maxLength: 120, size: 'max' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.constantFrom(3, 5), picks, (seed, nodes, picks) => {
         const run = new TestRun({ seed, nodes });
         picks.forEach((pick, i) => {

@@ -7,15 +7,14 @@ import {
   type FaultScript,
 } from '../../support/fault-scripts.js';
 import { checkProgress } from '../../support/progress.js';
+import { runProperty } from '../../support/run-property.js';
 import { SEED } from '../../support/seed.js';
 
 /** Fails with everything needed to repeat the failure: the seed, and the shortest failing script. */
-function assertForAll(numRuns: number, check: (script: FaultScript) => void): void {
-  const { failed, counterexample, errorInstance } = fc.check(
+async function assertForAll(numRuns: number, check: (script: FaultScript) => void): Promise<void> {
+  const { failed, counterexample, errorInstance } = await runProperty(
     fc.property(arbitraryFaultScript, check),
-    {
-      numRuns: numRuns,
-    },
+    { numRuns },
   );
   if (!failed) return;
   const shrunk = JSON.stringify(counterexample?.[0]);
@@ -23,9 +22,9 @@ function assertForAll(numRuns: number, check: (script: FaultScript) => void): vo
 }
 
 describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
-  it('never violate safety or make a node panic', () => {
+  it('never violate safety or make a node panic', async () => {
     const occurred = new Set<string>();
-    assertForAll(160, (script) => {
+    await assertForAll(160, (script) => {
       const run = playFaultScript(script);
       expect(run.safety.violations).toEqual([]);
       expect(run.factsOfKind('panicked')).toEqual([]);
@@ -47,8 +46,8 @@ describe(`random faults (SEED=${SEED})`, { timeout: 600_000 }, () => {
     }
   });
 
-  it('leave a cluster that makes progress once they are healed', () => {
-    assertForAll(15, (script) => {
+  it('leave a cluster that makes progress once they are healed', async () => {
+    await assertForAll(15, (script) => {
       expect(checkProgress(playFaultScript(script), script.seed)).toEqual([]);
     });
   });

@@ -152,13 +152,13 @@ describe('PersistentList', () => {
     });
   });
 
-  it('keeps every version intact under random appends, truncations and replacements', () => {
+  it('keeps every version intact under random appends, truncations and replacements', async () => {
     const change = fc.oneof(
       fc.record({ how: fc.constant('append' as const), from: fc.nat(), value: fc.nat(3) }),
       fc.record({ how: fc.constant('truncate' as const), from: fc.nat(), value: fc.nat(8) }),
       fc.record({ how: fc.constant('replace' as const), from: fc.nat(), value: fc.nat(8) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
         const versions: { made: PersistentList<number>; expected: readonly number[] }[] = [
           { made: PersistentList.empty, expected: [] },

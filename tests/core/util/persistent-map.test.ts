@@ -20,31 +20,35 @@ const withKeys = (count: number) =>
     PersistentMap.empty,
   );
 
-it('has the values, size and JSON of a plain object in every version', { tags: 'slow' }, () => {
-  fc.assert(
-    fc.property(changesArbitrary, (changes) => {
-      let map: PersistentMap<number> = PersistentMap.empty;
-      let record: Record<string, number> = {};
-      const versions = changes.map(([key, value]) => {
-        const { [key]: _old, ...others } = record;
-        map = value === null ? map.delete(key) : map.set(key, value);
-        record = value === null ? others : { ...record, [key]: value };
-        return { map, record, key, value };
-      });
-      expect(versions.map((v) => [JSON.stringify(v.map), v.map.size, v.map.get(v.key)])).toEqual(
-        versions.map((v) => [
-          JSON.stringify(v.record),
-          Object.keys(v.record).length,
-          v.value ?? undefined,
-        ]),
-      );
-      expect(JSON.stringify(PersistentMap.of(record).set('last', 1))).toBe(
-        JSON.stringify({ ...record, last: 1 }),
-      );
-    }),
-    { numRuns: 10 },
-  );
-});
+it(
+  'has the values, size and JSON of a plain object in every version',
+  { tags: 'slow' },
+  async () => {
+    await fc.assert(
+      fc.property(changesArbitrary, (changes) => {
+        let map: PersistentMap<number> = PersistentMap.empty;
+        let record: Record<string, number> = {};
+        const versions = changes.map(([key, value]) => {
+          const { [key]: _old, ...others } = record;
+          map = value === null ? map.delete(key) : map.set(key, value);
+          record = value === null ? others : { ...record, [key]: value };
+          return { map, record, key, value };
+        });
+        expect(versions.map((v) => [JSON.stringify(v.map), v.map.size, v.map.get(v.key)])).toEqual(
+          versions.map((v) => [
+            JSON.stringify(v.record),
+            Object.keys(v.record).length,
+            v.value ?? undefined,
+          ]),
+        );
+        expect(JSON.stringify(PersistentMap.of(record).set('last', 1))).toBe(
+          JSON.stringify({ ...record, last: 1 }),
+        );
+      }),
+      { numRuns: 10 },
+    );
+  },
+);
 
 it('finds a different key, also after equal versions were compared', () => {
   const [a, b] = [withKeys(1000), withKeys(1000)];

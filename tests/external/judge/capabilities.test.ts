@@ -17,8 +17,10 @@ import { rewriteInStyle, STUDENT_LOG_STYLES } from './student-log-styles.js';
 /** `RUNS=300` checks more. */
 const RUNS = Number(process.env['RUNS'] ?? 3);
 
-function* runsWith(names: fc.Arbitrary<readonly CapabilityName[]>): Generator<readonly World[]> {
-  for (const item of fc.sample(arbitraryScriptWith(names), RUNS)) {
+async function* runsWith(
+  names: fc.Arbitrary<readonly CapabilityName[]>,
+): AsyncGenerator<readonly World[]> {
+  for (const item of await fc.sample(arbitraryScriptWith(names), { numRuns: RUNS })) {
     const run = new WorldCollectingRun(scriptOrigin(item));
     playCapabilityScript({ ...item, blows: item.blows.slice(0, 30) }, run);
     yield run.worlds;
@@ -55,8 +57,8 @@ describe('a simulated run that is written as a trace and parsed again', () => {
   it.each([
     ['any capabilities', arbitraryCapabilities],
     ['snapshots and members', fc.constant(['snapshots', 'learners', 'joint-consensus'] as const)],
-  ])('has no findings and replays to the same state, with %s', (_, names) => {
-    for (const worlds of runsWith(names)) {
+  ])('has no findings and replays to the same state, with %s', async (_, names) => {
+    for await (const worlds of runsWith(names)) {
       const text = formatOwnTrace(worlds);
       expect(firstFindingIn(text)).toEqual([]);
       expect(displayedState(replayTraceWorlds(text))).toEqual(displayedState(worlds));
@@ -67,8 +69,8 @@ describe('a simulated run that is written as a trace and parsed again', () => {
 
   it.each(Object.entries(STUDENT_LOG_STYLES))(
     'has no findings when written like a student’s log with %s',
-    (_, style) => {
-      texts ??= Array.from(runsWith(fc.constant(['snapshots'])), formatOwnTrace);
+    async (_, style) => {
+      texts ??= await Array.fromAsync(runsWith(fc.constant(['snapshots'])), formatOwnTrace);
       expect(texts.join()).toContain('"ev":"snapshot"');
       for (const text of texts.map((item) => rewriteInStyle(item, style))) {
         const late = text.slice(text.indexOf('\n', text.length / 2) + 1);

@@ -20,8 +20,8 @@ import {
 
 describe('a simulated run that is written as a trace and parsed again', () => {
   // `npm run soak` judges a thousand of them.
-  it('has no findings under random faults', { tags: 'slow' }, () => {
-    fc.assert(
+  it('has no findings under random faults', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(arbitraryFaultScript, (one) => {
         const run = new WorldCollectingRun({ seed: one.seed, nodes: one.nodes });
         playFaultScript(one, run);

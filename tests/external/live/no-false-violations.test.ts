@@ -47,8 +47,8 @@ function simulate(seed: number, actions: readonly Action[]): readonly EventArriv
 }
 
 describe('A live run of a correct cluster', { tags: 'slow' }, () => {
-  it('reports no violation when the page attaches late or loses contact with nodes', () => {
-    fc.assert(
+  it('reports no violation when the page attaches late or loses contact with nodes', async () => {
+    await fc.assert(
       fc.property(fc.nat(9999), steps, fc.nat(6000), absences, (seed, actions, since, outages) => {
         const run = playLiveRun(arrivalsWhenAttachedLate(simulate(seed, actions), since, outages));
         expect(run.tip.safety.violations).toEqual([]);

@@ -119,10 +119,10 @@ describe('A reported step', () => {
     expect(read?.facts).toEqual(step?.facts);
   });
 
-  it('never makes the live run throw when it is randomly corrupted', { tags: 'slow' }, () => {
+  it('never makes the live run throw when it is randomly corrupted', { tags: 'slow' }, async () => {
     const places = array(nat({ max: 40 }), { minLength: 1, maxLength: 5 });
     const values = oneof(jsonValue(), constantFrom(-1, 1e9, 'S1', [], {}, null));
-    assert(
+    await assert(
       property(array(tuple(nat(), places, values), { maxLength: 20 }), (damages) => {
         const all: unknown[] = steps.map((step) => JSON.parse(JSON.stringify(step)) as unknown);
         for (const [which, path, value] of damages) damage(all[which % all.length], path, value);

@@ -72,8 +72,8 @@ const comparedFacts = (worlds: readonly World[]) =>
   );
 
 describe('a simulated run that is replayed from its trace', { tags: 'slow' }, () => {
-  it('has the same states at every time, under random faults', () => {
-    fc.assert(
+  it('has the same states at every time, under random faults', async () => {
+    await fc.assert(
       fc.property(arbitraryFaultScript, (one) => {
         const run = new WorldCollectingRun({ seed: one.seed, nodes: one.nodes });
         playFaultScript(one, run);
@@ -131,8 +131,8 @@ describe('a trace with impossible values', { tags: 'slow' }, () => {
     by: fc.constantFrom('0', '7', '1000000', '9007199254740991', '-1', 'null', '"x"'),
   });
 
-  it('can be replayed, and resumed in the simulation', () => {
-    fc.assert(
+  it('can be replayed, and resumed in the simulation', async () => {
+    await fc.assert(
       fc.property(fc.array(corruption, { minLength: 1, maxLength: 20 }), (corruptions) => {
         const damaged = [...lines];
         for (const { line, number, by } of corruptions) {

@@ -214,7 +214,7 @@ describe('a damaged file', () => {
   });
 
   // Ten thousand with `SEED=1` to `SEED=20`.
-  it('never makes the parser or the judge throw', { tags: 'slow' }, () => {
+  it('never makes the parser or the judge throw', { tags: 'slow' }, async () => {
     const text = readFileSync('tests/external/judge/samples/half.ndjson', 'utf8');
     const oddValue = fc.constantFrom(
       'null',
@@ -231,7 +231,7 @@ describe('a damaged file', () => {
       to: fc.nat(20),
       by: fc.oneof(oddValue, fc.string()),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(corruption, { minLength: 1, maxLength: 8 }), (corruptions) => {
         const damaged = corruptions.reduce(
           (now, { at, to, by }) => now.slice(0, at) + by + now.slice(at + to),

@@ -43,8 +43,8 @@ function endedMessagesIn(run: Run): readonly EndedMessage[] {
 }
 
 describe('The status of an exchange', () => {
-  it('has the time and the facts of each arrival', { tags: 'slow', timeout: 600_000 }, () => {
-    fc.assert(
+  it('has the time and the facts of each arrival', { tags: 'slow', timeout: 600_000 }, async () => {
+    await fc.assert(
       fc.property(fc.nat(9999), (seed) => {
         const run = runWithFaults(seed, 260);
         for (const { exchange, moment, facts } of endedMessagesIn(run)) {

@@ -205,13 +205,13 @@ describe('The expectation tracker', () => {
     }
   });
 
-  it('agrees with a new tracker after any actions and reverts', { tags: 'slow' }, () => {
+  it('agrees with a new tracker after any actions and reverts', { tags: 'slow' }, async () => {
     const anyStep = fc.record({
       kind: fc.constantFrom('play', 'kill', 'restart', 'fork', 'revert'),
       n: fc.nat(60),
       isChecked: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyStep, { minLength: 20 }), (steps) => {
         const { run } = SavedRunReplayer.of(leaderCrash.run);
         const tracker = new ExpectationTracker(run, expectations);

@@ -94,7 +94,7 @@ describe('A scenario as a file', () => {
 
   it('is restored unchanged from a file and from a link', { tags: 'slow' }, async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         arbitrarySampleDocument,
         runDescriptions.filter((runDescription) =>
           Object.values(runDescription).some((one) => one !== null),
@@ -213,8 +213,8 @@ describe('Validating a scenario', () => {
     expect(problemsIn({ raftarium: 99, expect: 7 })).toEqual([{ kind: 'newer', version: 99 }]);
   });
 
-  it('yields a run or a problem for any JSON', () => {
-    fc.assert(
+  it('yields a run or a problem for any JSON', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), fc.jsonValue(), (title, watch, expectations) => {
         const value = { ...run, title, watch, expect: expectations };
         expect(['run', 'problem']).toContain(readOutcome(parseScenario(value)));

@@ -155,11 +155,11 @@ describe('The main events', () => {
     it.each([0, 0.5])(
       'do not depend on the branches seen before, with faults of strength %s',
       { tags: 'slow' },
-      (strength) => {
+      async (strength) => {
         const moments = [applyUserCommand(streaming, { do: 'weather', strength })];
         while (moments.length < 3000) moments.push(nextMoment(moments.at(-1)!));
         let known = NO_MAIN_EVENTS;
-        fc.assert(
+        await fc.assert(
           fc.property(fc.nat(2999), fc.nat(800), (fork, ms) => {
             const { feed } = playFor(
               applyUserCommand(moments[fork]!, { do: 'time-out', node: 'S1' }),

@@ -114,32 +114,36 @@ function stateOf(page: Raftarium, mode: PageMode) {
 const modeOf = ({ store }: Raftarium) => currentPageMode(store.getState());
 
 describe('Entering and leaving a mode', () => {
-  it.each(Object.keys(ENTER) as PageMode[])('restores the state: %s', { tags: 'slow' }, (mode) => {
-    fc.assert(
-      fc.property(fc.subarray(modesUnder(mode)), changes, changes, (under, outside, inside) => {
-        const page = openFreePlay();
-        for (const name of under) ENTER[name](page);
-        for (const name of outside) CHANGES[name](page);
-        if (mode === 'detour')
-          fc.pre(modeOf(page) === 'content' || modeOf(page) === 'demonstration');
-        const [run, before] = [page.run(), stateOf(page, mode)];
+  it.each(Object.keys(ENTER) as PageMode[])(
+    'restores the state: %s',
+    { tags: 'slow' },
+    async (mode) => {
+      await fc.assert(
+        fc.property(fc.subarray(modesUnder(mode)), changes, changes, (under, outside, inside) => {
+          const page = openFreePlay();
+          for (const name of under) ENTER[name](page);
+          for (const name of outside) CHANGES[name](page);
+          if (mode === 'detour')
+            fc.pre(modeOf(page) === 'content' || modeOf(page) === 'demonstration');
+          const [run, before] = [page.run(), stateOf(page, mode)];
 
-        ENTER[mode](page);
-        expect(modeOf(page)).toBe(mode);
-        if (REPLACING_RUN.includes(mode)) {
-          for (const name of inside) CHANGES[name](page);
-          page.endDetour();
-        }
-        page.exit();
-        // These two lead back to their sheet.
-        if (mode === 'counterexample' || mode === 'demonstration') page.exit();
+          ENTER[mode](page);
+          expect(modeOf(page)).toBe(mode);
+          if (REPLACING_RUN.includes(mode)) {
+            for (const name of inside) CHANGES[name](page);
+            page.endDetour();
+          }
+          page.exit();
+          // These two lead back to their sheet.
+          if (mode === 'counterexample' || mode === 'demonstration') page.exit();
 
-        expect(page.run()).toBe(run);
-        expect(stateOf(page, mode)).toEqual(before);
-      }),
-      { seed: 1, numRuns: 40 },
-    );
-  });
+          expect(page.run()).toBe(run);
+          expect(stateOf(page, mode)).toEqual(before);
+        }),
+        { seed: 1, numRuns: 40 },
+      );
+    },
+  );
 
   it.each(['content', 'counterexample', 'demonstration'] as const)(
     'suspends the user’s view and Predict until %s is left',

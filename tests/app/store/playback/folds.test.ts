@@ -109,7 +109,7 @@ it('The first two elections of a cut-off server get their steps, the third names
   ]);
 });
 
-it('Steps back visit the same places as steps forward', { tags: 'slow' }, () => {
+it('Steps back visit the same places as steps forward', { tags: 'slow' }, async () => {
   const property = fc.property(arbitraryTalk, fc.constantFrom(330, 1500), (talk, waitMs) => {
     const page = giveTalk(talk, waitMs);
     page.dispatch(crash('S1'));
@@ -120,10 +120,10 @@ it('Steps back visit the same places as steps forward', { tags: 'slow' }, () => 
       page.stepOver(-1);
     }
   });
-  fc.assert(property, { numRuns: sampleSize(6, 25) });
+  await fc.assert(property, { numRuns: sampleSize(6, 25) });
 });
 
-it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, () => {
+it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, async () => {
   const property = fc.property(arbitraryTalk, (talk) => {
     // A longer wait between actions would lead to another run, so only the last one grows.
     const [short, long] = [3000, FIVE_MINUTES].map((lastWait) => {
@@ -135,7 +135,7 @@ it('Waiting longer adds no steps, and no time to a replay', { tags: 'slow' }, ()
     expect(long!.steps).toBe(short!.steps);
     expect(long!.ms).toBeLessThan(short!.ms + 1000);
   });
-  fc.assert(property, { numRuns: sampleSize(6, 25) });
+  await fc.assert(property, { numRuns: sampleSize(6, 25) });
 });
 
 function watchingTimeAfterTalking({ origin, actions }: Talk, realMs: number): number {
@@ -194,7 +194,7 @@ describe('A recorded fold', () => {
     expect(page.playhead().time).toBeLessThanOrEqual(fold.from + 200);
   });
 
-  it('is interrupted by every stop', { tags: 'slow' }, () => {
+  it('is interrupted by every stop', { tags: 'slow' }, async () => {
     const times = fc.uniqueArray(fc.integer({ min: 1, max: 5900 }), { minLength: 1, maxLength: 5 });
     const property = fc.property(times, (unsorted) => {
       const page = giveTalk(README_TALK, 1500);
@@ -207,7 +207,7 @@ describe('A recorded fold', () => {
         expect.arrayContaining(unsorted),
       );
     });
-    fc.assert(property, { numRuns: sampleSize(6, 20) });
+    await fc.assert(property, { numRuns: sampleSize(6, 20) });
   });
 });
 

@@ -33,8 +33,8 @@ const actions: readonly ((raftarium: Raftarium, n: number) => unknown)[] = [
   (raftarium) => openRunDocument(raftarium, toRunDocument(raftarium)),
 ];
 
-it('The store’s moment is the playhead’s after any actions that leave the run paused', () => {
-  fc.assert(
+it('The store’s moment is the playhead’s after any actions that leave the run paused', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(actions.length - 1), fc.nat(900)), { maxLength: 30 }),
       (sequence) => {

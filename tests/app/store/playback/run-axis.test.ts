@@ -33,8 +33,8 @@ const forMixedRuns = (check: (page: Raftarium) => void) =>
   );
 
 describe('The axis of a mixed run', { tags: 'slow' }, () => {
-  it('keeps the order of events, and gives each its real time back', () => {
-    forMixedRuns((page) => {
+  it('keeps the order of events, and gives each its real time back', async () => {
+    await forMixedRuns((page) => {
       for (const [before, after] of pairs(eventsOf(page))) {
         expect(after.position - before.position).toBeGreaterThanOrEqual(after.time - before.time);
         expect(axisOf(page.branch()).pointAt(after.position).at).toBe(after.time);
@@ -42,14 +42,14 @@ describe('The axis of a mixed run', { tags: 'slow' }, () => {
     });
   });
 
-  it('is the same whether it grew with the run or was computed at once', () => {
-    forMixedRuns((page) => {
+  it('is the same whether it grew with the run or was computed at once', async () => {
+    await forMixedRuns((page) => {
       expect(axisOf(page.branch())).toEqual(axisOf({ actions: [...page.branch().actions] }));
     });
   });
 
-  it('leads to each event that was chosen by hand, also from a click slightly before it', () => {
-    forMixedRuns((page) => {
+  it('leads to each event that was chosen by hand, also from a click slightly before it', async () => {
+    await forMixedRuns((page) => {
       for (const { position, events, time } of chosenByHand(page)) {
         for (const miss of [0, 3]) {
           page.seekPosition(position - miss);
@@ -62,8 +62,8 @@ describe('The axis of a mixed run', { tags: 'slow' }, () => {
     });
   });
 
-  it('is played forwards, with frames on the way to each event that was chosen by hand', () => {
-    forMixedRuns((page) => {
+  it('is played forwards, with frames on the way to each event that was chosen by hand', async () => {
+    await forMixedRuns((page) => {
       const chosen = chosenByHand(page).map(({ events }) => events);
       const approached = new Set<number>();
       page.seekStart();

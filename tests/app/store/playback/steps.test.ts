@@ -48,7 +48,7 @@ function open({ origin, delay, time }: { origin: Origin; delay: number; time: nu
 }
 
 describe('Without folds, a step back', { tags: 'slow' }, () => {
-  it('undoes exactly one step forward, from any time of any run', () => {
+  it('undoes exactly one step forward, from any time of any run', async () => {
     const property = fc.property(arbitraryStart, (start) => {
       const page = open(start);
       page.updatePreferences({ skipQuiet: false });
@@ -57,10 +57,10 @@ describe('Without folds, a step back', { tags: 'slow' }, () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: sampleSize(10, 40) });
+    await fc.assert(property, { numRuns: sampleSize(10, 40) });
   });
 
-  it('stops where steps forward do, also after a jump', () => {
+  it('stops where steps forward do, also after a jump', async () => {
     const property = fc.property(arbitraryStart, (start) => {
       const page = open(start);
       page.updatePreferences({ skipQuiet: false });
@@ -71,7 +71,7 @@ describe('Without folds, a step back', { tags: 'slow' }, () => {
         page.stepOver(-1);
       }
     });
-    fc.assert(property, { numRuns: sampleSize(15, 60) });
+    await fc.assert(property, { numRuns: sampleSize(15, 60) });
   });
 });
 
@@ -102,7 +102,7 @@ it('Single messages include a vote that arrives after the win', () => {
   expect(facts.flat()).toContainEqual(expect.objectContaining({ reason: 'election-over' }));
 });
 
-it('Single messages never skip a change to a variable', { tags: 'slow' }, () => {
+it('Single messages never skip a change to a variable', { tags: 'slow' }, async () => {
   const property = fc.property(arbitraryStart, (start) => {
     const page = open(start);
     page.updatePreferences(singleMessages);
@@ -114,7 +114,7 @@ it('Single messages never skip a change to a variable', { tags: 'slow' }, () => 
       from = event;
     }
   });
-  fc.assert(property, { numRuns: sampleSize(10, 40) });
+  await fc.assert(property, { numRuns: sampleSize(10, 40) });
 });
 
 it('In an idle cluster, each step goes to the last reply to the next heartbeats', () => {
@@ -201,7 +201,7 @@ describe('An animated step', () => {
   it(
     'ends in the same state as an instant step, however it is interrupted',
     { tags: 'slow' },
-    () => {
+    async () => {
       const calls = fc.constantFrom<(page: Raftarium) => unknown>(
         (page) => page.stepOver(1),
         (page) => page.stepOver(1),
@@ -229,7 +229,7 @@ describe('An animated step', () => {
         });
         expect(animated).toEqual(immediate);
       });
-      fc.assert(property, { numRuns: sampleSize(20, 60) });
+      await fc.assert(property, { numRuns: sampleSize(20, 60) });
     },
   );
 });

@@ -98,7 +98,7 @@ const sessions = fc.record({
 
 it('A run reopens from its link with the same branches and playhead after any actions', async () => {
   await fc.assert(
-    fc.asyncProperty(sessions, async ({ done, ...origin }) => {
+    fc.property(sessions, async ({ done, ...origin }) => {
       const raftarium = createRaftarium(origin, returningVisitorPreferences);
       for (const [actionName, n] of done) actions[actionName]?.(raftarium, n);
       // A run that is saved before its first event opens after the commands that its script has at time 0.

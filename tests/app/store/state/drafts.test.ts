@@ -168,7 +168,7 @@ it(
       fc.array(fc.constantFrom(...SLIPS), { maxLength: 4 }),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(round, { maxLength: 5 }), async (rounds) => {
+      fc.property(fc.array(round, { maxLength: 5 }), async (rounds) => {
         stored.clear();
         let page = loadPage();
         const written = (): unknown => [

@@ -48,8 +48,8 @@ describe('Undo', () => {
   it(
     'returns to just before each action, with the branches of that time, and Redo reverses it',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.boolean(), actions, (isScenario, all) => {
           const page = openFreePlay();
           if (isScenario) openScenario(page);
@@ -205,7 +205,7 @@ describe('Start over', () => {
 it(
   'Tracked expectations match a fresh computation at any playhead, whenever tracking began',
   { tags: 'slow' },
-  () => {
+  async () => {
     const expectations = loadScenario('lost-write').runDescription!.expect!;
     const property = fc.property(fc.nat(300), fc.nat(300), (beforeFork, beforeTracking) => {
       const page = openFreePlay();
@@ -224,6 +224,6 @@ it(
         statusesOf(new ExpectationTracker(page.run(), expectations)),
       );
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   },
 );

@@ -360,19 +360,23 @@ function missingCauses(chain: CausalChain, fact: Fact): readonly string[] {
 }
 
 describe('A causal chain', { tags: 'slow' }, () => {
-  it('is connected, ordered and complete in runs with random faults', { timeout: 120_000 }, () => {
-    fc.assert(
-      fc.property(arbitraryFaultyOrigin, (origin) => {
-        const run = new CachedRun(playEvents(origin, 500));
-        const wrong = [...run.branch(0).tip.feed].flatMap((timedFact) => {
-          const chain = chainFor(run, timedFact);
-          return [...brokenChainRules(chain), ...missingCauses(chain, timedFact.fact)];
-        });
-        expect(wrong).toEqual([]);
-      }),
-      { numRuns: 8 },
-    );
-  });
+  it(
+    'is connected, ordered and complete in runs with random faults',
+    { timeout: 120_000 },
+    async () => {
+      await fc.assert(
+        fc.property(arbitraryFaultyOrigin, (origin) => {
+          const run = new CachedRun(playEvents(origin, 500));
+          const wrong = [...run.branch(0).tip.feed].flatMap((timedFact) => {
+            const chain = chainFor(run, timedFact);
+            return [...brokenChainRules(chain), ...missingCauses(chain, timedFact.fact)];
+          });
+          expect(wrong).toEqual([]);
+        }),
+        { numRuns: 8 },
+      );
+    },
+  );
 
   it('ends as “far” when a cause is beyond the search limit', () => {
     const alone = { do: 'kill', node: 'S1' } as const;

@@ -264,8 +264,8 @@ describe('A node’s knowledge of a peer', () => {
   it(
     'was true at some earlier time, in runs with random faults',
     { tags: 'slow', timeout: 120_000 },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(arbitraryFaultyOrigin, fc.boolean(), (origin, hasCapabilities) => {
           const beyond = {
             capabilities: ETCD_CAPABILITIES,

@@ -225,9 +225,9 @@ describe('The prediction question for an event', () => {
   it(
     'has the outcome that Figure 2 prescribes, in runs with random faults',
     { tags: 'slow', timeout: 600_000 },
-    () => {
+    async () => {
       const seen = new Set<string>();
-      fc.assert(
+      await fc.assert(
         anyRun((before, after) => {
           const answer = decisionAndOutcome(before, after);
           if (answer !== null) seen.add(answer.join());
@@ -244,22 +244,26 @@ describe('The prediction question for an event', () => {
     },
   );
 
-  it('refutes wrong predictions only with true reasons', { tags: 'slow', timeout: 600_000 }, () => {
-    const seen = new Set<string>();
-    fc.assert(
-      anyRun((before, after) => {
-        const question = predictionQuestionFor(before, after);
-        if (question === null || 'given' in question) return [];
-        return OUTCOMES_BY_DECISION[question.decision].filter((predicted) => {
-          const refutation = refutePrediction(question, before, predicted);
-          if (refutation !== null) seen.add(refutation.kind);
-          return !isSound(before, question, predicted, refutation);
-        });
-      }),
-      { numRuns: 40 },
-    );
-    expect(seen.size).toBeGreaterThan(8);
-  });
+  it(
+    'refutes wrong predictions only with true reasons',
+    { tags: 'slow', timeout: 600_000 },
+    async () => {
+      const seen = new Set<string>();
+      await fc.assert(
+        anyRun((before, after) => {
+          const question = predictionQuestionFor(before, after);
+          if (question === null || 'given' in question) return [];
+          return OUTCOMES_BY_DECISION[question.decision].filter((predicted) => {
+            const refutation = refutePrediction(question, before, predicted);
+            if (refutation !== null) seen.add(refutation.kind);
+            return !isSound(before, question, predicted, refutation);
+          });
+        }),
+        { numRuns: 40 },
+      );
+      expect(seen.size).toBeGreaterThan(8);
+    },
+  );
 
   it('gives correct Raft’s outcome too when a bug miscounts the majority', { tags: 'slow' }, () => {
     const mistake = { do: 'mistake', mistake: 'half-is-majority', node: null } as const;

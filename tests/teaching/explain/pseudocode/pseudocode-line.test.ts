@@ -56,8 +56,8 @@ describe('the pseudocode', () => {
   it(
     'highlights a line exactly when a fact cites a rule, in runs of all kinds',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(arbitraryDocument, ({ run: data }) => {
           const run = SavedRunReplayer.of(data).run;
           for (const { id, tip } of run.branches) {
@@ -74,8 +74,8 @@ describe('the pseudocode', () => {
   it(
     'highlights a line exactly when a fact cites a rule, in long runs with message loss',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.nat(9999), fc.constantFrom(0, 0.2), (seed, loss) => {
           const agenda = [500, 600, 700].map((at) => ({
             at,

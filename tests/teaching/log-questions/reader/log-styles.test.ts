@@ -101,8 +101,8 @@ function parseWithoutCommands(text: string) {
 
 const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
 
-it('parses logs correctly in every style', () => {
-  fc.assert(
+it('parses logs correctly in every style', async () => {
+  await fc.assert(
     fc.property(pastes, (paste) => {
       expect(parseWithoutCommands(linesOf(paste).join(paste.lineBreak))).toEqual(meaningOf(paste));
     }),
@@ -110,7 +110,7 @@ it('parses logs correctly in every style', () => {
   );
 });
 
-it('parses logs with stray lines and characters correctly, or rejects them', () => {
+it('parses logs with stray lines and characters correctly, or rejects them', async () => {
   const strayLines = fc.array(fc.tuple(fc.nat(10), fc.constantFrom(...NOISE)), { maxLength: 2 });
   const strayEnds = fc.array(
     fc.tuple(
@@ -119,7 +119,7 @@ it('parses logs with stray lines and characters correctly, or rejects them', () 
     ),
     { maxLength: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(pastes, strayLines, strayEnds, (paste, strays, ends) => {
       const lines = linesOf(paste);
       for (const [at, end] of ends) lines[at % lines.length] += end;

@@ -399,7 +399,7 @@ describe('parseLogs', () => {
     }
   });
 
-  it('reads back every question that formatLogs writes', () => {
+  it('reads back every question that formatLogs writes', async () => {
     const term = fc.integer({ min: 1, max: 99 });
     const questions = fc.integer({ min: 3, max: 7 }).chain((size) => {
       const server = fc.nat(size - 1);
@@ -414,7 +414,7 @@ describe('parseLogs', () => {
         { requiredKeys: ['logs'] },
       );
     });
-    fc.assert(
+    await fc.assert(
       fc.property(questions, (question) => {
         expect(questionOf(formatLogs(question))).toEqual(question);
       }),

@@ -6,8 +6,8 @@ import { judgeReading, writeLogs } from './written-logs.js';
 it.each(Array.from({ length: 10 }, (_, i) => i + 1))(
   'reads written logs as they were meant, or refuses them (seed %i)',
   { tags: 'slow' },
-  (seed) => {
-    const results = writeLogs(40, seed).map((written) => ({
+  async (seed) => {
+    const results = (await writeLogs(40, seed)).map((written) => ({
       text: written.text,
       result: judgeReading(parseLogs(written.text), written),
     }));

@@ -125,8 +125,8 @@ function notesForOtherReading({ name, row, logs, whole }: Style): LogParseNote['
   return kinds;
 }
 
-export const writeLogs = (numRuns: number, seed: number): readonly WrittenLogs[] =>
-  fc.sample(styles, { numRuns, seed, unbiased: true }).map(write);
+export const writeLogs = async (numRuns: number, seed: number): Promise<readonly WrittenLogs[]> =>
+  (await fc.sample(fc.noBias(styles), { numRuns, seed })).map(write);
 
 const meaningOf = ({
   logs,

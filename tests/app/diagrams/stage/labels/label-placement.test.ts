@@ -145,9 +145,9 @@ describe.each([
   ['English', en],
   ['Chinese', zh],
 ])('Labels in %s', (_, words) => {
-  it('are nearest to their owners, and cover nothing', () => {
+  it('are nearest to their owners, and cover nothing', async () => {
     const kinds = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryScene, arbitraryStage, ({ nodes, faults, ...scene }, stage) => {
         const geometry = geometryOf(nodes, stage);
         const labels = placedLabelsOf(worldAfter(nodes, ...faults), geometry, scene, words);
@@ -159,8 +159,8 @@ describe.each([
     expect(kinds).toEqual(new Set(['caption', 'client', 'clock', 'group', 'link', 'tally']));
   });
 
-  it('do not move while a run plays', () => {
-    const stages = fc.sample(arbitraryStage, { seed: SEED, numRuns: 15 });
+  it('do not move while a run plays', async () => {
+    const stages = await fc.sample(arbitraryStage, { seed: SEED, numRuns: 15 });
     const [moved, compared] = [new Set<string>(), new Set<string>()];
     for (const { name, worlds } of randomRuns(SEED * 10_000, stages.length, 250)) {
       const stage = stages.pop()!;
@@ -270,13 +270,13 @@ const ELECTION_CASES = cross([3, 5, 7], Object.keys(ELECTION_STAGES)).filter(
 
 describe.each(ELECTION_CASES)('In an election among %i servers on %s', (nodes, name) => {
   const [ids, stage] = [idsOf(nodes), ELECTION_STAGES[name]!];
-  const forEachElection = (
+  const forEachElection = async (
     check: (labels: readonly Label[], candidates: string[], geometry: StageGeometry) => void,
   ) => {
     const geometry = geometryOf(nodes, stage);
     for (const candidates of [
       ids,
-      ...fc.sample(fc.subarray(ids, { minLength: 1 }), { seed: SEED, numRuns: 4 }),
+      ...(await fc.sample(fc.subarray(ids, { minLength: 1 }), { seed: SEED, numRuns: 4 })),
     ]) {
       const world = worldAfter(
         nodes,
@@ -287,10 +287,10 @@ describe.each(ELECTION_CASES)('In an election among %i servers on %s', (nodes, n
     }
   };
 
-  it('every candidate has its ballots, and every server its countdown', () => {
+  it('every candidate has its ballots, and every server its countdown', async () => {
     // Among seven servers on a small stage, a candidate's ballots can take the place of its caption.
     const isCrowded = nodes > 5 && /^(PHONE|PROJECTOR)/.test(name);
-    forEachElection((labels, candidates) => {
+    await forEachElection((labels, candidates) => {
       const captioned = isCrowded ? ids.filter((id) => !candidates.includes(id)) : ids;
       expect(labels.map(nameOf)).toEqual(
         expect.arrayContaining([
@@ -301,8 +301,8 @@ describe.each(ELECTION_CASES)('In an election among %i servers on %s', (nodes, n
     });
   });
 
-  it('all captions have one size of at most two lines, and all rows of ballots one shape', () => {
-    forEachElection((labels) => {
+  it('all captions have one size of at most two lines, and all rows of ballots one shape', async () => {
+    await forEachElection((labels) => {
       const boxes = labels.filter(({ kind }) => kind === 'caption').map(({ box }) => box);
       expect(new Set(boxes.map(({ width, height }) => `${width} ${height}`)).size).toBeLessThan(2);
       expect(boxes.flatMap((box) => layOutCaption(box, stage.em).secondLineY ?? [])).toEqual([]);
@@ -311,8 +311,8 @@ describe.each(ELECTION_CASES)('In an election among %i servers on %s', (nodes, n
     });
   });
 
-  it('no label touches another or the edge of the stage', () => {
-    forEachElection((labels, _, geometry) => {
+  it('no label touches another or the edge of the stage', async () => {
+    await forEachElection((labels, _, geometry) => {
       expect(findBrokenRules(labels, geometry)).toEqual([]);
       for (const { box } of labels) {
         const margin = Math.min(box.y, stage.height - box.y - box.height);

@@ -57,8 +57,8 @@ const firstArrivals = (messages: readonly StageMessage[]) =>
   );
 
 describe('In random runs on slow networks', { tags: 'slow' }, () => {
-  it('the counts add up to the messages of each link, kind and term', () => {
-    fc.assert(
+  it('the counts add up to the messages of each link, kind and term', async () => {
+    await fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages } = trafficOf(...parameters);
         expect(countsOf(mergeAlikeMessages(messages, null))).toEqual(countsOf(messages));
@@ -66,8 +66,8 @@ describe('In random runs on slow networks', { tags: 'slow' }, () => {
     );
   });
 
-  it('merged messages are drawn as the one that arrives first', () => {
-    fc.assert(
+  it('merged messages are drawn as the one that arrives first', async () => {
+    await fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages } = trafficOf(...parameters);
         expect(firstArrivals(mergeAlikeMessages(messages, null))).toEqual(firstArrivals(messages));
@@ -75,8 +75,8 @@ describe('In random runs on slow networks', { tags: 'slow' }, () => {
     );
   });
 
-  it('every message stays near its link', () => {
-    fc.assert(
+  it('every message stays near its link', async () => {
+    await fc.assert(
       fc.property(arbitraryTraffic, (parameters) => {
         const { messages, geometry, time } = trafficOf(...parameters);
         const merged = mergeAlikeMessages(messages, null);

@@ -38,8 +38,8 @@ it('A request to a crashed server leaves nothing to deliver', () => {
 it(
   'New messages join the end of the list, and timers are listed by server',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(arbitraryMixedScript, fc.nat(), (script, n) => {
         const page = playMixedScript(script);
         const { messages, timers } = choicesOf(page);

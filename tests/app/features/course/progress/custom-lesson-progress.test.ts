@@ -186,7 +186,7 @@ describe('An edited lesson', () => {
   it(
     'has exactly the student’s first answer to each question, after any edits and in any number of tabs',
     { tags: 'slow' },
-    () => {
+    async () => {
       const anyQuestion = fc.record({
         topic: fc.nat(4),
         hasTypo: fc.boolean(),
@@ -200,7 +200,7 @@ describe('An edited lesson', () => {
         selector: ({ topic }) => topic,
       });
       const anyClick = fc.tuple(fc.nat(), fc.nat(), fc.nat());
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(anyEdition, { minLength: 2, maxLength: 4 }),
           fc.array(anyClick, { minLength: 4, maxLength: 12 }),

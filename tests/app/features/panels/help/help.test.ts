@@ -62,8 +62,8 @@ describe('A tooltip', () => {
     expect(low.y + CARD.height).toBeLessThan(770);
   });
 
-  it('stays within the window, and covers its term only when no side has room', () => {
-    fc.assert(
+  it('stays within the window, and covers its term only when no side has room', async () => {
+    await fc.assert(
       fc.property(boxes, (box) => {
         const { x, y } = positionTooltip(box, CARD, WINDOW);
         expect(x).toBeGreaterThanOrEqual(0);

@@ -58,7 +58,9 @@ function playUntilPaused(page: Raftarium): readonly number[] {
 }
 
 /** Checks random runs, each with a few of its events in ascending order. */
-function forChosenEvents(check: (author: Raftarium, events: readonly number[]) => void): void {
+async function forChosenEvents(
+  check: (author: Raftarium, events: readonly number[]) => void,
+): Promise<void> {
   const picks = fc.array(fc.nat(200), { minLength: 2, maxLength: 5 });
   const property = fc.property(arbitraryMixedScript, picks, (script, numbers) => {
     const author = playMixedScript(script);
@@ -68,7 +70,7 @@ function forChosenEvents(check: (author: Raftarium, events: readonly number[]) =
       [...events].toSorted((a, b) => a - b),
     );
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 }
 
 /** S1 and S3 win at events 3 and 7, and each crashes right afterwards. The clock stays at 0 ms. */
@@ -98,8 +100,8 @@ describe('A lesson from a mixed run', () => {
   it.each(['forwards', 'backwards'])(
     'written %s plays from each question exactly to the next',
     { tags: 'slow' },
-    (order) => {
-      forChosenEvents((author, events) => {
+    async (order) => {
+      await forChosenEvents((author, events) => {
         askAt(author, order === 'forwards' ? events : events.toReversed());
         const { runDescription } = read(fileOf(author));
         const student = newPage();
@@ -163,8 +165,8 @@ it('asks a tool once about an event, and moves no message if the tool has a ques
   expect([playUntilPaused(page), eventOf(page)]).toEqual([[1, 2], 2]);
 });
 
-it('opens a shared run at the shared event', { tags: 'slow' }, () => {
-  forChosenEvents((author, events) => {
+it('opens a shared run at the shared event', { tags: 'slow' }, async () => {
+  await forChosenEvents((author, events) => {
     for (const event of [0, ...events]) {
       author.seekEvent(event);
       expect(eventOf(open(fileOf(author)))).toBe(event);
@@ -190,34 +192,38 @@ const scenario = (fields: object): object => ({
 });
 
 describe('A scenario from a mixed run', () => {
-  it('reaches each mark by playing, with the clicker, and by stepping', { tags: 'slow' }, () => {
-    forChosenEvents((author, events) => {
-      const timeOf = (event: number): number =>
-        author.run().at(author.branch().id, event).world.time;
-      const marks = Object.fromEntries(
-        events.map((one, i) => ['abcde'[i], { at: timeOf(one), events: one }]),
-      );
-      author.seekStart();
-      const page = open(fileOf(open({ ...fileOf(author), marks })));
-      for (const event of events) {
-        if (event > 0) page.stepByStop(1);
-        expect(playUntilPaused(page).filter((one) => one > event)).toEqual([]);
-        expect(shownAt(page)).toEqual([event, event]);
-        const state = page.store.getState();
-        expect(activeStops(state).findLast((stop) => isItemReached(stop, state))?.events).toBe(
-          event,
+  it(
+    'reaches each mark by playing, with the clicker, and by stepping',
+    { tags: 'slow' },
+    async () => {
+      await forChosenEvents((author, events) => {
+        const timeOf = (event: number): number =>
+          author.run().at(author.branch().id, event).world.time;
+        const marks = Object.fromEntries(
+          events.map((one, i) => ['abcde'[i], { at: timeOf(one), events: one }]),
         );
-      }
-      for (const event of events.toReversed()) {
-        expect(shownAt(page)).toEqual([event, event]);
-        page.stepByStop(-1);
-      }
-      for (const event of events) {
-        while (eventOf(page) < event) page.stepOver(1);
-        expect(shownAt(page)).toEqual([event, event]);
-      }
-    });
-  });
+        author.seekStart();
+        const page = open(fileOf(open({ ...fileOf(author), marks })));
+        for (const event of events) {
+          if (event > 0) page.stepByStop(1);
+          expect(playUntilPaused(page).filter((one) => one > event)).toEqual([]);
+          expect(shownAt(page)).toEqual([event, event]);
+          const state = page.store.getState();
+          expect(activeStops(state).findLast((stop) => isItemReached(stop, state))?.events).toBe(
+            event,
+          );
+        }
+        for (const event of events.toReversed()) {
+          expect(shownAt(page)).toEqual([event, event]);
+          page.stepByStop(-1);
+        }
+        for (const event of events) {
+          while (eventOf(page) < event) page.stepOver(1);
+          expect(shownAt(page)).toEqual([event, event]);
+        }
+      });
+    },
+  );
 
   it('stops at each win and crash if its author wrote no stops', () => {
     const stops = activeStops(open(scenario({ title: 'Two elections' })).store.getState());

@@ -196,7 +196,7 @@ async function expectMatchWithModel(
 
 const series = fc.array(turn, { minLength: 40, maxLength: 40 });
 
-const matchesModel = fc.asyncProperty(series, expectMatchWithModel);
+const matchesModel = fc.property(series, expectMatchWithModel);
 
 it('matches the model in a few series of edits', () =>
   expect(fc.assert(matchesModel, { numRuns: 2, seed: 2 })).resolves.toBeUndefined());

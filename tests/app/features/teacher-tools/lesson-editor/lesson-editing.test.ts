@@ -87,7 +87,7 @@ const anyEdit = fc.record({
 it(
   'A step carries out the action on its button and no other, in any run and after any edits',
   { tags: 'slow' },
-  () => {
+  async () => {
     const actions = fc.array(anyAction, { minLength: 2, maxLength: 6 });
     const property = fc.property(
       fc.nat(1000),
@@ -123,7 +123,7 @@ it(
         }
       },
     );
-    fc.assert(property, { seed: 1, numRuns: sampleSize(30, 100) });
+    await fc.assert(property, { seed: 1, numRuns: sampleSize(30, 100) });
   },
 );
 
@@ -183,7 +183,7 @@ function pictureOf(page: Raftarium): unknown {
 it(
   'asks every question at the moment at which it was written, after any sequence of edits',
   { tags: 'slow' },
-  () => {
+  async () => {
     const anyMove = fc.record({
       name: fc.constantFrom(
         'ask',
@@ -231,7 +231,7 @@ it(
         expect(pictureOf(author)).toEqual(pictures.get(ask));
       }
     });
-    fc.assert(property, { numRuns: sampleSize(20, 60) });
+    await fc.assert(property, { numRuns: sampleSize(20, 60) });
   },
 );
 
