@@ -97,7 +97,16 @@ world.leeder;
   );
   const tsc = resolve('node_modules/typescript/bin/tsc');
   for (const module of [['nodenext'], ['esnext', '--moduleResolution', 'bundler']]) {
-    run(process.execPath, tsc, '--noEmit', '--strict', '--module', ...module, 'types.ts');
+    run(
+      process.execPath,
+      tsc,
+      '--ignoreConfig',
+      '--noEmit',
+      '--strict',
+      '--module',
+      ...module,
+      'types.ts',
+    );
   }
 });
 
