@@ -13,10 +13,12 @@ it('`npm start` serves a fresh build in small files, without a service worker, a
   const url = new URL(free!.url);
   const server = spawn('npm', ['start', '--', '--host', url.hostname, '--port', url.port], {
     detached: true,
-    stdio: 'ignore',
+    stdio: ['ignore', 'ignore', 'pipe'],
     env: { ...process.env, NODE_ENV: undefined },
   });
   onTestFinished(() => void process.kill(-server.pid!));
+  let errors = '';
+  server.stderr.on('data', (chunk: Buffer) => (errors += String(chunk)));
   const get = (path: string) => fetch(new URL(path, url));
   await expect.poll(async () => (await get('/scenario/figure-8/')).status).toBe(200);
   const redirected = await get('/lesson/write?present=yes');
@@ -30,4 +32,5 @@ it('`npm start` serves a fresh build in small files, without a service worker, a
     expect((await (await get(script)).text()).length).toBeLessThan(VITE_CHUNK_WARNING_BYTES);
   expect(page).not.toContain('manifest.webmanifest');
   expect((await get('/service-worker.js')).status).toBe(404);
+  expect(errors).not.toContain('ExperimentalWarning');
 });

@@ -26,6 +26,9 @@ const prerenderPlugin: Plugin = {
       const window = { parent: {} };
       window.parent = window;
       Object.assign(globalThis, { window });
+      // The templates are those of a first visit. Reading the `localStorage` of Node.js would also print a warning.
+      for (const name of ['localStorage', 'sessionStorage'])
+        Reflect.deleteProperty(globalThis, name);
       const entry = join(import.meta.dirname, 'shell.tsx');
       const { module } = await runnerImport<typeof import('./shell.js')>(entry, {
         configFile: false,
