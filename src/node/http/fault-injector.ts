@@ -32,12 +32,12 @@ const MAX_HELD_MESSAGES = 100;
 
 /** The faults of `--allow-faults`: holds messages while the process is paused, and drops those of cut links. */
 export class FaultInjector {
-  #faults: ActiveFaults = { paused: false, cut: [] };
+  #cut: readonly NodeId[] = [];
   #pause: PromiseWithResolvers<void> | null = null;
   #heldCount = 0;
 
   get faults(): ActiveFaults {
-    return this.#faults;
+    return { paused: this.#pause !== null, cut: this.#cut };
   }
 
   /** A promise that resolves when the process resumes, or null if it is not paused. */
@@ -46,7 +46,7 @@ export class FaultInjector {
   }
 
   isCut(peer: NodeId): boolean {
-    return this.#faults.cut.includes(peer);
+    return this.#cut.includes(peer);
   }
 
   /**
@@ -54,26 +54,23 @@ export class FaultInjector {
    * sender is cut off or too many messages are waiting.
    */
   async admits(from: NodeId): Promise<boolean> {
-    if (this.#faults.paused) {
+    if (this.#pause !== null) {
       if (this.#heldCount >= MAX_HELD_MESSAGES) return false;
       this.#heldCount++;
-      await this.resumed;
+      await this.#pause.promise;
       this.#heldCount--;
     }
     return !this.isCut(from);
   }
 
   apply(fault: NodeFaultKind, peers: readonly NodeId[]): void {
-    const { paused, cut } = this.#faults;
-    if (fault === 'pause' && !paused) {
-      this.#faults = { paused: true, cut };
-      this.#pause = Promise.withResolvers();
-    } else if (fault === 'resume' && paused) {
-      this.#faults = { paused: false, cut };
+    if (fault === 'pause') {
+      this.#pause ??= Promise.withResolvers();
+    } else if (fault === 'resume') {
       this.#pause?.resolve();
       this.#pause = null;
     } else if (fault === 'cut' || fault === 'heal') {
-      this.#faults = { paused, cut: cutOffPeersAfterLinkChange(fault, peers, this.#faults) };
+      this.#cut = cutOffPeersAfterLinkChange(fault, peers, this.faults);
     }
   }
 }
