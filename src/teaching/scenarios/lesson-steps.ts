@@ -96,8 +96,11 @@ export interface LessonStep {
   readonly seenAbout?: HighlightTarget;
 }
 
-/** Limits for a lesson: steps in a run, answers or points of a question, rows of a figure, and the highest id. */
+/** Limits for a lesson: steps in a run, answers or points of a question, and rows of a figure. */
 export const LESSON_LIMITS = { steps: 50, answers: 4, rows: 9, id: 999 } as const;
+
+/** The number of characters that a learner can type as a written answer. */
+export const MAX_WRITTEN_ANSWER_LENGTH = 2000;
 
 /** A text with a limit in characters, or one for each language. */
 export const localizedTextValidator =
@@ -115,7 +118,7 @@ export const localizedTextValidator =
 
 const longText = localizedTextValidator(SCENARIO_LIMITS.watch);
 
-const id = integerRangeValidator(0, LESSON_LIMITS.id);
+const id = integerRangeValidator(0, Number.MAX_SAFE_INTEGER);
 
 const answer: Validator<LessonAnswer> = mergeValidators(
   optionalFieldsValidator({ id }) as Validator<Pick<LessonAnswer, 'id'>>,

@@ -5,7 +5,7 @@ import {
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { stableLessonName } from './legacy-progress.js';
+import { stableLessonName } from '../../../../formats/migrations/records/old-lesson-titles.js';
 
 /** The stable name of a lesson or, if it has none, its title in its first language. */
 export function lessonIdOf({ title, lesson }: RunDescription): string {

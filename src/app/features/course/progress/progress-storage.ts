@@ -9,7 +9,11 @@ import {
 } from '../../../../teaching/scenarios/lesson-versions.js';
 import { versionsBefore } from '../../../../teaching/scenarios/earlier-versions.js';
 import { readStoredFields, writeStored } from '../../../store/util/browser-storage.js';
-import { findLegacyLesson, stableLessonName, type LegacyLessonLayout } from './legacy-progress.js';
+import {
+  findLegacyLesson,
+  stableLessonName,
+  type LegacyLessonLayout,
+} from '../../../../formats/migrations/records/old-lesson-titles.js';
 import { carryOverProgress, couldBelongTo } from './carry-over-progress.js';
 import {
   continueAttempt,
@@ -247,12 +251,18 @@ function migrateProgress(
   };
 }
 
+const workedOn = (progress: StoredProgress): StoredProgress => ({
+  ...progress,
+  finishedAt: Date.now(),
+});
+
 export function saveCurrentStep(runDescription: RunDescription, step: number): void {
   const progress = loadLessonProgress(runDescription);
   const { lesson } = runDescription;
   const done = progress.done || (lesson !== undefined && step >= countLessonSteps(lesson) - 1);
-  const reached = Math.max(furthestStepReached(runDescription), step);
-  saveProgress(runDescription, { ...progress, step, done, reached });
+  const furthest = furthestStepReached(runDescription);
+  const advanced = step > furthest && !progress.done ? workedOn(progress) : progress;
+  saveProgress(runDescription, { ...advanced, step, done, reached: Math.max(furthest, step) });
 }
 
 /** Returns the highest step that the learner has reached, even if they have gone back since. */
@@ -268,7 +278,8 @@ export function saveFreeTextAnswer(
   text: string,
 ): void {
   const progress = loadLessonProgress(runDescription);
-  saveProgress(runDescription, { ...progress, wrote: { ...progress.wrote, [step]: text } });
+  const timed = progress.sawResult ? progress : workedOn(progress);
+  saveProgress(runDescription, { ...timed, wrote: { ...progress.wrote, [step]: text } });
 }
 
 /**
@@ -292,7 +303,7 @@ export function saveLessonAnswer(
   if (question.id in progress.answers && !canStillChange) return;
   const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
   saveProgress(runDescription, {
-    ...progress,
+    ...workedOn(progress),
     answers: { ...progress.answers, [question.id]: answer },
   });
 }

@@ -1,6 +1,6 @@
 import type { MultipleChoiceQuestion } from '../../../../teaching/scenarios/lesson-questions.js';
 import { stepAfterAnswers } from './earlier-attempt.js';
-import { findLegacyLesson } from './legacy-progress.js';
+import { findLegacyLesson } from '../../../../formats/migrations/records/old-lesson-titles.js';
 import type { StoredProgress } from './stored-progress.js';
 
 /**

@@ -4,7 +4,10 @@ import {
   type MultipleChoiceQuestion,
 } from '../../../../teaching/scenarios/lesson-questions.js';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf, questionChecksumOf } from './built-in-lesson.js';
 import { lessonIdOf, questionsOf } from './lesson-id.js';
 
@@ -22,6 +25,19 @@ export function resultVersionOf(runDescription: RunDescription): string | undefi
   const all = lesson?.parts.flatMap(({ steps }) => steps.map(({ ask }) => ask));
   const questions = choices.length > 0 ? choices : (all ?? []);
   return version ?? resultChecksum(JSON.stringify(questions)).slice(0, 4);
+}
+
+/**
+ * True for a teacher's lesson that states an ID, an id for each question and answer, and no version. The version in its
+ * results is then only a checksum of its wording, and the ids say which results belong together.
+ */
+export function hasLastingIds(runDescription: RunDescription): boolean {
+  const { version, lesson } = runDescription;
+  if (lesson?.name == null || version !== undefined || isBuiltInLesson(lesson.name)) return false;
+  return stepsOfLesson(lesson).every(
+    ({ id, answers }) =>
+      answers === undefined || (id !== undefined && answers.every((one) => one.id !== undefined)),
+  );
 }
 
 /**

@@ -8,6 +8,11 @@ export interface StoredProgress {
   readonly step: number;
   /** The time at which the learner started the lesson, in ms since 1970. */
   readonly began: number;
+  /**
+   * The time of the learner's latest work, in ms since 1970. It stops once they have finished, and is missing if it was
+   * not recorded.
+   */
+  readonly finishedAt?: number;
   /** Missing if the attempt began in an earlier release, whose introduction saved its progress in other lessons. */
   readonly isSeparate?: true;
   /** True if the learner has reached the last step. */

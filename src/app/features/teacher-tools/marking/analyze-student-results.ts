@@ -13,7 +13,7 @@ import type { StudentLogsMatch } from '../../../../formats/exercise-result.js';
 import { normalizeName } from '../../../../teaching/log-questions/exercises/exercise-assignment.js';
 import type { LogQuestion } from '../../../../teaching/log-questions/log-question.js';
 import type { SubmittedResultLine } from '../../../../formats/find-result-lines.js';
-import { stableLessonName } from '../../course/progress/legacy-progress.js';
+import { stableLessonName } from '../../../../formats/migrations/records/old-lesson-titles.js';
 import { lessonIdOf } from '../../course/progress/lesson-id.js';
 import { resultVersionOf } from '../../course/progress/result-version.js';
 

@@ -7,7 +7,7 @@ import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
-import { stableLessonName } from '../../course/progress/legacy-progress.js';
+import { stableLessonName } from '../../../../formats/migrations/records/old-lesson-titles.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
 import { averageByTotal, countWrongAnswers } from './class-summary.js';
 import { SaveCsvButton } from './save-csv-button.js';
