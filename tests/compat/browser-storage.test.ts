@@ -17,6 +17,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { fakeHistory } from '../support/fake-history.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { formatOwnTrace, simulateWorlds } from '../support/traces.js';
@@ -32,14 +33,10 @@ const session = new MemoryStorage();
 beforeEach(() => {
   local.clear();
   session.clear();
-  const history = {
-    state: null as unknown,
-    replaceState: (state: unknown) => void (history.state = state),
-    pushState: (state: unknown) => void (history.state = state),
-  };
+  const location = new URL(ADDRESS);
   const tab = Object.assign(new EventTarget(), {
-    history,
-    location: new URL(ADDRESS),
+    history: fakeHistory(location),
+    location,
     matchMedia: () => ({ matches: false }),
   });
   vi.stubGlobal('window', Object.assign(tab, { parent: tab }));

@@ -15,6 +15,7 @@ import { decodeClassLink } from '../../src/formats/class-link.js';
 import { findResultLines } from '../../src/formats/find-result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
+import { fakeHistory } from '../support/fake-history.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 
@@ -37,7 +38,7 @@ export function openWithoutNotes(
 /** Provides the parts of a browser window that read and replace its address. */
 export function stubAddress(hash: string): void {
   const location = new URL(`https://raftarium.example/${hash}`);
-  const window = Object.assign(new EventTarget(), { location, history: { replaceState() {} } });
+  const window = Object.assign(new EventTarget(), { location, history: fakeHistory(location) });
   vi.stubGlobal('window', Object.assign(window, { parent: window }));
   vi.stubGlobal('document', { baseURI: location.href, querySelector: () => null });
 }

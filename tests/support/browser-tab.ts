@@ -4,6 +4,7 @@ import { saveBrowserTab } from '../../src/app/navigation/save-browser-tab.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { readPreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
+import { fakeHistory } from './fake-history.js';
 import { MemoryStorage } from './memory-storage.js';
 
 const ADDRESS = 'https://raftarium.example/';
@@ -23,9 +24,10 @@ export class BrowserTab {
   }
 
   focus(hash = ''): void {
+    const location = new URL(ADDRESS + hash);
     const tab = Object.assign(new EventTarget(), {
-      history: { replaceState() {} },
-      location: new URL(ADDRESS + hash),
+      history: fakeHistory(location),
+      location,
       matchMedia: () => ({ matches: false }),
     });
     vi.stubGlobal('window', Object.assign(tab, { parent: this.isEmbedded ? {} : tab }));

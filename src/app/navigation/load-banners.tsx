@@ -7,6 +7,14 @@ import { useAnnouncedRef } from '../ui/use-announced-ref.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../ui/app-context.js';
 import { hasUnfetchedFile } from './save-browser-tab.js';
 
+/** These problems do not mean that something failed to open, which the banner's title says. */
+const UNTITLED_KINDS: ReadonlySet<string> = new Set([
+  'no-room',
+  'made-room',
+  'outgrown',
+  'cut-class',
+]);
+
 /** The reasons why a link or file could not be opened. The previous run stays on the page. */
 export function LoadProblemsBanner() {
   const words = useLocalizedCatalog(fileProblemWords);
@@ -16,9 +24,7 @@ export function LoadProblemsBanner() {
   return (
     <div className="banner" role="alert">
       <p>
-        {!problems.some(({ kind }) => ['no-room', 'outgrown', 'cut-class'].includes(kind)) && (
-          <b>{words.title}. </b>
-        )}
+        {!problems.some(({ kind }) => UNTITLED_KINDS.has(kind)) && <b>{words.title}. </b>}
         {problems.map((problem) => formatFileProblem(problem, words)).join(' ')}
       </p>
       {hasUnfetchedFile(raftarium) && (

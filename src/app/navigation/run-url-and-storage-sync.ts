@@ -1,5 +1,3 @@
-import type { Run } from '../../core/history/run.js';
-import { findReopenProblems } from '../../formats/run-file.js';
 import { builtInScenarioOf } from '../../teaching/scenarios/built-in-scenario.js';
 import { visibleExerciseCode } from '../store/actions/log-sheet-actions.js';
 import type { AppState } from '../store/state/app-state.js';
@@ -14,15 +12,16 @@ import {
   scenarioUrl,
 } from '../urls/page-urls.js';
 import { hasRunLinkInAddress, offerLiveClusterFromHash, openRunFromUrl } from './open-url.js';
-import { hasUnfetchedFile, saveBrowserTab } from './save-browser-tab.js';
+import { startAutosave } from './autosave.js';
+import { hasUnfetchedFile } from './save-browser-tab.js';
 import { listenForDropAndPaste } from './drop-and-paste.js';
 import { isOwnHistoryEntry, syncWithBrowserHistory } from './browser-history.js';
 import { replaceAddress, replaceHash } from '../store/util/browser-address.js';
 import { presentedClass } from '../store/modes/class-item.js';
 
 /**
- * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and saves the
- * run in the tab when the page is left. `firstHash` is the hash with which the page opened.
+ * Opens runs when the URL changes. Outside a frame, it also shows the open scenario in the address bar, and keeps the
+ * run saved. `firstHash` is the hash with which the page opened.
  */
 export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
   listenForDropAndPaste(raftarium);
@@ -71,8 +70,7 @@ export function syncRunWithBrowser(raftarium: Raftarium, firstHash = ''): void {
     if (descriptionChanged || hasDetached || hashOf(state) !== hashOf(before))
       showScenarioInUrl(raftarium);
   });
-  window.addEventListener('pagehide', () => saveBrowserTab(raftarium));
-  saveAfterActions(raftarium);
+  startAutosave(raftarium);
 }
 
 /**
@@ -89,35 +87,6 @@ function removeLinkFromAddress(raftarium: Raftarium, readHash: string): void {
     removeLinkFromAddress(raftarium, readHash);
   });
 }
-
-/**
- * Saves the run after each action. It warns once if the run is too long to reopen or if storage is full, because a
- * warning during unload would come too late.
- */
-function saveAfterActions(raftarium: Raftarium): void {
-  let warnedRun: Run | null = null;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let lastSize = 0;
-  raftarium.store.subscribe(({ branch: { actions, tip } }) => {
-    const size = actions.length + Math.floor(tip.world.events / EVENTS_PER_CHECK);
-    if (size === lastSize) return;
-    lastSize = size;
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      const run = raftarium.run();
-      if (run === warnedRun) return;
-      const saved = saveBrowserTab(raftarium);
-      // A recording needs no check, because its files have not grown since they were opened.
-      const problems = typeof saved === 'string' ? findReopenProblems(saved) : [];
-      if (problems.length === 0) return;
-      warnedRun = run;
-      raftarium.showProblems(problems);
-    }, CHECK_DELAY_MS);
-  });
-}
-
-const CHECK_DELAY_MS = 1000;
-const EVENTS_PER_CHECK = 100_000;
 
 function hashOf(state: AppState): string | null {
   const exerciseCode = visibleExerciseCode(state);

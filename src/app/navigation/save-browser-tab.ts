@@ -22,7 +22,10 @@ import { serializeDetour } from './stored-detour.js';
 import { suspendedClassItem } from '../store/modes/class-item.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
-export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | null {
+export function saveBrowserTab(
+  raftarium: Raftarium,
+  { replacesLastVisit = true } = {},
+): SavedBrowserTab['run'] | null {
   const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
@@ -53,7 +56,7 @@ export function saveBrowserTab(raftarium: Raftarium): SavedBrowserTab['run'] | n
   const hasActed = freePlayRunOf(open).position.run.branches.some(
     ({ actions }) => actions.length > 0,
   );
-  if (hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
+  if (replacesLastVisit && hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
   return isSaved ? run : null;
 }
 

@@ -11,7 +11,7 @@ import { DEFAULT_RUN_ORIGIN, GREETING_RUN_ORIGIN } from '../store/runs/default-r
 import { writePreferences, type Preferences } from '../store/state/preferences.js';
 import { findInvalidUrlOptions, type UrlOptions } from '../store/state/url-options.js';
 import { createRaftarium, type Raftarium } from '../store/store.js';
-import { SAVE_FAILED_EVENT } from '../store/util/browser-storage.js';
+import { HISTORY_DROPPED_EVENT, SAVE_FAILED_EVENT } from '../store/util/browser-storage.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { hasRunInUrl, hasRunToOpen } from '../urls/page-urls.js';
 import type { StartupPlan, Visit } from './startup-rules.js';
@@ -64,6 +64,9 @@ function saveSettingsOnChange(raftarium: Raftarium): void {
   window.addEventListener(SAVE_FAILED_EVENT, () => raftarium.showProblems([{ kind: 'no-room' }]), {
     once: true,
   });
+  window.addEventListener(HISTORY_DROPPED_EVENT, () =>
+    raftarium.showProblems([{ kind: 'made-room' }]),
+  );
 }
 
 /** Opens the run that is encoded in the URL or saved for this browser tab. Returns false if there is none. */

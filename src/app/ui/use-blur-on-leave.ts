@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { useApp } from './app-context.js';
 
 /**
- * Blurs the focused input when the sheet changes or the page unloads. Some fields save their value on blur, and Escape,
- * Back or a reload would not fire a blur event.
+ * Blurs the focused input when the sheet changes, or the page is hidden or unloaded. Some fields save their value on
+ * blur, and Escape, Back, a reload or a switch to another app would not fire a blur event.
  */
 export function useBlurOnLeave(): void {
   const { raftarium, root } = useApp();
@@ -12,11 +12,13 @@ export function useBlurOnLeave(): void {
     const unsubscribe = raftarium.store.subscribe((state, before) => {
       if (state.sheet !== before.sheet) blur();
     });
-    // Use `beforeunload`, so that the field is blurred before the run is saved on `pagehide`.
+    // These listeners run before those that save the run.
     window.addEventListener('beforeunload', blur);
+    window.addEventListener('visibilitychange', blur, true);
     return () => {
       unsubscribe();
       window.removeEventListener('beforeunload', blur);
+      window.removeEventListener('visibilitychange', blur, true);
     };
   }, [raftarium, root]);
 }

@@ -92,6 +92,8 @@ export type ValidationProblem =
   | { readonly kind: 'too-large'; readonly most: number }
   /** The browser's storage cannot keep the current run. Nothing was opened. */
   | { readonly kind: 'no-room' }
+  /** Deleted classes were dropped from the browser's storage, so that other work could be saved. */
+  | { readonly kind: 'made-room' }
   /** The current run can no longer be opened from a file, for the reasons that follow. Nothing was opened. */
   | { readonly kind: 'outgrown' }
   | {

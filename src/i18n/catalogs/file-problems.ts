@@ -76,6 +76,8 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
       return words.notKept(problem.files);
     case 'no-room':
       return words.noRoom;
+    case 'made-room':
+      return words.madeRoom;
     case 'outgrown':
       return words.outgrown;
     case 'not-fetched':

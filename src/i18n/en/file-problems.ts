@@ -96,6 +96,8 @@ export const enFileProblems = {
   notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
   noRoom:
     'This browser cannot save your work, so a reload would lose it. To keep a run or a class, save it as a file in Share.',
+  madeRoom:
+    'This browser’s storage was full. Your work was saved, but the oldest of your deleted classes can no longer be restored.',
   outgrown:
     'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
   notFetched: (address: string) =>

@@ -79,6 +79,7 @@ export const zhFileProblems: FileProblemWords = {
     }`,
   notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
   noRoom: '浏览器无法保存，刷新页面会丢失你的内容。如需保留运行，请在“分享”中保存为文件。',
+  madeRoom: '浏览器的存储空间已满。你的内容已保存，但最早删除的课无法再恢复。',
   outgrown: '这次运行太长，刷新页面后就会丢失。即使存成文件，也无法再打开。',
   notFetched: (address) =>
     `无法从 ${address} 读取内容：也许文件不存在，也许该网站不允许其他页面读取。若是后者，请下载文件，再在这里打开。`,

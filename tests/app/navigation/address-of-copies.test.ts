@@ -15,9 +15,6 @@ async function openAt(hash: string): Promise<Raftarium> {
   await tab.load(hash);
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   Object.assign(document, { addEventListener() {}, querySelectorAll: () => [] });
-  window.history.replaceState = (_state, _title, url) => {
-    window.location.href = String(url ?? window.location.href);
-  };
   syncRunWithBrowser(tab.page, hash);
   return tab.page;
 }

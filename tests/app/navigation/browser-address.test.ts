@@ -1,38 +1,51 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { replaceAddress } from '../../../src/app/store/util/browser-address.js';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { replaceHash, tryWriteHistory } from '../../../src/app/store/util/browser-address.js';
+import { fakeHistory } from '../../support/fake-history.js';
 
-const location = { href: '' };
-let isOverLimit = true;
+const location = new URL('https://raftarium.example/');
 
-beforeEach(() => {
-  location.href = '#start';
-  isOverLimit = true;
-  vi.useFakeTimers();
-  function replaceState(_state: unknown, _title: string, url: string): void {
-    if (isOverLimit) throw new DOMException('more than 100 times per 10 seconds', 'SecurityError');
-    location.href = url;
-  }
-  vi.stubGlobal('window', { location, history: { replaceState } });
-});
+function throwOverLimit(): never {
+  throw new DOMException('more than 100 times per 10 seconds', 'SecurityError');
+}
 
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-});
+const liftLimit = (): void => void Object.assign(window, { history: fakeHistory(location) });
 
-it('shows the latest address once the browser accepts changes again', () => {
-  replaceAddress('#logs=4');
-  replaceAddress('#logs=4,4');
-  vi.advanceTimersByTime(5000);
-  isOverLimit = false;
-  vi.advanceTimersByTime(5000);
-  expect(location.href).toBe('#logs=4,4');
-});
+describe.each([
+  ['throws an error', throwOverLimit],
+  ['ignores the call', () => {}],
+])('If the browser %s at its limit', (_, refuse) => {
+  beforeEach(() => {
+    location.hash = '#start';
+    vi.useFakeTimers();
+    const history = { state: null, replaceState: refuse, pushState: refuse };
+    vi.stubGlobal('window', { location, history });
+  });
 
-it('leaves an address that the user has entered in the meantime', () => {
-  replaceAddress('#logs=4');
-  location.href = '#scenario=figure-8';
-  isOverLimit = false;
-  vi.advanceTimersByTime(5000);
-  expect(location.href).toBe('#scenario=figure-8');
+  afterEach(() => {
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+  });
+
+  it('the latest address is shown once it accepts changes again', () => {
+    replaceHash('#logs=4');
+    replaceHash('#logs=4,4');
+    vi.advanceTimersByTime(5000);
+    liftLimit();
+    vi.advanceTimersByTime(5000);
+    expect([location.hash, vi.getTimerCount()]).toEqual(['#logs=4,4', 0]);
+  });
+
+  it('an address that the user has entered in the meantime stays', () => {
+    replaceHash('#logs=4');
+    location.hash = '#scenario=figure-8';
+    liftLimit();
+    vi.advanceTimersByTime(5000);
+    expect(location.hash).toBe('#scenario=figure-8');
+  });
+
+  it('a new entry is reported as refused', () => {
+    expect(tryWriteHistory('pushState', { at: 1 })).toBe(false);
+    liftLimit();
+    expect(tryWriteHistory('pushState', { at: 1 })).toBe(true);
+  });
 });

@@ -1,6 +1,6 @@
 /*
- * Safari throws an error after 100 changes to the history within 10 seconds, which fast typing can reach. All changes go
- * through this file, so that such an error never interrupts an action.
+ * Browsers limit how often the history can change, and fast typing can reach the limit. Safari then throws an error, and
+ * Chromium ignores the call. All changes go through this file, which detects both.
  */
 
 const RETRY_MS = 1000;
@@ -13,15 +13,17 @@ export function tryWriteHistory(
   state: unknown,
   url?: string | URL,
 ): boolean {
+  const { history, location } = window;
+  const stateBefore: unknown = history.state;
   try {
-    window.history[method](state, '', url);
-    return true;
+    history[method](state, '', url);
   } catch {
     return false;
   }
+  return url === undefined ? history.state !== stateBefore : location.href === String(url);
 }
 
-/** Shows another address without loading it. If the browser refuses, this is repeated until the address changes. */
+/** Shows another whole URL without loading it. If the browser refuses, this is repeated until the address changes. */
 export function replaceAddress(url: string | URL): void {
   clearTimeout(retry);
   if (tryWriteHistory('replaceState', window.history.state, url)) return;

@@ -7,6 +7,9 @@ export type StorageArea = 'local' | 'session';
 /** The type of the window's event for a write that the browser has refused. */
 export const SAVE_FAILED_EVENT = 'raftarium-save-failed';
 
+/** The type of the window's event for deleted classes that were dropped to make room. */
+export const HISTORY_DROPPED_EVENT = 'raftarium-history-dropped';
+
 /** The `sessionStorage` key under which the tab's run is saved. */
 export const LAST_RUN_STORAGE_KEY = 'raftarium.run';
 
@@ -45,13 +48,20 @@ export const HISTORY_KEY_PREFIX = 'raftarium.history.';
 
 /**
  * Stores a value as JSON, or removes it if it is undefined. If storage is full, history is dropped to make room.
- * Returns false if that does not help, or if storage is forbidden.
+ * Returns false if that does not help, or if storage is forbidden. Storage is then as it was before.
  */
 export function writeStored(area: StorageArea, key: string, value: unknown): boolean {
   const text = JSON.stringify(value);
   if (tryWrite(area, key, text)) return true;
-  for (const oldest of storedKeys(area, HISTORY_KEY_PREFIX))
-    if (tryWrite(area, oldest, undefined) && tryWrite(area, key, text)) return true;
+  const dropped = new Map<string, string | undefined>();
+  for (const oldest of storedKeys(area, HISTORY_KEY_PREFIX)) {
+    dropped.set(oldest, storageOf(area).getItem(oldest) ?? undefined);
+    if (!tryWrite(area, oldest, undefined) || !tryWrite(area, key, text)) continue;
+    // The history in session storage is for Undo, which also has it in memory.
+    if (area === 'local') globalThis.dispatchEvent?.(new Event(HISTORY_DROPPED_EVENT));
+    return true;
+  }
+  for (const entry of dropped) tryWrite(area, ...entry);
   if (value !== undefined && !key.startsWith(HISTORY_KEY_PREFIX))
     globalThis.dispatchEvent?.(new Event(SAVE_FAILED_EVENT));
   return false;

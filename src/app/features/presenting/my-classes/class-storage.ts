@@ -62,8 +62,9 @@ export const loadDeletedClasses = (): readonly ListedClass[] =>
 
 /** Keeps a deleted class as history, so that it can be restored after its tab has closed. */
 export function saveDeletedClass(deleted: ListedClass): void {
-  const keys = storedKeys('local', HISTORY_KEY_PREFIX);
+  const newKey = `${HISTORY_KEY_PREFIX}${Date.now()}.${deleted.id}`;
+  if (!writeStored('local', newKey, deleted)) return;
+  const keys = storedKeys('local', HISTORY_KEY_PREFIX).filter((key) => key !== newKey);
   const kept = keys.filter((key) => !key.endsWith(`.${deleted.id}`)).slice(1 - MAX_DELETED_CLASSES);
   for (const key of keys) if (!kept.includes(key)) writeStored('local', key, undefined);
-  writeStored('local', `${HISTORY_KEY_PREFIX}${Date.now()}.${deleted.id}`, deleted);
 }

@@ -56,9 +56,10 @@ export function renameClass(editor: ClassEditor, typed: string): void {
 
 /** Deletes the class on the screen. No copy is kept if the class is empty, or if storage is full. */
 export function deleteClass(editor: ClassEditor): Promise<void> {
-  const { classId } = editor.place;
+  const { classId: id } = editor.place;
+  const deleted = { id, stored: editor.library.read(id) };
   const showing = editor.change(null, { notice: 'classDeleted' });
-  const isKept = editor.library.listDeleted().some(({ id }) => id === classId);
+  const isKept = editor.library.listDeleted().some((one) => deepEqual(one, deleted));
   if (!isKept && editor.state.notice === 'classDeleted') editor.notify('classDeletedWithoutCopy');
   return showing;
 }

@@ -138,8 +138,10 @@ export class ClassHistory {
   }
 
   #save(changes: readonly RecordedChange[]): void {
-    for (const one of this.#changes)
-      if (!changes.includes(one)) writeStored('session', keyOf(one), undefined);
+    // A change that is replaced stays stored until its new version has been written.
+    const keys = new Set(changes.map(keyOf));
+    for (const key of this.#changes.map(keyOf))
+      if (!keys.has(key)) writeStored('session', key, undefined);
     for (const one of changes)
       if (!this.#changes.includes(one)) writeStored('session', keyOf(one), one);
     this.#changes = changes;

@@ -19,6 +19,7 @@ import { handleEscapeKey } from '../../../../../src/app/shell/escape-key.js';
 import { togglePredictionMode } from '../../../../../src/app/features/controls/predict/prediction-mode.js';
 import { openRelatedScenario } from '../../../../../src/app/features/course/scenarios/open-related-scenario.js';
 import type { ClassItem } from '../../../../../src/formats/class-document.js';
+import { fakeHistory } from '../../../../support/fake-history.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { lessonProgressOf } from '../../../../../src/app/store/state/app-state.js';
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
@@ -68,17 +69,14 @@ const TOOLS = Object.entries({
 });
 
 describe('A class', () => {
-  const replaceState = vi.fn<(data: unknown, unused: string, url: string) => void>();
-
   beforeEach(() => {
     vi.stubGlobal('document', { querySelector: () => null });
     const location = new URL('https://raftarium.example/?lang=zh');
-    vi.stubGlobal('window', { history: { replaceState }, location });
+    vi.stubGlobal('window', { history: fakeHistory(location), location });
   });
 
   afterEach(() => {
     vi.unstubAllGlobals();
-    replaceState.mockReset();
   });
 
   it(
@@ -243,7 +241,7 @@ describe('A class', () => {
     await openClassFromHash(raftarium, `${LINK}&at=2`);
     const reloaded = newPage();
     reloaded.setPresenting(true);
-    const address = new URL(replaceState.mock.lastCall?.[2] ?? '', 'https://raftarium.example/');
+    const address = new URL(window.location.href);
     await resumeClassFromHash(reloaded, address.hash);
     // With the options of its link.
     expect(address.search).toBe('?lang=zh');
@@ -252,10 +250,9 @@ describe('A class', () => {
 
   it('stays on the same site when the page’s path starts with two slashes', async () => {
     const location = new URL('https://raftarium.example//raft/');
-    vi.stubGlobal('window', { history: { replaceState }, location });
+    vi.stubGlobal('window', { history: fakeHistory(location), location });
     await openClassFromHash(newPage(), LINK);
-    const address = new URL(replaceState.mock.lastCall?.[2] ?? '', location);
-    expect([address.origin, address.pathname]).toEqual([location.origin, '//raft/']);
+    expect(location.href).toMatch('https://raftarium.example//raft/#class=');
   });
 
   it('reports a misspelled item in its link, and opens the other items', async () => {

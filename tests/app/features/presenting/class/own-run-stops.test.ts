@@ -16,6 +16,7 @@ import { isInFlight } from '../../../../../src/core/simulation/exchange.js';
 import { findLeader } from '../../../../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../../../../src/formats/run-link.js';
 import { loadedWords, loadLanguage } from '../../../../../src/i18n/languages.js';
+import { fakeHistory } from '../../../../support/fake-history.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { firstUnlessSoak } from '../../../../support/sample-size.js';
 
@@ -171,7 +172,7 @@ describe('The lecturer’s own run in a class', { tags: 'slow' }, () => {
     await loadLanguage('en');
     vi.stubGlobal('document', { querySelector: () => null });
     const location = new URL('https://raftarium.example/');
-    vi.stubGlobal('window', { history: { replaceState() {} }, location });
+    vi.stubGlobal('window', { history: fakeHistory(location), location });
   });
   afterEach(() => void vi.unstubAllGlobals());
 

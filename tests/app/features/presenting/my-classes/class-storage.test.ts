@@ -7,7 +7,14 @@ import {
   saveDeletedClass,
   saveStoredClass,
 } from '../../../../../src/app/features/presenting/my-classes/class-storage.js';
-import { LEADER, classOf, installStorage, setTime, store } from './example-classes.js';
+import {
+  LEADER,
+  classOf,
+  installStorage,
+  refuseWrites,
+  setTime,
+  store,
+} from './example-classes.js';
 
 installStorage();
 
@@ -87,6 +94,15 @@ describe('The deleted classes', () => {
       saveDeletedClass({ id, stored: classOf('a') });
     }
     expect(loadDeletedClasses().map(({ id }) => id)).toEqual(listed.split(' '));
+  });
+
+  it('all stay if storage refuses another', () => {
+    for (const id of 'abcdefghij') saveDeletedClass({ id, stored: classOf('a') });
+    const before = loadDeletedClasses();
+    setTime(1);
+    refuseWrites('raftarium.history.1.');
+    for (const id of 'ak') saveDeletedClass({ id, stored: classOf('b') });
+    expect(loadDeletedClasses()).toEqual(before);
   });
 
   it('leave out a damaged entry', () => {
