@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
 import { ClassLibrary } from '../../src/app/features/presenting/my-classes/class-library.js';
-import { migrateLegacyClass } from '../../src/app/features/presenting/my-classes/legacy-class.js';
+import { importOldClass } from '../../src/app/features/presenting/my-classes/import-old-class.js';
 import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import { createDrafts } from '../../src/app/store/state/drafts.js';
@@ -45,7 +45,7 @@ async function itemsOf(sample: string): Promise<readonly ClassItem[]> {
     return page.store.getState().activeClass!.document.items;
   }
   const library = new ClassLibrary(createDrafts(() => false));
-  await migrateLegacyClass(library, 'Class 1');
+  await importOldClass(library, 'Class 1');
   return library.list().flatMap(({ stored }) => classDocumentOf(stored).items);
 }
 

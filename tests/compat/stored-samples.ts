@@ -4,7 +4,7 @@ import { loadLessonProgress } from '../../src/app/features/course/progress/progr
 import { buildLessonResult } from '../../src/app/features/course/submit-result/build-result.js';
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
 import { ClassLibrary } from '../../src/app/features/presenting/my-classes/class-library.js';
-import { migrateLegacyClass } from '../../src/app/features/presenting/my-classes/legacy-class.js';
+import { importOldClass } from '../../src/app/features/presenting/my-classes/import-old-class.js';
 import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createDrafts } from '../../src/app/store/state/drafts.js';
@@ -80,7 +80,7 @@ export const itemsOfLink = async (link: string): Promise<readonly ClassItem[]> =
 /** Returns the items of the first class, after the stored class of an earlier release has been migrated. */
 export async function migratedItems(): Promise<readonly ClassItem[]> {
   const library = new ClassLibrary(createDrafts(() => false));
-  await migrateLegacyClass(library, 'Class 1');
+  await importOldClass(library, 'Class 1');
   return classDocumentOf(library.list()[0]!.stored).items;
 }
 

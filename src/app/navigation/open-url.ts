@@ -1,5 +1,4 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-names.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
 import { CLASS_EDITOR_OPEN_DRAFT_KEY, UNREAD_LOGS_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
@@ -171,9 +170,6 @@ function canRestore({ url, run }: SavedBrowserTab): boolean {
   if (url !== window.location.href || hasRunLinkInAddress()) return false;
   // Restore a recording only if its files were saved in time. Otherwise, it is loaded from its URL.
   if (typeof run !== 'string') return run.packed !== null;
-  // An earlier release showed lessons of the course at the introduction's address.
-  if (lessonNameInUrl() === INTRODUCTION_NAME && isOtherLesson(run, INTRODUCTION_NAME))
-    return false;
   // A lesson from another server may have been corrected, so it is fetched again.
   return !(isLesson(run) && remoteLessonUrl() !== null);
 }
@@ -182,6 +178,3 @@ const findRecordingName = (name: string | null) => BUILT_IN_TRACE_NAMES.find((on
 
 /** Whether a saved run is a lesson. */
 const isLesson = (file: string) => /^ {2}"steps": /m.test(file);
-
-const isOtherLesson = (file: string, name: string): boolean =>
-  (/^ {2}"lesson": "(.*)"/m.exec(file)?.[1] ?? name) !== name;

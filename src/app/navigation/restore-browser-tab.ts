@@ -45,10 +45,9 @@ export async function restoreFreePlayRuns(
   tab: SavedBrowserTab,
 ): Promise<boolean> {
   const { ownRuns } = tab;
-  const previous = parseStoredFile(tab.previousRun);
-  const isPreviousOwn = ownRuns == null && previous?.runDescription === undefined;
-  if (!isPreviousOwn && (await reopen(raftarium, previous, false))) raftarium.returnToFreePlay();
-  const replaced = isPreviousOwn ? previous : parseStoredFile(ownRuns?.replaced);
+  if (await reopen(raftarium, parseStoredFile(tab.previousRun), false))
+    raftarium.returnToFreePlay();
+  const replaced = parseStoredFile(ownRuns?.replaced);
   let hasOwnRun = false;
   for (const document of [replaced, openOwnRunOf(tab) ?? parseStoredFile(ownRuns?.covered)]) {
     if (!(await reopen(raftarium, document, true))) continue;

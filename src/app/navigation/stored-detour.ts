@@ -1,23 +1,10 @@
 import { detourStartOf, isOnDetour } from '../store/modes/detour.js';
 import { parseRunFile, formatRunFile } from '../../formats/run-file.js';
 import { toRunDocument } from '../store/runs/run-document.js';
-import { lessonProgressOf, type PanelTab } from '../store/state/app-state.js';
+import { lessonProgressOf } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import type { StoredDetour } from '../store/runs/saved-browser-tab.js';
 import { loadLesson } from '../features/course/lesson/lazy.js';
-
-const TAB_BY_STORED_NAME: ReadonlyMap<string, PanelTab> = new Map([
-  ['inspect', 'inspect'],
-  ['state', 'inspect'],
-  ['causes', 'inspect'],
-  ['votes', 'votes'],
-  ['roles', 'roles'],
-  ['rules', 'rules'],
-  ['code', 'rules'],
-]);
-
-export const panelTabFromStored = (name: string): PanelTab =>
-  TAB_BY_STORED_NAME.get(name) ?? 'story';
 
 export function serializeDetour(raftarium: Raftarium): StoredDetour | null {
   const state = raftarium.store.getState();
@@ -48,7 +35,7 @@ export async function restoreStoredDetour(
   const playhead = { moment: run.at(branch.id, events), time };
   // A lesson's detour is saved without the run description, so the lesson is restored separately.
   if (lesson !== null) await resumeStoredLesson(raftarium, lesson, branch.id);
-  raftarium.markAsDetour({ branch: branch.id, playhead, tab: panelTabFromStored(tab) });
+  raftarium.markAsDetour({ branch: branch.id, playhead, tab });
 }
 
 async function resumeStoredLesson(

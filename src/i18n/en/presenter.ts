@@ -72,8 +72,6 @@ export const enPresenter = {
       openingLeftOut:
         'This item starts after the opening of your run. The title page has a button that brings the opening back.',
       openingRestored: 'The opening is back.',
-      olderTabAdded:
-        'A tab with an older version of Raftarium has changed its class. That class was added to My classes.',
       runTrimmed: 'The earlier stops were deleted.',
       itemRemoved: 'The item was removed.',
       lastStop:
@@ -119,7 +117,6 @@ export const enPresenter = {
       `added ${time.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' })}`,
     changed: (time: Date) =>
       `changed ${time.toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' })}`,
-    fromOlderTab: 'Class from an older tab',
     viewing: (name: string) =>
       `You were viewing ${name === '' ? 'a class' : `“${name}”`}. Viewing a class does not store it.`,
     edit: 'Edit this class',

@@ -69,7 +69,6 @@ export const zhPresenter: PresenterWords = {
       stopDeleted: '已删除这一站。',
       openingLeftOut: '这一项略去了运行的开头部分。标题页上有恢复开头的按钮。',
       openingRestored: '已恢复开头。',
-      olderTabAdded: '一个旧版 Raftarium 的标签页修改了它的那堂课，已将其加入“我的备课”。',
       runTrimmed: '已删除之前的各站。',
       itemRemoved: '已移除这一项。',
       lastStop: '标题之后至少要有一站。请先另加一站，或移除这一项。',
@@ -111,7 +110,6 @@ export const zhPresenter: PresenterWords = {
       `添加于 ${time.toLocaleString('zh', { dateStyle: 'medium', timeStyle: 'short' })}`,
     changed: (time) =>
       `修改于 ${time.toLocaleString('zh', { dateStyle: 'medium', timeStyle: 'short' })}`,
-    fromOlderTab: '来自旧版标签页的课',
     viewing: (name) => `你刚才在查看${name === '' ? '一堂课' : `“${name}”`}。只查看不会保存它。`,
     edit: '编辑这堂课',
   },

@@ -1,4 +1,5 @@
-import type { MakeLeaderAttempt, LessonProgress } from '../state/app-state.js';
+import { upgradeBrowserTab } from '../../../formats/migrations/records/browser-tab.js';
+import type { MakeLeaderAttempt, LessonProgress, PanelTab } from '../state/app-state.js';
 import { LAST_RUN_STORAGE_KEY, readStored, writeStored } from '../util/browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
@@ -8,8 +9,7 @@ export interface StoredDetour {
   readonly branch: number;
   readonly events: number;
   readonly time: number;
-  /** A `PanelTab`, or a name that an earlier release has stored. */
-  readonly tab: string;
+  readonly tab: PanelTab;
   /** The lesson that was left, as a file, and the progress in it. */
   readonly lesson: readonly [file: string, progress: LessonProgress] | null;
 }
@@ -36,23 +36,23 @@ export interface SavedBrowserTab {
   /** The file of `AppState.previousRun`, such as a changed scenario that the user has left. */
   readonly previousRun: string | null;
   readonly detour: StoredDetour | null;
-  /** The user's own runs. Earlier releases lack this field, and store the user's own run as `previousRun`. */
+  /** The user's own runs; absent if there was no room for them. */
   readonly ownRuns?: StoredFreePlayRuns | null;
   /** The last use of Make leader, if it belongs to the open branch. */
   readonly leaderAttempt?: MakeLeaderAttempt | null;
   readonly isByHand?: boolean;
 }
 
-/** The stored format of a tab. The value may have been written by an earlier release. */
+/** The stored format of a tab. */
 type StoredTab = readonly [
   playing: boolean,
   run: string | StoredTraceFiles,
   url: string,
-  previousRun?: string | null,
-  detour?: StoredDetour | null,
-  ownRuns?: StoredFreePlayRuns | null,
-  leaderAttempt?: MakeLeaderAttempt | null,
-  isByHand?: boolean,
+  previousRun: string | null,
+  detour: StoredDetour | null,
+  ownRuns: StoredFreePlayRuns | null,
+  leaderAttempt: MakeLeaderAttempt | null,
+  isByHand: boolean,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
@@ -71,23 +71,12 @@ export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
   return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
 
-const isStoredTab = (value: unknown): value is StoredTab =>
-  Array.isArray(value) && value[1] != null;
-
 /** Returns the saved tab and removes it from storage, so that a run that breaks the page is not opened twice. */
 export function takeSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
   writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
-  if (!isStoredTab(stored)) return null;
-  const [
-    playing,
-    run,
-    url,
-    previousRun = null,
-    detour = null,
-    ownRuns = null,
-    leaderAttempt = null,
-    isByHand = false,
-  ] = stored;
+  if (!Array.isArray(stored) || stored[1] == null) return null;
+  const [playing, run, url, previousRun, detour, ownRuns, leaderAttempt, isByHand] =
+    upgradeBrowserTab(stored) as StoredTab;
   return { playing, run, url, previousRun, detour, ownRuns, leaderAttempt, isByHand };
 }

@@ -1,3 +1,4 @@
+import { upgradePreferences } from '../../../formats/migrations/records/preferences.js';
 import type { Language } from '../../../i18n/languages.js';
 import { readStoredFields, writeStored } from '../util/browser-storage.js';
 
@@ -35,17 +36,15 @@ const STORAGE_KEY = 'raftarium.preferences';
 export function readPreferences(): Preferences {
   const browserTheme = window.matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const browserLanguage = navigator.language.startsWith('zh') ? 'zh' : 'en';
-  const stored = readStoredFields('local', STORAGE_KEY);
+  const stored = upgradePreferences(readStoredFields('local', STORAGE_KEY));
   const { theme, language, text, letterKeys, skipQuiet, inspectDetails, newcomer } = stored;
-  // Earlier releases stored a switch instead of a step size.
-  const defaultStepSize = stored['everyEvent'] === true ? 'event' : 'round';
   return {
     theme: theme === 'light' || theme === 'dark' ? theme : browserTheme,
     language: language === 'en' || language === 'zh' ? language : browserLanguage,
     text: typeof text === 'number' && text >= 0.5 && text <= 3 ? text : 1,
     letterKeys: letterKeys !== false,
     skipQuiet: skipQuiet !== false,
-    stepSize: STEP_SIZES.find((size) => size === stored['stepSize']) ?? defaultStepSize,
+    stepSize: STEP_SIZES.find((size) => size === stored['stepSize']) ?? 'round',
     inspectDetails: inspectDetails === true,
     newcomer: newcomer !== false,
   };

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { panelTabFromStored } from '../../../../src/app/navigation/stored-detour.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import type { SimulationCommand } from '../../../../src/core/simulation/command.js';
@@ -54,11 +53,4 @@ it.each<[string, (page: Raftarium, frame: number) => void]>([
     return tab;
   });
   expect([tabs[0], page.store.getState().tab]).toEqual(['inspect', 'votes']);
-});
-
-it('A tab name stored by an earlier release maps to a current tab', () => {
-  const names = ['log', 'subject', 'tool', 'events', 'state', 'causes', 'votes', 'code'];
-  expect(names.map(panelTabFromStored).join(' ')).toBe(
-    'story story story story inspect inspect votes rules',
-  );
 });

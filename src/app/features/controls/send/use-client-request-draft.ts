@@ -99,7 +99,7 @@ export function useClientRequestDraft(server?: NodeId): ClientRequestDraft {
   function send(): boolean {
     setFailures(problem === null ? 0 : failures + 1);
     if (!parsed.ok || problem !== null) return false;
-    // Send the canonical form, as in a log. Released versions of the page can only read that form in links.
+    // Send the canonical form, as in a log.
     const command = formatKvCommand(parsed.command);
     const { moment } = raftarium.playhead();
     // If the user repeats an unanswered command, reuse its session and sequence number, so that the request counts as a

@@ -92,7 +92,7 @@ export const toleratedFailures = (draft: SetupDraft): number =>
 export function runOriginOfDraft(draft: SetupDraft): Origin {
   const { seed, nodes, preset, capabilities, settings } = draft;
   const members = initialVotersOfDraft(draft);
-  // The capabilities and members are omitted where possible, so that earlier releases can still read the run.
+  // The capabilities and members are omitted where possible, which keeps links short.
   return {
     seed,
     nodes,

@@ -20,7 +20,7 @@ export interface StoredClass {
 export const createId = (): string =>
   `${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))[0]}`;
 
-/** Returns when an ID was created, in ms since 1970. It is 0 for the class of an earlier release. */
+/** Returns when an ID was created, in ms since 1970. It is 0 for the ID `0`, which has no time. */
 export const timeOfId = (id: string): number => Number(id.split('-')[0]);
 
 export function storedClassOf({ name, items }: ClassDocument): StoredClass {

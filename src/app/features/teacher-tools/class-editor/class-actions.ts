@@ -12,10 +12,7 @@ import {
 import { presentClassDocument } from '../../presenting/class/open-class.js';
 import { returnToEditorAfterPresenting } from '../../presenting/class/return-to-editor.js';
 import type { ListedClass } from '../../presenting/my-classes/class-storage.js';
-import {
-  addChangedLegacyClass,
-  migrateLegacyClass,
-} from '../../presenting/my-classes/legacy-class.js';
+import { importOldClass } from '../../presenting/my-classes/import-old-class.js';
 import {
   classDocumentOf,
   createId,
@@ -98,10 +95,8 @@ export async function openClassEditor(editor: ClassEditor): Promise<void> {
     takeDraft(editor, ADDS_CURRENT_RUN),
   ];
   editor.notify(null);
-  await migrateLegacyClass(editor.library, editor.words.classes.defaultName(1));
-  const olderName = distinctTitle(editor.words.classes.fromOlderTab, namesIn(editor));
+  await importOldClass(editor.library, editor.words.classes.defaultName(1));
   await editor.show();
-  if (await addChangedLegacyClass(editor.library, olderName)) editor.notify('olderTabAdded');
   for (const parsed of files.map(parseClassFile))
     if (parsed.ok) await importClass(editor, parsed.value);
   if (left !== undefined)

@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ClassLibrary } from '../../../../../src/app/features/presenting/my-classes/class-library.js';
-import {
-  addChangedLegacyClass,
-  migrateLegacyClass,
-} from '../../../../../src/app/features/presenting/my-classes/legacy-class.js';
+import { importOldClass } from '../../../../../src/app/features/presenting/my-classes/import-old-class.js';
 import { classDocumentOf } from '../../../../../src/app/features/presenting/my-classes/stored-class.js';
 import { createDrafts } from '../../../../../src/app/store/state/drafts.js';
 import { LEADER, WRITE, installStorage, refuseWrites, store } from './example-classes.js';
@@ -15,8 +12,7 @@ const storedClasses = () =>
   newLibrary()
     .list()
     .map(({ stored }) => classDocumentOf(stored));
-const migrate = () => migrateLegacyClass(newLibrary(), 'First');
-const addChanged = () => addChangedLegacyClass(newLibrary(), 'Changed');
+const migrate = () => importOldClass(newLibrary(), 'First');
 
 function deleteClasses(): void {
   const library = newLibrary();
@@ -44,13 +40,6 @@ describe('The migration', () => {
       'local 1 lesson/leader',
       'local 2 n/write/A-long-title',
     ]);
-  });
-
-  it('stores the same checksum in every release', async () => {
-    store('raftarium.class', ['lesson/leader']);
-    await migrate();
-    // This is the 32-bit FNV-1a hash of `[["lesson/leader"],[]]`, in base 36.
-    expect(localStorage.getItem('raftarium.class-checksum')).toBe('"xfranf"');
   });
 
   it('appends the items that only this tab has', async () => {
@@ -115,86 +104,5 @@ describe('The migration', () => {
     store('raftarium.class-edits', [edit]);
     await migrate();
     expect(storedClasses()).toMatchObject([{ items: [item] }]);
-  });
-});
-
-async function migrateLeader(): Promise<void> {
-  store('raftarium.class', ['lesson/leader']);
-  await migrate();
-}
-
-describe('A tab of an older release', () => {
-  const FIRST = { name: 'First', items: [LEADER] };
-
-  it.each([
-    ['raftarium.class', ['lesson/leader', 'lesson/write'], [LEADER, WRITE]],
-    ['raftarium.class-edits', [editWith({ title: 'Edited' })], [{ title: 'Edited' }]],
-  ])('adds another class, once, if it changes %s', async (key, value, items) => {
-    await migrateLeader();
-    store(key, value);
-    expect([await addChanged(), await addChanged()]).toEqual([true, false]);
-    expect(storedClasses()).toMatchObject([FIRST, { name: 'Changed', items }]);
-  });
-
-  it('adds a class for each version that is found', async () => {
-    await migrateLeader();
-    for (const parts of [['lesson/write'], ['lesson/write', 'lesson/leader']]) {
-      store('raftarium.class', parts);
-      await addChanged();
-    }
-    expect(storedClasses()).toHaveLength(3);
-  });
-
-  it.each([
-    ['has changed nothing', ['lesson/leader']],
-    ['has emptied its class', []],
-  ])('adds nothing if it %s', async (_, parts) => {
-    await migrateLeader();
-    store('raftarium.class', parts);
-    expect([await addChanged(), storedClasses()]).toEqual([false, [FIRST]]);
-  });
-
-  it('adds nothing before the migration', async () => {
-    store('raftarium.class', ['lesson/leader']);
-    await addChanged();
-    store('raftarium.class', ['lesson/write']);
-    expect([await addChanged(), storedClasses()]).toEqual([false, []]);
-  });
-
-  it('has its change added even if the class of a tab is migrated first', async () => {
-    await migrateLeader();
-    store('raftarium.class', ['lesson/write']);
-    store('raftarium.draft.playlist', ['comparison/no-op'], sessionStorage);
-    await migrate();
-    expect(await addChanged()).toBe(true);
-  });
-
-  it('has its change added later if storage refuses it', async () => {
-    await migrateLeader();
-    store('raftarium.class', ['lesson/write']);
-    const makeRoom = refuseWrites();
-    await addChanged();
-    makeRoom();
-    await addChanged();
-    expect(storedClasses()).toEqual([FIRST, { name: 'Changed', items: [WRITE] }]);
-  });
-
-  describe('after a migration that stored no checksum', () => {
-    it.each([
-      ['adds nothing if the first class has all its items', ['lesson/leader'], false],
-      ['adds a class if the first class lacks an item', ['lesson/leader', 'lesson/write'], true],
-    ])('%s', async (_, parts, isAdded) => {
-      await migrateLeader();
-      localStorage.removeItem('raftarium.class-checksum');
-      store('raftarium.class', parts);
-      expect(await addChanged()).toBe(isAdded);
-    });
-
-    it('does not bring back a deleted class', async () => {
-      await migrateLeader();
-      localStorage.removeItem('raftarium.class-checksum');
-      deleteClasses();
-      expect([await addChanged(), storedClasses()]).toEqual([false, []]);
-    });
   });
 });
