@@ -126,7 +126,7 @@ describe('localStorage', () => {
     saveFreeTextAnswer(runDescription, 1, 'Because.');
     const stored = local.parse('raftarium.lessons') as Record<string, unknown>;
     expect(String(new FieldNames().add('progress', stored['leases']))).toBe(
-      'progress.answers: 0\nprogress.wrote: 1\nprogress: answers began done isSeparate reached restarts step wrote\n',
+      'progress.answers: 0\nprogress.wrote: 1\nprogress: answers asked began done finishedAt isSeparate reached restarts step wrote\n',
     );
   });
 

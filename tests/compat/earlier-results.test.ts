@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
-import { progressKeyOf } from '../../src/app/features/course/progress/progress-storage.js';
+import { progressKeyOf } from '../../src/app/features/course/progress/load-progress.js';
 import {
   loadBuiltInLessons,
   loadCourseTests,

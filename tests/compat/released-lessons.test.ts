@@ -7,7 +7,7 @@ import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js
 import {
   loadLessonProgress,
   progressKeyOf,
-} from '../../src/app/features/course/progress/progress-storage.js';
+} from '../../src/app/features/course/progress/load-progress.js';
 import {
   loadCourseLessons,
   loadCourseTests,

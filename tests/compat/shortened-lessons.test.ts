@@ -5,8 +5,8 @@ import { activeLessonStep } from '../../src/app/features/course/lesson/lesson-ru
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
 import { builtInLessonOf } from '../../src/app/features/course/progress/built-in-lesson.js';
 import { lessonIdOf, questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
+import { loadLessonProgress } from '../../src/app/features/course/progress/load-progress.js';
 import {
-  loadLessonProgress,
   saveFreeTextAnswer,
   saveLessonAnswer,
 } from '../../src/app/features/course/progress/progress-storage.js';

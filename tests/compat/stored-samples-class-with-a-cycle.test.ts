@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonProgress } from '../../src/app/features/course/progress/load-progress.js';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';

@@ -4,7 +4,7 @@ import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { openLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { findEarlierIntroduction } from '../../src/app/features/course/progress/earlier-introduction.js';
+import { findEarlierIntroduction } from '../../src/app/features/course/progress/load-progress.js';
 import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
 import {
   saveCurrentStep,

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { activeLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonProgress } from '../../src/app/features/course/progress/load-progress.js';
 import { loadLessonFile } from '../../src/app/features/course/progress/syllabus.js';
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';

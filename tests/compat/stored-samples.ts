@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
-import { loadLessonProgress } from '../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonProgress } from '../../src/app/features/course/progress/load-progress.js';
 import { buildLessonResult } from '../../src/app/features/course/submit-result/build-result.js';
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
 import { ClassLibrary } from '../../src/app/features/presenting/my-classes/class-library.js';

@@ -3,9 +3,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { LessonCard } from '../../src/app/features/course/lesson/lesson-card.js';
 import { openLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../src/app/features/course/lesson/resume-lesson.js';
-import { listEarlierTexts } from '../../src/app/features/course/progress/earlier-texts.js';
 import {
+  listEarlierTexts,
   findEarlierAttempts,
+} from '../../src/app/features/course/progress/load-progress.js';
+import {
   resetLessonProgress,
   saveFreeTextAnswer,
 } from '../../src/app/features/course/progress/progress-storage.js';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, vi } from 'vitest';
-import { discardUnsavedProgress } from '../../src/app/features/course/progress/progress-storage.js';
+import { discardUnsavedProgress } from '../../src/app/features/course/progress/record-storage.js';
 
 // After `vi.resetModules`, the previous file has cleared another instance of the module.
 beforeAll(discardUnsavedProgress);

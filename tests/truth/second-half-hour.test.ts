@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { estimateLessonMinutes } from '../../src/app/features/course/lesson/lesson-duration.js';
 import { questionsOf } from '../../src/app/features/course/progress/lesson-id.js';
-import { progressKeyOf } from '../../src/app/features/course/progress/progress-storage.js';
+import { progressKeyOf } from '../../src/app/features/course/progress/load-progress.js';
 import { loadBuiltInLessons } from '../../src/app/features/course/progress/syllabus.js';
 import { termColorClass, termHueClass } from '../../src/app/ui/formatting.js';
 import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answer-log-question.js';

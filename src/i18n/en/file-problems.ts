@@ -24,6 +24,7 @@ const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'never-there': 'The run never reaches the end of this step.',
   'half-a-question': 'A question needs answers, and answers need a question.',
   'one-answer': 'A question needs at least two answers.',
+  'same-answers': 'Two answers have the same text.',
   'not-one-right': 'Exactly one answer must be correct.',
   'same-id': 'Each question, and each of its answers, needs a unique "id".',
   'other-action': 'The button names one action, but carries out another.',

@@ -41,7 +41,10 @@ export const enLessonUi = {
   skipped: 'Question skipped. The run will show which answer is correct.',
   did: (action: string) => `Done: ${action}`,
   field: 'Write your answer in the text field, then press Compare with the answer.',
+  length: (typed: number, most: number) =>
+    `${typed.toLocaleString('en')} of ${most.toLocaleString('en')} characters`,
   finished: 'Finished.',
+  reviewing: 'You have finished this lesson, so it shows your answers.',
   testOver: 'Here is your result.',
   isRight: 'correct',
   /** The error shown instead of a step's result if the run never reaches the end of the step. */
@@ -117,6 +120,11 @@ export const enLessonUi = {
       'Keep this link. To edit the lesson later, open the link and choose Lessons, then “Write or edit a lesson”.',
     link: 'Link to your lesson',
     copied: 'Copied.',
+    kindOfEdit: {
+      question: 'Students may already have this lesson. What are you making?',
+      correction: { label: 'A correction', effect: 'They keep their answers.' },
+      'new-lesson': { label: 'A new lesson', effect: 'They start from the beginning.' },
+    },
     thisMoment: 'Ask about this moment',
     moreOfStep: 'Feedback and more (optional)',
     description: 'Description (optional)',

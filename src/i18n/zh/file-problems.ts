@@ -19,6 +19,7 @@ const lessonProblems: Readonly<Record<LessonProblemKind, string>> = {
   'never-there': '这一步的结束条件始终没有满足。',
   'half-a-question': '问题和选项必须同时填写。',
   'one-answer': '一个问题至少要有两个选项。',
+  'same-answers': '有两个选项的文字相同。',
   'not-one-right': '必须有且只有一个正确选项。',
   'same-id': '各问题的 "id" 不能重复，同一问题各选项的 "id" 也不能重复。',
   'other-action': '按钮上写的操作与实际执行的不一致。',

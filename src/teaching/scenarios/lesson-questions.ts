@@ -37,3 +37,7 @@ export function listLessonQuestions({
 
 /** Returns whether a question counts towards the score. It does unless its author has said otherwise. */
 export const isScored = ({ scored }: Pick<LessonStep, 'scored'>): boolean => scored !== false;
+
+/** Returns the step of each question, in order of id. */
+export const questionStepsOf = (questions: readonly MultipleChoiceQuestion[]): readonly number[] =>
+  questions.toSorted((a, b) => a.id - b.id).map(({ step }) => step);

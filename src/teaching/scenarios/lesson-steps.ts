@@ -58,7 +58,7 @@ export const endPointOfStep = ({ until }: LessonStep): RunPoint | undefined =>
  * continues until the result is visible.
  */
 export interface LessonStep {
-  /** Identifies the question in results. Default: its position among the questions. */
+  /** Identifies the step in progress and results. Default for a question: its position among the questions. */
   readonly id?: number;
   /** The name of the chapter that this step begins. */
   readonly chapter?: LocalizedText;
@@ -97,7 +97,7 @@ export interface LessonStep {
 }
 
 /** Limits for a lesson: steps in a run, answers or points of a question, and rows of a figure. */
-export const LESSON_LIMITS = { steps: 50, answers: 4, rows: 9, id: 999 } as const;
+export const LESSON_LIMITS = { steps: 50, answers: 4, rows: 9 } as const;
 
 /** The number of characters that a learner can type as a written answer. */
 export const MAX_WRITTEN_ANSWER_LENGTH = 2000;

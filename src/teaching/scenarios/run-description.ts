@@ -67,6 +67,8 @@ export type LetteredStopTimes = Readonly<Record<string, number | RunPoint>>;
 export interface Lesson {
   /** Identifies progress and results even if the title changes; null if the file has none. */
   readonly name: string | null;
+  /** The code of the edition without ids that the editor turned into this lesson. Its answers apply here. */
+  readonly corrects?: string;
   readonly parts: readonly LessonPart[];
   /** The index in `parts` of the run currently shown. */
   readonly part: number;

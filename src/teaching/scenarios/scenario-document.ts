@@ -77,6 +77,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
     const {
       scenario: name,
       lesson,
+      corrects,
       title,
       watch,
       test,
@@ -108,6 +109,7 @@ export function parseScenario(value: unknown): ValidationResult<ScenarioDocument
         value.raftarium < SCORED_BY_DEFAULT_VERSION && hasScoredValue(all, true);
       return documentForLesson(about, {
         name: lesson,
+        ...(corrects !== null && { corrects }),
         parts: countsOnlyMarked ? all.map(withUnscoredDefault) : all,
         part,
         test,
@@ -241,6 +243,7 @@ const descriptionValidator = (fileVersion: number) =>
   objectValidator({
     scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
     lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
+    corrects: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
     title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
     headline: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
     watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
@@ -286,13 +289,14 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
       ...(challenge && challengeToJson(challenge)),
     };
   }
-  const { name, part, test, ending } = lesson;
+  const { name, corrects, part, test, ending } = lesson;
   const [first, ...next] = partsToSave(lesson, descriptionVersion).map((one) =>
     partToJson(one, descriptionVersion),
   );
   return {
     ...first,
     ...(name !== null && { lesson: name }),
+    ...(corrects !== undefined && { corrects }),
     ...presentFields,
     ...(test && { test }),
     ...(next.length > 0 && { next }),

@@ -1,7 +1,7 @@
 import { stepsOfLesson, type Lesson, type LessonPart } from './run-description.js';
 import { listLessonQuestions } from './lesson-questions.js';
 import type { LessonStep } from './lesson-steps.js';
-import type { LocalizedText } from './localized-text.js';
+import { textInFirstLanguage, type LocalizedText } from './localized-text.js';
 import { computeStepRanges, type LessonStepRange } from './lesson-step-ranges.js';
 
 /** Problems with a step whose format is valid. */
@@ -14,6 +14,8 @@ export type LessonProblemKind =
   | 'half-a-question'
   /** A question with a single answer. */
   | 'one-answer'
+  /** Two answers to a question have the same text. */
+  | 'same-answers'
   /** Two questions, or two answers, have the same number, so results mix them up. */
   | 'same-id'
   /** Not exactly one answer is right. */
@@ -103,11 +105,27 @@ export function validateLessonStep(
     ['never-there', lacks === 'until'],
     ['half-a-question', hasQuestion !== hasAnswers],
     ['one-answer', answers?.length === 1],
+    ['same-answers', hasRepeatedText((answers ?? []).map(({ say }) => say))],
     ['not-one-right', answers !== undefined && answers.filter(({ right }) => right).length !== 1],
     ['only-says', !hasQuestion && action === undefined && step.bet !== true],
     ['not-in-all-languages', new Set(textsOf(step).flatMap(languagesOf)).size > 1],
   ];
   return problems.filter(([, applies]) => applies).map(([fault]) => fault);
+}
+
+/** True if two texts look the same in any language. */
+function hasRepeatedText(texts: readonly LocalizedText[]): boolean {
+  const languages = new Set(
+    texts.flatMap((text) => (typeof text === 'string' ? [] : Object.keys(text))),
+  );
+  return ['', ...languages].some((language) => {
+    const shown = texts.map((text) =>
+      (typeof text === 'string' ? text : (text[language] ?? textInFirstLanguage(text)))
+        .trim()
+        .replaceAll(/\s+/g, ' '),
+    );
+    return new Set(shown).size < shown.length;
+  });
 }
 
 function textsOf({

@@ -1,8 +1,6 @@
 import { TYPED_RULES_DRAFT_KEY } from '../../../src/app/store/state/rule-draft-keys.js';
-import {
-  loadLessonProgress,
-  saveFreeTextAnswer,
-} from '../../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonProgress } from '../../../src/app/features/course/progress/load-progress.js';
+import { saveFreeTextAnswer } from '../../../src/app/features/course/progress/progress-storage.js';
 import {
   LESSON_DRAFT_KEY,
   previewLessonAsLearner,

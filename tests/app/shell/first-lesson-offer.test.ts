@@ -1,7 +1,7 @@
 import { createElement } from 'react';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import * as lazyLesson from '../../../src/app/features/course/lesson/lazy.js';
-import { PROGRESS_STORAGE_KEY } from '../../../src/app/features/course/progress/stored-progress.js';
+import { PROGRESS_STORAGE_KEY } from '../../../src/formats/lesson-progress.js';
 import { FirstLessonOffer } from '../../../src/app/shell/headline/newcomer-greeting.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { en } from '../../../src/i18n/en/words.js';

@@ -4,7 +4,7 @@ import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
-import { findEarlierIntroduction } from '../progress/earlier-introduction.js';
+import { findEarlierIntroduction } from '../progress/load-progress.js';
 import { openLessonByName } from './resume-lesson.js';
 import type { StepProps } from './use-active-step.js';
 import './earlier-introduction-notice.css';

@@ -2,6 +2,7 @@
  * Plays a lesson's goal. The challenge's run takes the place of the lesson's, while the lesson stays open at its last
  * step. The picture therefore hides what the lesson hides, and a link leads to the lesson.
  */
+import { deepEqual } from 'fast-equals';
 import { lessonGoalWords } from '../../../../i18n/catalogs/lesson-goals.js';
 import { commandInSentence } from '../../../../i18n/short-command-formats.js';
 import { findLeader } from '../../../../core/simulation/world.js';
@@ -59,15 +60,12 @@ export function replayGoalAttempt(
   setGoalTool(raftarium, { ...progress, step, path: raftarium.branch().id }, attempt);
   raftarium.hideControls();
   for (const saved of moves) {
-    const move = LESSON_GOALS[name].moves.find((one) => isSameMove(one, saved));
+    const move = LESSON_GOALS[name].moves.find((one) => deepEqual(one, saved));
     if (move === undefined) break;
     makeGoalMove(raftarium, move);
   }
   skipToEndOfTurn(raftarium, lessonGoalOf(raftarium.store.getState().tool) ?? attempt);
 }
-
-const isSameMove = (move: GoalMove, other: unknown): boolean =>
-  JSON.stringify(move) === JSON.stringify(other);
 
 /** Undoes the last move. If there is none, it returns to the lesson. */
 export function goBackInGoal(raftarium: Raftarium, attempt: GoalAttempt): void {
@@ -98,7 +96,7 @@ export function explainDisabledMove(
   const words = lessonGoalWords[preferences.language];
   if (turn?.outcome != null) return words.attemptIsOver;
   if (solutionMoves !== null)
-    return isSameMove(move, nextSolutionMove(attempt)) ? null : words.notInSolution;
+    return deepEqual(move, nextSolutionMove(attempt)) ? null : words.notInSolution;
   const obstacle = whyMoveIsImpossible(name, move, turn === null ? moment : endOfTurn(turn));
   return obstacle === null ? null : words.obstacle(obstacle);
 }
@@ -203,8 +201,7 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
     onCommand(command) {
       if (command === turn?.command) return false;
       const { moment } = raftarium.playhead();
-      const json = JSON.stringify(command);
-      const move = moves.find((one) => JSON.stringify(commandOfMove(one, moment)) === json);
+      const move = moves.find((one) => deepEqual(commandOfMove(one, moment), command));
       if (move !== undefined) makeGoalMove(raftarium, move);
       return true;
     },

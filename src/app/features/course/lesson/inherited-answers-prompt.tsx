@@ -12,15 +12,13 @@ function reveal(prompt: HTMLElement | null): void {
 }
 
 /**
- * Asks whether answers that an earlier release saved under this title belong to this lesson. Only the student can know,
- * because that release did not record the questions.
+ * Asks whether answers that were saved under this title belong to this lesson. Only the student can know, because they
+ * were saved without their questions.
  */
 export function InheritedAnswersPrompt({
   runDescription,
-  onResolved,
 }: {
   readonly runDescription: RunDescription;
-  readonly onResolved: () => void;
 }): Markup {
   const { raftarium } = useApp();
   const words = useLessonWords().inherited;
@@ -28,7 +26,6 @@ export function InheritedAnswersPrompt({
   function resolve(areOwn: boolean): void {
     resolveInheritedAnswers(runDescription, areOwn);
     if (!areOwn) openLessonStep(raftarium, runDescription, 0);
-    onResolved();
   }
   return (
     <div className="inherited-answers row" ref={reveal}>

@@ -3,7 +3,8 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { furthestStepReached, loadLessonProgress } from '../progress/progress-storage.js';
+import { furthestStepReached } from '../progress/progress-storage.js';
+import { loadLessonProgress } from '../progress/load-progress.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
 import { ContinueCourseButton } from './next-lesson-offer.js';

@@ -8,10 +8,10 @@ import { loadBestChallengeScores } from '../scenarios/challenge-scores.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { estimateLessonMinutes } from './lesson-duration.js';
 import { goalOfferedBy } from './offered-goal.js';
-import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
+import { openChosenLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
-import { loadLessonProgress } from '../progress/progress-storage.js';
+import { loadLessonProgress } from '../progress/load-progress.js';
 import {
   loadBuiltInLessons,
   findEndOfCourseTest,
@@ -139,7 +139,7 @@ function LessonButton({
     <button
       type="button"
       className={isNext ? 'card next' : 'card'}
-      onClick={() => continueOrRestartLesson(raftarium, runDescription)}
+      onClick={() => openChosenLesson(raftarium, runDescription)}
     >
       {isFinished ? (
         <i className="counter finished">

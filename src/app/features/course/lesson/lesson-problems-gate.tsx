@@ -1,8 +1,9 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { formatLessonProblem, fileProblemWords } from '../../../../i18n/catalogs/file-problems.js';
 import { validateLesson } from '../../../../teaching/scenarios/validate-lesson.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
+import { markLessonShared } from '../progress/lesson-edit.js';
 import { cachedStepRanges } from '../progress/step-lookup.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
@@ -18,7 +19,11 @@ export function WarnIfLessonHasProblems({ children }: { readonly children: React
     const { lesson } = (runDescription && toRunDocument(raftarium).runDescription) ?? {};
     return lesson === undefined ? [] : validateLesson(lesson, cachedStepRanges);
   }, [raftarium, runDescription]);
-  if (problems.length === 0 || accepted === runDescription) return <>{children}</>;
+  const isOffered = problems.length === 0 || accepted === runDescription;
+  useEffect(() => {
+    if (isOffered) markLessonShared(raftarium.drafts, runDescription);
+  }, [raftarium, runDescription, isOffered]);
+  if (isOffered) return <>{children}</>;
   return (
     <section className="lesson-problems" role="status">
       <p>{make.faulty}</p>

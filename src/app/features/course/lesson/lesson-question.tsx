@@ -1,26 +1,17 @@
 import { Check, X } from 'lucide-react';
-import { useId, useRef } from 'react';
+import { useId } from 'react';
 import type { LessonAnswer } from '../../../../teaching/scenarios/lesson-steps.js';
-import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
-import { useOnSaveInOtherTab } from '../../../ui/use-other-tab-save.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import {
-  questionsWithSavedAnswers,
-  progressKeyOf,
-  loadLessonProgress,
-  saveFreeTextAnswer,
-} from '../progress/progress-storage.js';
+import { questionsWithSavedAnswers } from '../progress/progress-storage.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { LessonProse } from './lesson-prose.js';
 import { answerLessonQuestion } from './lesson-runner.js';
 import type { StepProps } from './use-active-step.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { lessonProgressOf } from '../../../store/state/app-state.js';
-import { checkboxDraftKey } from '../../../store/state/drafts.js';
-import { usePersistedDraft } from '../../../ui/use-draft.js';
+import { WrittenAnswerField } from './written-answer.js';
 
 /** Answers with at most this many characters, such as the names of servers, stand side by side. */
 const SHORT_ANSWER_LENGTH = 4;
@@ -30,10 +21,11 @@ const SHORT_ANSWER_LENGTH = 4;
  * shown the outcome.
  */
 export function LessonQuestion({
-  current: { step, progress, lesson, isOutcomeShown, hasPlayedOn },
+  current,
   runDescription,
   hidesFeedback,
 }: StepProps & { readonly hidesFeedback: boolean }) {
+  const { step, progress, lesson, isOutcomeShown, hasPlayedOn } = current;
   const words = useLessonWords();
   const localize = useLocalizer();
   const questionId = useId();
@@ -79,7 +71,7 @@ export function LessonQuestion({
         <small>{words.pictureLater}</small>
       )}
       {step.points !== undefined && (
-        <FreeTextAnswer points={step.points} isUnanswered={given === undefined} />
+        <WrittenAnswerField current={current} runDescription={runDescription} />
       )}
     </>
   );
@@ -194,68 +186,4 @@ const lacksFullStop = (text: string): boolean => /[\p{L}\p{N}]$/u.test(text);
 function SpokenFullStop({ after }: { readonly after: string }): Markup | null {
   const { fullStop } = useLessonWords();
   return lacksFullStop(after) ? <span className="in-words">{fullStop}</span> : null;
-}
-
-function PointCheckbox({ name }: { readonly name: string }): Markup {
-  const [isTicked = false, setTicked] = usePersistedDraft(checkboxDraftKey(`point.${name}`));
-  return <input type="checkbox" checked={isTicked} onChange={() => setTicked(!isTicked)} />;
-}
-
-/** A free-text answer. Afterwards, the learner compares it with the expected points. */
-function FreeTextAnswer({
-  points,
-  isUnanswered,
-}: {
-  readonly points: readonly LocalizedText[];
-  readonly isUnanswered: boolean;
-}) {
-  const words = useLessonWords();
-  const localize = useLocalizer();
-  const runDescription = useAppState((state) => state.runDescription);
-  const step = useAppState(({ tool }) => lessonProgressOf(tool)?.step ?? 0);
-  const attempt =
-    runDescription &&
-    `${progressKeyOf(runDescription)}.${loadLessonProgress(runDescription).restarts ?? 0}`;
-  const savedText = (): string =>
-    (runDescription && loadLessonProgress(runDescription).wrote?.[step]) ?? '';
-  const field = useRef<HTMLTextAreaElement>(null);
-  useOnSaveInOtherTab(() => {
-    if (field.current !== null) field.current.value = savedText();
-  });
-  return (
-    <>
-      <small className="in-words" tabIndex={-1} data-open-question={isUnanswered || undefined}>
-        {words.field}
-      </small>
-      <textarea
-        rows={3}
-        aria-label={words.inWords}
-        placeholder={words.inWords}
-        ref={field}
-        defaultValue={savedText()}
-        onChange={({ target }) => {
-          if (runDescription !== null) saveFreeTextAnswer(runDescription, step, target.value);
-        }}
-      />
-      {!isUnanswered && (
-        <div className="key-points stack">
-          <p>
-            <b>{words.didYouMention}</b>
-          </p>
-          <ul className="points">
-            {points.map((point, i) => (
-              <li key={localize(point)}>
-                <label className="with-icon">
-                  <PointCheckbox name={`${attempt}.${step}.${i}`} />{' '}
-                  <span>
-                    <LessonProse text={localize(point)} />
-                  </span>
-                </label>
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
-    </>
-  );
 }

@@ -43,6 +43,7 @@ import {
   saveLessonAnswer,
   saveCurrentStep,
 } from '../progress/progress-storage.js';
+import { finalAnswerAt, stepToOpen } from './finished-lesson.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
@@ -96,16 +97,18 @@ export function activeStepAtPlayhead(
   return activeLessonStep({ ...raftarium.store.getState(), moment, branch: raftarium.branch() });
 }
 
-/** Opens a step, clears its answer, and lets the run continue until the step needs the learner. */
+/** Opens a step, and lets the run continue until the step needs the learner. It asks again unless its answer is final. */
 export function openLessonStep(
   raftarium: Raftarium,
   runDescription: RunDescription,
-  step: number,
+  requestedStep: number,
 ): void {
   const { lesson } = runDescription;
+  const state = raftarium.store.getState();
+  const step = stepToOpen(state, runDescription, requestedStep);
   const located = lesson && locateLessonStep(lesson, step);
   if (lesson === undefined || located == null) return;
-  const { tool, modeStack, runDescription: previousDescription } = raftarium.store.getState();
+  const { tool, modeStack, runDescription: previousDescription } = state;
   const isSameLesson = previousDescription?.lesson?.parts === lesson.parts;
   const progress = isSameLesson ? lessonProgressOf(tool) : undefined;
   let path = lessonGoalOf(tool) === undefined ? progress?.path : undefined;
@@ -124,8 +127,10 @@ export function openLessonStep(
   }
   seekOnBranch(raftarium, path, located.range.begins);
   const { [step]: _, ...otherAnswers } = progress?.said ?? {};
-  setLessonTool(raftarium, { step, path, said: otherAnswers });
-  if (!raftarium.store.getState().isScratch) saveCurrentStep(runDescription, step);
+  const answer = finalAnswerAt(state, runDescription, step);
+  const said = answer === undefined ? otherAnswers : { ...otherAnswers, [step]: answer };
+  setLessonTool(raftarium, { step, path, said });
+  if (!state.isScratch) saveCurrentStep(runDescription, step);
   forgetGoalAttempt();
   raftarium.select(null);
   raftarium.toggleSheet(null);
@@ -275,8 +280,12 @@ const isActionNext = ({ phase, range, events }: ActiveLessonStep) =>
   phase === 'awaiting-action' && events + 1 === range.acts;
 
 /** Returns whether the step has been answered or its action performed. Going back then restarts the step. */
-const hasStepStarted = ({ progress, range: { acts }, events }: ActiveLessonStep) =>
-  progress.said[progress.step] !== undefined || (acts !== null && events >= acts);
+const hasStepStarted = (
+  { progress, range: { acts }, events }: ActiveLessonStep,
+  isAnswerFinal: boolean,
+): boolean =>
+  (progress.said[progress.step] !== undefined && !isAnswerFinal) ||
+  (acts !== null && events >= acts);
 
 /** Returns whether the learner may go back, which is allowed everywhere except at the end of a test. */
 export const canGoToPreviousStep = ({ lesson, phase }: ActiveLessonStep) =>
@@ -427,7 +436,8 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
     },
     onStepBack() {
       const current = getCurrent();
-      const { runDescription } = raftarium.store.getState();
+      const state = raftarium.store.getState();
+      const { runDescription } = state;
       if (current === null || runDescription === null || current.phase === 'other-branch')
         return false;
       if (isLessonHidden(raftarium)) {
@@ -435,7 +445,9 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         return true;
       }
       if (!canGoToPreviousStep(current)) return true;
-      if (hasStepStarted(current)) openLessonStep(raftarium, runDescription, progress.step);
+      const isAnswerFinal = finalAnswerAt(state, runDescription, progress.step) !== undefined;
+      if (hasStepStarted(current, isAnswerFinal))
+        openLessonStep(raftarium, runDescription, progress.step);
       else void openAdjacentStep(raftarium, runDescription, progress.step, -1);
       return true;
     },

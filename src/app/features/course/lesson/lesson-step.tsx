@@ -1,8 +1,8 @@
-import { Suspense, useEffect, useReducer, type ReactNode } from 'react';
+import { Suspense, useEffect, useState, type ReactNode } from 'react';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { scoreLessonResult } from '../../../../formats/lesson-result.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
-import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
+import { useAppState, useWords } from '../../../ui/app-context.js';
 import { ClientSessionTable } from './client-table.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { InheritedAnswersPrompt } from './inherited-answers-prompt.js';
@@ -13,15 +13,14 @@ import { buildLessonResult } from '../submit-result/build-result.js';
 import { SubmitResultForm, UnsavedProgressWarning } from '../submit-result/submit-result.js';
 import { EarlierVersionNotice } from '../submit-result/earlier-version-notice.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
-import {
-  loadLessonProgress,
-  resetLessonProgress,
-  saveResultSeen,
-} from '../progress/progress-storage.js';
+import { loadLessonProgress } from '../progress/load-progress.js';
+import { saveResultSeen } from '../progress/progress-storage.js';
 import { continuesIntroduction } from '../progress/syllabus.js';
 import { LessonProse } from './lesson-prose.js';
 import { LessonQuestion } from './lesson-question.js';
-import { openLessonStep } from './lesson-runner.js';
+import { FinishedNotice } from './finished-notice.js';
+import { StartOver } from './start-over.js';
+import { useProgressUpdates } from '../progress/use-progress-updates.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import { InlineQuorumQuiz } from '../../controls/members/lazy.js';
@@ -47,7 +46,7 @@ export function LessonStepContent({
   const text = useAnnouncedRef<HTMLDivElement>();
   const presenting = useAppState((state) => state.presenting);
   const inClass = useAppState(isInClass);
-  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  useProgressUpdates();
   // Answers that may belong to another lesson get no feedback and cannot be handed in.
   const isInDoubt = !presenting && loadLessonProgress(runDescription).inherited === 'unconfirmed';
   useLessonFocus();
@@ -60,6 +59,7 @@ export function LessonStepContent({
       {!presenting && !inClass && (
         <EarlierVersionNotice runDescription={runDescription} step={progress.step} />
       )}
+      {!isInDoubt && <FinishedNotice current={current} runDescription={runDescription} />}
       <div className="step stack" ref={text}>
         {step.say !== undefined && !isTestOver && (
           <p className="premise">
@@ -98,9 +98,7 @@ export function LessonStepContent({
       {narration}
       {step.points === undefined && <ClientSessionTable />}
       {progress.step === 0 && <UnsavedProgressWarning />}
-      {isInDoubt && (
-        <InheritedAnswersPrompt runDescription={runDescription} onResolved={rerender} />
-      )}
+      {isInDoubt && <InheritedAnswersPrompt runDescription={runDescription} />}
       {isDone && (
         <LessonSummary runDescription={runDescription} canSubmit={!isInDoubt && !inClass} />
       )}
@@ -121,7 +119,6 @@ export function LessonSummary({
   readonly runDescription: RunDescription;
   readonly canSubmit: boolean;
 }) {
-  const { raftarium } = useApp();
   const words = useLessonWords();
   const { gap } = useWords().facts.grammar;
   const result = buildLessonResult(runDescription, useLocalizer());
@@ -135,12 +132,13 @@ export function LessonSummary({
     ) &&
     !continuesIntroduction(runDescription) &&
     runDescription.lesson?.ending === undefined;
+  const [isReopened] = useState(() => loadLessonProgress(runDescription).sawResult === true);
   const score = useAnnouncedRef<HTMLParagraphElement>();
   useEffect(() => saveResultSeen(runDescription), [runDescription]);
   return (
     <div className="lesson-summary">
-      {/* A lesson with a single question needs no score, because the feedback already gives the result. */}
-      {!isSingleQuestion && !isGoalAhead && (
+      {/* A lesson with a single question needs no score at first, because the feedback already gives the result. */}
+      {(isReopened || (!isSingleQuestion && !isGoalAhead)) && (
         <p ref={score}>
           {words.finished}
           {gap}
@@ -152,19 +150,7 @@ export function LessonSummary({
       {canSubmit && (
         <SubmitResultForm result={{ ...result, run: null }} isFolded={isSingleQuestion} />
       )}
-      {/* Starting over takes two clicks, so that an accidental click erases nothing. */}
-      <details className="start-over">
-        <summary>{words.startOver}</summary>
-        <button
-          type="button"
-          onClick={() => {
-            resetLessonProgress(runDescription);
-            openLessonStep(raftarium, runDescription, 0);
-          }}
-        >
-          {words.clear}
-        </button>
-      </details>
+      <StartOver runDescription={runDescription} />
     </div>
   );
 }

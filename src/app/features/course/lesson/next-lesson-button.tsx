@@ -7,7 +7,7 @@ import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
 import { openLessonStep } from './lesson-runner.js';
-import { continueOrRestartLesson } from './open-lesson.js';
+import { openChosenLesson } from './open-lesson.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
 import {
@@ -46,7 +46,7 @@ export function NextLessonButton({
     if (isOnClassDetour(raftarium.store.getState())) raftarium.returnToClassItem();
     else if (activeClass !== null) activeClass.stepToItem(1);
     else if (next === undefined) raftarium.toggleSheet('lessons');
-    else continueOrRestartLesson(raftarium, next);
+    else openChosenLesson(raftarium, next);
   }
   const listLabel = hasEnding ? words.ending.course : words.toList;
   const nextLabel = builtIn === INTRODUCTION_NAME ? words.introduction.toNext : words.toNext;

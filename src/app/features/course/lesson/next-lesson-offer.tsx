@@ -7,7 +7,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
 import { findNextLesson, loadCourseLessons } from '../progress/syllabus.js';
-import { continueOrRestartLesson } from './open-lesson.js';
+import { openChosenLesson } from './open-lesson.js';
 
 /** Offers the next lesson on the home page, until the course is finished. */
 export function NextLessonOffer(): Markup {
@@ -37,7 +37,7 @@ export function ContinueCourseButton({
       title={localize(next.title ?? '')}
       onClick={() => {
         raftarium.updatePreferences({ newcomer: false });
-        continueOrRestartLesson(raftarium, next);
+        openChosenLesson(raftarium, next);
       }}
     >
       {words.continueWith(lessonNumberOf(lessonIdOf(next)) ?? 0)}{' '}

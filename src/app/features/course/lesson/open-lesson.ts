@@ -6,7 +6,8 @@ import {
 } from '../../../../teaching/scenarios/validate-lesson.js';
 import type { Raftarium } from '../../../store/store.js';
 import { countLessonSteps, cachedStepRanges } from '../progress/step-lookup.js';
-import { loadLessonProgress, savedAnswerIndex } from '../progress/progress-storage.js';
+import { loadLessonProgress } from '../progress/load-progress.js';
+import { savedAnswerIndex } from '../progress/progress-storage.js';
 import {
   activeStepAtPlayhead,
   answerLessonQuestion,
@@ -14,7 +15,7 @@ import {
   seekOnBranch,
 } from './lesson-runner.js';
 
-/** Continues a lesson where the learner stopped. A finished one starts over. */
+/** Continues a lesson where the learner stopped, or at its first step if they reached its last. */
 export function continueOrRestartLesson(
   raftarium: Raftarium,
   runDescription: RunDescription,
@@ -40,25 +41,40 @@ export const findLessonFileNotes = (
   ...(runDescription.lesson === undefined ? [] : findIneffectiveSettings(runDescription.lesson)),
 ];
 
-/** Returns to the step at which the learner left a lesson, with its answer. A finished lesson opens at its result. */
-export function resumeLessonStep(raftarium: Raftarium, runDescription: RunDescription): void {
-  const { step, sawResult = false } = loadLessonProgress(runDescription);
-  openLessonStep(raftarium, runDescription, step);
+/** Continues a lesson that the user has chosen. A finished one opens at its result, except for an audience. */
+export function openChosenLesson(raftarium: Raftarium, runDescription: RunDescription): void {
+  if (raftarium.store.getState().presenting) continueOrRestartLesson(raftarium, runDescription);
+  else resumeLessonStep(raftarium, runDescription);
+}
+
+export function openLessonResult(raftarium: Raftarium, runDescription: RunDescription): void {
+  const { lesson } = runDescription;
+  if (lesson !== undefined)
+    resumeLessonStep(raftarium, runDescription, countLessonSteps(lesson) - 1);
+}
+
+/** Opens a step with its saved answer. By default, that is the step at which the learner left the lesson. */
+export function resumeLessonStep(
+  raftarium: Raftarium,
+  runDescription: RunDescription,
+  requestedStep: number = loadLessonProgress(runDescription).step,
+): void {
+  const { sawResult = false } = loadLessonProgress(runDescription);
+  openLessonStep(raftarium, runDescription, requestedStep);
   const current = activeStepAtPlayhead(raftarium);
   // Do not restore saved answers in presenter mode, because the class would see the answers from the lecturer's
   // rehearsal.
   if (current === null || raftarium.store.getState().presenting) return;
   const { lesson, progress, range, phase } = current;
-  const isLastStep = step === countLessonSteps(lesson) - 1;
+  const isLastStep = progress.step === countLessonSteps(lesson) - 1;
   // Do not resubmit a saved answer in the middle of a test. The learner can still change it, and the question only
   // highlights it.
   if (lesson.test && !isLastStep) return;
-  const hasQuestion = phase === 'awaiting-answer';
-  if (hasQuestion) {
-    const answer = savedAnswerIndex(runDescription, step);
+  const answer = savedAnswerIndex(runDescription, progress.step);
+  if (phase === 'awaiting-answer') {
     if (answer === undefined) return;
     answerLessonQuestion(raftarium, answer);
   }
-  if ((hasQuestion && range.acts === null) || (isLastStep && sawResult))
+  if ((answer !== undefined && range.acts === null) || (isLastStep && sawResult))
     seekOnBranch(raftarium, progress.path, range.ends);
 }

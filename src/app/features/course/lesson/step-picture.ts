@@ -5,7 +5,7 @@ import {
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
 import { questionsOf } from '../progress/lesson-id.js';
-import { progressKeyOf } from '../progress/progress-storage.js';
+import { progressKeyOf } from '../progress/load-progress.js';
 import type { ActiveLessonStep } from './lesson-runner.js';
 
 /** What stands beside a step's text. */

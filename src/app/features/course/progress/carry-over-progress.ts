@@ -1,16 +1,24 @@
-import { findCurrentAnswerId, pairSteps, type StepIdentity } from './step-identity.js';
-import { restartsOf, type StoredProgress } from './stored-progress.js';
+import { restartsOf, type StoredProgress } from '../../../../formats/lesson-progress.js';
+import { findCurrentAnswerId, pairSteps, type Edition } from './matching-steps.js';
+
+/** The learner's progress in one edition of a teacher's lesson. */
+export interface EditionProgress {
+  readonly edition: Edition;
+  readonly progress: StoredProgress;
+  /** True for the edition that is open. */
+  readonly isOwn: boolean;
+}
 
 /**
- * Combines the progress in this edition of a lesson (`own`) with the answers to the same questions in other editions.
+ * Combines the progress in the open edition of a lesson with the answers to the same questions in other editions.
  * Returns undefined if the learner has seen none of its steps.
  */
 export function carryOverProgress(
-  steps: readonly StepIdentity[],
-  own: StoredProgress | undefined,
-  editions: readonly StoredProgress[],
+  open: Edition,
+  editions: readonly EditionProgress[],
 ): StoredProgress | undefined {
-  const related = editions.flatMap((one) => (one === own ? [] : (translate(one, steps) ?? [])));
+  const own = editions.find(({ isOwn }) => isOwn)?.progress;
+  const related = editions.flatMap((one) => (one.isOwn ? [] : (translate(one, open) ?? [])));
   // Starting over ends an attempt, so answers are shared only between editions with the same number of restarts.
   const attempt = own === undefined ? Math.max(...related.map(restartsOf)) : restartsOf(own);
   const others = related.filter((one) => restartsOf(one) === attempt);
@@ -36,11 +44,12 @@ export function carryOverProgress(
  * first step that is new to them. Returns undefined if the editions have no step in common.
  */
 function translate(
-  progress: StoredProgress,
-  steps: readonly StepIdentity[],
+  { edition, progress }: EditionProgress,
+  open: Edition,
 ): StoredProgress | undefined {
-  const { steps: earlier = [], began, restarts, inherited } = progress;
-  const indexes = pairSteps(steps, earlier);
+  const [steps, earlier] = [open.steps, edition.steps];
+  const { began, finishedAt, restarts, inherited } = progress;
+  const indexes = pairSteps(open, edition);
   if (indexes.every((index) => index === -1)) return undefined;
   const answers: Record<number, number | null> = {};
   const wrote: Record<number, string> = {};
@@ -73,29 +82,8 @@ function translate(
     wrote,
     compared,
     sawResult: done && progress.sawResult === true,
+    ...(finishedAt !== undefined && { finishedAt }),
     ...(restarts !== undefined && { restarts }),
     ...(inherited !== undefined && { inherited }),
   };
-}
-
-/** True if progress that does not record its questions has answers, and has the right shape for these steps. */
-export function couldBelongTo(
-  { step, reached, done, answers, wrote = {}, restarts }: StoredProgress,
-  steps: readonly StepIdentity[],
-): boolean {
-  const last = steps.length - 1;
-  const isEmpty = step === 0 && !restarts && Object.keys({ ...answers, ...wrote }).length === 0;
-  const endsAlike = reached === undefined || done === (reached === last);
-  const isOffered = ([id, chosen]: [string, number | null]): boolean =>
-    steps.some(
-      (one) =>
-        one.id === Number(id) &&
-        (chosen === null || one.answers.some((answer) => answer.id === chosen)),
-    );
-  return (
-    !isEmpty &&
-    Math.max(step, reached ?? 0) <= last &&
-    endsAlike &&
-    Object.entries(answers).every(isOffered)
-  );
 }

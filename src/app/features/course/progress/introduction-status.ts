@@ -1,7 +1,7 @@
 /* The home page imports this file, so it must not import the code or the files of lessons. */
+import { PROGRESS_STORAGE_KEY, type StoredProgress } from '../../../../formats/lesson-progress.js';
 import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-names.js';
 import { readStoredFields } from '../../../store/util/browser-storage.js';
-import { PROGRESS_STORAGE_KEY, type StoredProgress } from './stored-progress.js';
 
 export type IntroductionStatus = 'new' | 'begun' | 'finished';
 

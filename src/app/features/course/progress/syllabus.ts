@@ -15,7 +15,8 @@ import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-ve
 import { builtInLessonOf } from './built-in-lesson.js';
 import { readIntroductionStatus } from './introduction-status.js';
 import { lessonIdOf } from './lesson-id.js';
-import { loadAllProgress, loadLessonProgress } from './progress-storage.js';
+import { loadLessonProgress } from './load-progress.js';
+import { loadProgressRecords } from './record-storage.js';
 
 /** Loads a built-in lesson. Its pictures follow the current rules, whichever version its file states. */
 export async function loadLessonFile(
@@ -63,7 +64,7 @@ export const isOptionalLesson = (runDescription: RunDescription): boolean =>
   !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(runDescription));
 
 const hasFinishedIntroduction = (): boolean =>
-  readIntroductionStatus(loadAllProgress()) === 'finished';
+  readIntroductionStatus(loadProgressRecords()) === 'finished';
 
 const LESSONS_IN_INTRODUCTION: readonly string[] = CORE_LESSON_NAMES.slice(
   0,

@@ -1,3 +1,4 @@
+import type { StoredProgress } from '../../../../formats/lesson-progress.js';
 import type { LessonResult, QuestionAndAnswer } from '../../../../formats/lesson-result.js';
 import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
@@ -6,12 +7,9 @@ import {
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
-import type { EarlierAttempt } from '../progress/earlier-attempt.js';
-import { writtenQuestionOf } from '../progress/earlier-texts.js';
 import { lessonIdOf, questionsOf } from '../progress/lesson-id.js';
-import { loadLessonProgress } from '../progress/progress-storage.js';
+import { loadLessonProgress, type EarlierAttempt } from '../progress/load-progress.js';
 import { resultVersionOf } from '../progress/result-version.js';
-import type { StoredProgress } from '../progress/stored-progress.js';
 
 /** Limits for the text of a question or an answer in a result line. */
 const MAX_TEXT_LENGTH = 100;
@@ -118,14 +116,18 @@ export function buildLessonResult(
 }
 
 /** Returns the result that an earlier version of a built-in lesson would have offered. */
-export function buildEarlierResult({ lesson, progress }: EarlierAttempt): UnsignedResult {
+export function buildEarlierResult({
+  lesson,
+  progress,
+  writtenQuestion,
+}: EarlierAttempt): UnsignedResult {
   const key: AnswerKey = {
     about: lesson.name,
     version: lesson.version,
     choices: lesson.correctAnswers.flatMap((correct, id) =>
       correct === null ? [] : [{ id, correct: [correct], isScored: true }],
     ),
-    writtenSteps: writtenQuestionOf(lesson) === null ? [] : [lesson.steps - 1],
+    writtenSteps: writtenQuestion === null ? [] : [lesson.steps - 1],
   };
   return buildResult(key, progress);
 }

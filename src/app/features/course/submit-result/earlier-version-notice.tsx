@@ -2,39 +2,31 @@ import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { builtInLessonOf } from '../progress/built-in-lesson.js';
-import {
-  asksSameQuestions,
-  isAttemptFinished,
-  keptAnswersOf,
-  stepToContinueAt,
-  type EarlierAttempt,
-} from '../progress/earlier-attempt.js';
-import { listEarlierTexts } from '../progress/earlier-texts.js';
 import {
   findEarlierAttempts,
+  listEarlierTexts,
   loadLessonProgress,
-  openedVersionOf,
-} from '../progress/progress-storage.js';
+  type EarlierAttempt,
+} from '../progress/load-progress.js';
+import { questionsOf } from '../progress/lesson-id.js';
+import { countLessonSteps } from '../progress/step-lookup.js';
 import { buildEarlierResult } from './build-result.js';
 import { SubmitResultForm } from './submit-result.js';
 
 /** Lists the attempts at earlier versions that a step mentions: the first step, and the one at which the attempt continues. */
 function attemptsShownAt(runDescription: RunDescription, step: number): readonly EarlierAttempt[] {
-  if (builtInLessonOf(runDescription) === null) return [];
-  const opened = openedVersionOf(runDescription);
   const { answers } = loadLessonProgress(runDescription);
   return findEarlierAttempts(runDescription).filter((attempt) => {
     const { progress } = attempt;
     // If the questions are the same, the lesson's own result is that of the attempt, unless the learner answered again.
-    if (asksSameQuestions(attempt, opened))
+    if (attempt.asksSameQuestions)
       return (
         step === 0 &&
-        isAttemptFinished(attempt) &&
-        opened.questions.some(({ id }) => answers[id] !== progress.answers[id])
+        attempt.isFinished &&
+        questionsOf(runDescription).some(({ id }) => answers[id] !== progress.answers[id])
       );
     if (progress.step === 0 && Object.keys(progress.answers).length === 0) return false;
-    return step === 0 || step === stepToContinueAt(keptAnswersOf(attempt, opened), opened);
+    return step === 0 || step === attempt.continuesAt;
   });
 }
 
@@ -51,17 +43,18 @@ export function EarlierVersionNotice({
 }): Markup {
   const words = useLessonWords().earlierVersion;
   const localize = useLocalizer();
-  const opened = openedVersionOf(runDescription);
+  const { lesson } = runDescription;
   const { sawResult = false } = loadLessonProgress(runDescription);
   const attempts = attemptsShownAt(runDescription, step);
-  const hasChanged = !sawResult && attempts.some((one) => !asksSameQuestions(one, opened));
-  const results = attempts.filter(isAttemptFinished).map(buildEarlierResult);
-  const showsTexts = attempts.length > 0 || step === 0 || step === opened.steps - 1;
+  const hasChanged = !sawResult && attempts.some((one) => !one.asksSameQuestions);
+  const results = attempts.filter(({ isFinished }) => isFinished).map(buildEarlierResult);
+  const isLastStep = lesson !== undefined && step === countLessonSteps(lesson) - 1;
+  const showsTexts = attempts.length > 0 || step === 0 || isLastStep;
   const texts = showsTexts ? listEarlierTexts(runDescription) : [];
   if (!hasChanged && results.length === 0 && texts.length === 0) return null;
   return (
     <div className="earlier-version stack">
-      {hasChanged && <p>{runDescription.lesson?.test ? words.testChanged : words.lessonChanged}</p>}
+      {hasChanged && <p>{lesson?.test ? words.testChanged : words.lessonChanged}</p>}
       {texts.length > 0 && (
         <details className="earlier-texts">
           <summary>{words.texts}</summary>

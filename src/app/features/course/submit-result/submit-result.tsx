@@ -6,7 +6,7 @@ import type { LessonResult } from '../../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { CopyResultForm } from './copy-result-form.js';
-import { isProgressSaved } from '../progress/progress-storage.js';
+import { isProgressSaved } from '../progress/record-storage.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import './submit-result.css';
 

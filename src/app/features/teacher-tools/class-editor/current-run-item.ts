@@ -11,6 +11,7 @@ import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
 import { needsDraft } from '../../presenting/class/own-run-stops.js';
+import { markLessonShared } from '../../course/progress/lesson-edit.js';
 import { distinctTitle } from './distinct-title.js';
 import { ownTitleOf } from './scratch-item.js';
 
@@ -51,5 +52,7 @@ export function itemOfCurrentRun(
     ...document,
     view: { ...document.view, events, time: Math.max(time, start.time), speed, selected: null },
   });
-  return contentOfItem(item).problems === undefined ? item : 'runTooLong';
+  if (contentOfItem(item).problems !== undefined) return 'runTooLong';
+  markLessonShared(page.drafts, runDescription);
+  return item;
 }

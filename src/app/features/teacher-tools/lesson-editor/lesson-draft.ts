@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { toRunFileJson } from '../../../../core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../../core/history/run-validators.js';
 import type { RunData } from '../../../../core/history/run.js';
@@ -56,19 +57,15 @@ export function findUnopenedLessonDraft({
   const draft = parseFile(drafts.read(LESSON_DRAFT_KEY));
   const { runDescription } = store.getState();
   if (draft === undefined || runDescription === null) return draft;
-  // Serializing and parsing normalizes the order of the fields, so that the JSON can be compared.
+  // Saving and parsing drops what a file does not keep.
   const open = parseFile(fileOf({ ...draft, runDescription }));
-  return JSON.stringify(open?.runDescription) === JSON.stringify(draft.runDescription)
-    ? undefined
-    : draft;
+  return deepEqual(open?.runDescription, draft.runDescription) ? undefined : draft;
 }
 
-/**
- * Serializes a run's origin and commands. The result is equal for runs that differ only in how far they have played.
- */
-function commandsOf({ origin, branches }: RunData): string {
+/** Returns a run's origin and commands, which are equal for runs that differ only in how far they have played. */
+function commandsOf({ origin, branches }: RunData): unknown {
   const run = { origin, branches: branches.map((branch) => ({ ...branch, events: 0 })) };
-  return JSON.stringify(toRunFileJson(run, RUN_FILE_DEFAULTS.view));
+  return toRunFileJson(run, RUN_FILE_DEFAULTS.view);
 }
 
 /** Restores the draft's description to the open run, if the draft was made from this run. */
@@ -81,7 +78,7 @@ export function reattachLessonDraft(raftarium: Raftarium): void {
   const hasPlayedAsFar = draft.run.branches.every(
     ({ events }, i) => events <= (run.branches[i]?.events ?? 0),
   );
-  if (hasPlayedAsFar && commandsOf(run) === commandsOf(draft.run))
+  if (hasPlayedAsFar && deepEqual(commandsOf(run), commandsOf(draft.run)))
     raftarium.setRunDescription(draft.runDescription);
 }
 

@@ -1,5 +1,6 @@
+import { deepEqual } from 'fast-equals';
 import type { LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
-import { isSameJson, withStepChanges } from './lesson-editing-parts.js';
+import { withStepChanges } from './lesson-editing-parts.js';
 
 /*
  * Three fields of a step describe its place in the lesson, and the editor does not show them. `chapter` and `shows` also
@@ -27,11 +28,11 @@ export function afterStepRestored(
 ): Steps {
   const restored = steps[index]!;
   return steps.map((step, i) => {
-    if (i === index - 1 && isSameJson(step.nextLabel, restored.nextLabel))
+    if (i === index - 1 && deepEqual(step.nextLabel, restored.nextLabel))
       return withStepChanges(step, { nextLabel: previous?.nextLabel });
     if (i !== index + 1) return step;
     return withStepChanges(step, {
-      ...(isSameJson(step.chapter, restored.chapter) && { chapter: undefined }),
+      ...(deepEqual(step.chapter, restored.chapter) && { chapter: undefined }),
       ...(step.shows === restored.shows && { shows: undefined }),
     });
   });

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { LessonStepRange } from '../../../../teaching/scenarios/lesson-step-ranges.js';
 import type { LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
 import type { Lesson, LessonPart } from '../../../../teaching/scenarios/run-description.js';
@@ -24,9 +25,6 @@ export interface EditorStep extends LessonStepWithStart {
   readonly range: LessonStepRange;
 }
 
-export const isSameJson = (a: unknown, b: unknown): boolean =>
-  a === b || JSON.stringify(a) === JSON.stringify(b);
-
 /** Changes to a step's fields. A value of undefined removes the field. */
 export type LessonStepChanges = { readonly [Key in keyof LessonStep]: LessonStep[Key] | undefined };
 
@@ -43,7 +41,7 @@ export function withStepsRewritten(
   const rest = [...rewrite(parts.flatMap(({ steps }) => steps))];
   return parts.map((part) => {
     const steps = rest.splice(0, part.steps.length);
-    return isSameJson(steps, part.steps) ? part : { ...part, steps };
+    return deepEqual(steps, part.steps) ? part : { ...part, steps };
   });
 }
 
@@ -52,7 +50,7 @@ export function lessonPartsInEditor(lesson: Lesson | undefined): readonly Lesson
   if (lesson === undefined) return [];
   const { parts, part } = lesson;
   const runs = parts.map(({ run, view, expect, marks }) => [run, view.branch, expect, marks]);
-  const differs = runs.map((run) => !isSameJson(run, runs[part]));
+  const differs = runs.map((run) => !deepEqual(run, runs[part]));
   const end = differs.indexOf(true, part);
   return parts.slice(differs.lastIndexOf(true, part) + 1, end === -1 ? undefined : end);
 }
@@ -105,9 +103,9 @@ function longestPart(base: LessonPart, steps: readonly LessonStepWithStart[]): L
   };
   for (const [i, placed] of steps.entries()) {
     const startsInPlace = (one: LessonPart): boolean =>
-      isSameJson(stepsWithStartMoments(one)[i]?.start, placed.start);
+      deepEqual(stepsWithStartMoments(one)[i]?.start, placed.start);
     if (startsInPlace(part)) continue;
-    // Name an event only if a time is not enough, because older releases cannot open such a lesson.
+    // Name an event only if a time is not enough, because a time is easier to read and edit in the file.
     part = i === 0 ? { ...part, fromEvents: view.events } : endingAtNextStep(part, i - 1, placed);
     if (!startsInPlace(part))
       return steps.length === 1 ? null : longestPart(base, steps.slice(0, Math.max(1, i)));
@@ -132,7 +130,7 @@ function endingAtNextStep(
   const endsEarly =
     range.ends < until.events &&
     next.step.do === undefined &&
-    isSameJson(step.until, { at: until.at });
+    deepEqual(step.until, { at: until.at });
   if (!endsLate && !endsEarly) return part;
   const changed = { ...part, steps: part.steps.with(index, { ...step, until }) };
   return cachedStepRanges(changed)[index]?.ends === range.ends ? part : changed;

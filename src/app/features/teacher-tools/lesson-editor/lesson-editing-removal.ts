@@ -1,5 +1,7 @@
+import { deepEqual } from 'fast-equals';
 import { withoutUndoHistory, withNewAction } from '../../../store/state/undo-history.js';
 import { endPointOfStep } from '../../../../teaching/scenarios/lesson-steps.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Raftarium } from '../../../store/store.js';
 import {
   findUnopenedLessonDraft,
@@ -7,7 +9,7 @@ import {
   saveEditedDescription,
 } from './lesson-draft.js';
 import { afterStepRemoved, afterStepRestored } from './lesson-editing-chapters.js';
-import { isSameJson } from './lesson-editing-parts.js';
+import { editableRunDescription } from './lesson-editing-edition.js';
 import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js';
 import {
   countStepsUpTo,
@@ -30,7 +32,7 @@ export function removeStep(raftarium: Raftarium, index: number): EditRejectionRe
     },
     redo(): void {
       const isInPlace =
-        reopenDraft(raftarium) && isSameJson(editorSteps(raftarium)[index]?.start, start);
+        reopenDraft(raftarium) && deepEqual(editorSteps(raftarium)[index]?.start, start);
       restore = isInPlace ? takeOutStep(raftarium, index) : 'no-start';
     },
   };
@@ -67,16 +69,28 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason |
   rewriteLessonSteps(raftarium, (all, first) => afterStepRemoved(all, first + index, removed.step));
   const after = getState().runDescription;
   function restore(): void {
+    const description = getState().runDescription;
     const current = editorSteps(raftarium).map(withFixedCommandNumber);
+    // Without any step, the run was no lesson in the meantime. It gets its ID back together with the step.
+    if (description?.lesson === undefined)
+      return saveEditedDescription(raftarium, { ...before, ...description });
     const isMerged =
-      getState().runDescription !== after &&
+      description !== after &&
       branchMatchesLessonActions(raftarium.branch(), [removed]) &&
       saveSteps(raftarium, withStepInserted(current, removed)) === null;
-    if (!isMerged) return saveEditedDescription(raftarium, before);
+    if (!isMerged) return saveEditedDescription(raftarium, withIdOf(description, before));
     const stepBefore = previous?.step ?? stepsBeforeEditor(before.lesson!).at(-1);
     rewriteLessonSteps(raftarium, (all, first) =>
       afterStepRestored(all, first + countStepsUpTo(current, removed.start), stepBefore),
     );
   }
   return restore;
+}
+
+/** Returns an earlier state of a lesson. If the author has made it a new lesson since, it stays one. */
+function withIdOf({ lesson, version }: RunDescription, earlier: RunDescription): RunDescription {
+  const { corrects: _, ...stated } = editableRunDescription(earlier).lesson!;
+  return lesson!.name === stated.name
+    ? earlier
+    : { ...earlier, version: version!, lesson: { ...stated, name: lesson!.name } };
 }

@@ -1,11 +1,12 @@
+import { deepEqual } from 'fast-equals';
 import type { Branch } from '../../../../core/history/run-source.js';
 import { SavedRunReplayer } from '../../../../core/history/saved-run-replayer.js';
 import { documentForLesson } from '../../../../teaching/scenarios/scenario-document.js';
 import { openRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
+import { editableRunDescription } from './lesson-editing-edition.js';
 import {
   lessonPartsInEditor,
-  isSameJson,
   stepsWithStartMoments,
   type EditorStep,
 } from './lesson-editing-parts.js';
@@ -13,7 +14,9 @@ import { seekOnBranch } from '../../course/lesson/lesson-runner.js';
 
 /** Lists the steps that the editor shows. */
 export const editorSteps = ({ store }: Raftarium): readonly EditorStep[] =>
-  lessonPartsInEditor(store.getState().runDescription?.lesson).flatMap(stepsWithStartMoments);
+  lessonPartsInEditor(editableRunDescription(store.getState().runDescription).lesson).flatMap(
+    stepsWithStartMoments,
+  );
 
 /**
  * Returns whether `branch` has the same user actions as the run that the steps were written for. Actions after the last
@@ -26,7 +29,7 @@ export function branchMatchesLessonActions(branch: Branch, steps: readonly Edito
   const historyOf = ({ actions }: Branch): unknown =>
     actions.filter(({ after }) => after < lastEvent).map(({ after, timed }) => [after, timed]);
   const { run } = SavedRunReplayer.of(part.run);
-  return isSameJson(historyOf(branch), historyOf(run.branches[part.view.branch] ?? run.branch(0)));
+  return deepEqual(historyOf(branch), historyOf(run.branches[part.view.branch] ?? run.branch(0)));
 }
 
 /**

@@ -1,10 +1,8 @@
 import { RUN_FILE_DEFAULTS } from '../../../../core/history/run-validators.js';
 import { axisOf } from '../../../../core/history/run-axis.js';
 import type { RunPoint } from '../../../../core/history/run-point.js';
-import { resultChecksum } from '../../../../formats/lesson-result.js';
 import { findClusterSettleTime } from '../../../../teaching/scenarios/outcome-time.js';
 import { isAtUserOrScriptCommand } from '../../../../teaching/scenarios/lesson-step-ranges.js';
-import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import type { SimulationCommand } from '../../../../core/simulation/command.js';
 import type {
   Lesson,
@@ -13,16 +11,12 @@ import type {
 } from '../../../../teaching/scenarios/run-description.js';
 import { MAX_EXTRA_LESSON_PARTS } from '../../../../teaching/scenarios/scenario-document.js';
 import { LESSON_LIMITS, type LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
-import {
-  textInFirstLanguage,
-  type LocalizedText,
-} from '../../../../teaching/scenarios/localized-text.js';
+import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
-import { lessonIdOf } from '../../course/progress/lesson-id.js';
-import { EMPTY_DESCRIPTION, saveEditedDescription } from './lesson-draft.js';
+import { saveEditedDescription } from './lesson-draft.js';
+import { editableRunDescription, saveLessonEdit } from './lesson-editing-edition.js';
 import { afterStepAdded, afterStepMoved } from './lesson-editing-chapters.js';
-import { withDistinctIds } from './lesson-editing-ids.js';
 import {
   groupStepsIntoLessonParts,
   lessonPartsInEditor,
@@ -39,16 +33,6 @@ import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js
  * The reason why the editor rejected a change. In each case, a question could not have stayed at its moment in the run.
  */
 export type EditRejectionReason = 'other-branch' | 'no-start' | 'too-many-parts';
-
-/**
- * Returns an editable run description. It loses the name of a library scenario. The outline is dropped, because an edit
- * invalidates it.
- */
-export function editableRunDescription(runDescription: RunDescription | null): RunDescription {
-  if (runDescription === null) return EMPTY_DESCRIPTION;
-  const { outline: _, savedAs: __, isChangedCopy: ___, ...description } = runDescription;
-  return { ...description, name: null };
-}
 
 const currentDescription = ({ store }: Raftarium): RunDescription =>
   editableRunDescription(store.getState().runDescription);
@@ -81,10 +65,7 @@ function saveParts(
   changed: readonly LessonPart[],
   description: RunDescription = currentDescription(raftarium),
 ): EditRejectionReason | null {
-  const { lesson, version, ...rest } = description;
-  // A built-in lesson's version would put the results of all later edits into one table.
-  const keepsVersion = version !== undefined && !isBuiltInLesson(lessonIdOf(description));
-  const runDescription = { ...rest, ...(keepsVersion && { version }) };
+  const { lesson, ...runDescription } = description;
   const { parts: before = [], test = false } = lesson ?? {};
   const replaced = lessonPartsInEditor(lesson);
   const part = replaced[0] === undefined ? 0 : before.indexOf(replaced[0]);
@@ -94,38 +75,12 @@ function saveParts(
   const marked = kept.map((one) =>
     one.marks === runDescription.marks ? one : { ...one, marks: runDescription.marks },
   );
-  const parts = withStepsRewritten(
-    before.toSpliced(part, replaced.length, ...marked),
-    withDistinctIds,
-  );
+  const parts = before.toSpliced(part, replaced.length, ...marked);
   if (parts.length > 1 + MAX_EXTRA_LESSON_PARTS) return 'too-many-parts';
-  const name = editedLessonName(lesson?.name ?? null, runDescription.title, parts);
-  const hasSteps = parts.some(({ steps }) => steps.length > 0);
-  saveEditedDescription(
-    raftarium,
-    hasSteps
-      ? { ...runDescription, lesson: { ...lesson, name, parts, part, test } }
-      : runDescription,
-  );
+  if (parts.some(({ steps }) => steps.length > 0))
+    saveLessonEdit(raftarium, runDescription, { name: null, ...lesson, parts, part, test });
+  else saveEditedDescription(raftarium, runDescription);
   return null;
-}
-
-/**
- * Returns the name under which progress and results are saved, or null to use the title. A teacher's lesson keeps its
- * name, so that students keep their answers after a correction. An edited built-in lesson no longer belongs to the
- * course, and loses its name. A lesson gets a name from its checksum for as long as it has no title.
- */
-function editedLessonName(
-  name: string | null,
-  title: LocalizedText | null,
-  parts: readonly LessonPart[],
-): string | null {
-  const ownName = name === null || isBuiltInLesson(name) ? null : name;
-  if (title === null) return ownName ?? `untitled-${resultChecksum(JSON.stringify(parts))}`;
-  if (ownName !== null && !ownName.startsWith('untitled-')) return ownName;
-  // Without a name, a lesson that has the title of a built-in one would be treated as that lesson.
-  const hasBuiltInTitle = isBuiltInLesson(lessonIdOf({ ...EMPTY_DESCRIPTION, title }));
-  return hasBuiltInTitle ? `${textInFirstLanguage(title)} (custom)` : null;
 }
 
 /** Changes the steps of all runs of the lesson. `first` is the index among them of the editor's first step. */
@@ -139,7 +94,7 @@ export function rewriteLessonSteps(
     rewrite(steps, stepsBeforeEditor(lesson).length),
   );
   if (parts.some((part, i) => part !== lesson.parts[i]))
-    saveEditedDescription(raftarium, { ...description, lesson: { ...lesson, parts } });
+    saveLessonEdit(raftarium, description, { ...lesson, parts });
 }
 
 /** Lists the steps of the runs that come before the one in the editor. */

@@ -23,10 +23,9 @@ import type { EditorStep, LessonStepChanges } from './lesson-editing-parts.js';
 import { removeStep } from './lesson-editing-removal.js';
 import { seekToStepStart } from './lesson-editing-run.js';
 import { LocalizedTextField } from './localized-text-field.js';
+import { EMPTY_ANSWER, useAnswerRows } from './use-answer-rows.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import '../../../ui/check.css';
-
-const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
 /**
  * The form for a step's question and answers, with the optional fields collapsed. The first step need not exist yet.
@@ -49,12 +48,12 @@ export function StepFields({
     // The buttons act on the moment that the author has picked, so focusing a button must not move the playhead.
     if ((target as Element).closest('button, summary') === null) seekToStepStart(raftarium, index);
   }
-  function updateAnswer(i: number, changes: Partial<LessonAnswer>): void {
-    const answer = { ...(answers[i] ?? EMPTY_ANSWER), ...changes };
-    const isEmpty = answer.say === '' && answer.reply === '';
-    const next = isEmpty ? answers.toSpliced(i, 1) : answers.toSpliced(i, 1, answer);
-    update(next.length === 0 ? { answers: undefined, scored: undefined } : { answers: next });
-  }
+  const [rows, setRows] = useAnswerRows(answers, (next) =>
+    update(next.length === 0 ? { answers: undefined, scored: undefined } : { answers: next }),
+  );
+  const updateAnswer = (i: number, changes: Partial<LessonAnswer>): void =>
+    setRows(rows.toSpliced(i, 1, { ...(rows[i] ?? EMPTY_ANSWER), ...changes }));
+  const shownRows = rows.at(-1)?.say === '' ? rows : [...rows, EMPTY_ANSWER];
   return (
     <div role="presentation" onPointerUp={showStart} onFocus={showStart} onChange={showStart}>
       <fieldset className="form-card stack">
@@ -64,7 +63,7 @@ export function StepFields({
           value={step.ask}
           onChange={(ask) => update({ ask })}
         />
-        {[...answers, EMPTY_ANSWER].slice(0, LESSON_LIMITS.answers).map((answer, i) => (
+        {shownRows.slice(0, LESSON_LIMITS.answers).map((answer, i) => (
           <div className="answer" key={i}>
             <LocalizedTextField
               label={words.answer(i + 1)}
@@ -74,11 +73,9 @@ export function StepFields({
             <label className="check detail">
               <input
                 type="radio"
-                disabled={answer === EMPTY_ANSWER}
+                disabled={answer.say === ''}
                 checked={answer.right}
-                onChange={() =>
-                  update({ answers: answers.map((one, j) => ({ ...one, right: i === j })) })
-                }
+                onChange={() => setRows(rows.map((one, j) => ({ ...one, right: i === j })))}
               />
               {words.right}
             </label>
@@ -101,7 +98,7 @@ export function StepFields({
             <details>
               <summary>{words.moreOfStep}</summary>
               <div className="stack">
-                {answers.map((answer, i) => (
+                {rows.map((answer, i) => (
                   <LocalizedTextField
                     key={i}
                     label={words.reply(i + 1)}

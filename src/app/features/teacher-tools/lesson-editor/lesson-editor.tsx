@@ -31,13 +31,19 @@ import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { PlaybackBar } from '../../controls/playback/playback-bar.js';
 import {
   addStepAtPlayhead,
-  editableRunDescription,
   stepsFromUserActions,
   setLessonSteps,
   currentPartSteps,
   updateRunDescription,
   type EditRejectionReason,
 } from './lesson-editing.js';
+import { CorrectionQuestion } from './correction-question.js';
+import { editableRunDescription } from './lesson-editing-edition.js';
+import {
+  findLessonEdit,
+  LESSON_EDIT_KEY,
+  markLessonShared,
+} from '../../course/progress/lesson-edit.js';
 import { lessonPartsInEditor, stepsWithStartMoments } from './lesson-editing-parts.js';
 import { EditRejectionNotice, StepFields } from './lesson-editor-step.js';
 import {
@@ -129,6 +135,9 @@ function LessonFields() {
   const draft = editableRunDescription(runDescription);
   const steps = lessonPartsInEditor(draft.lesson).flatMap(stepsWithStartMoments);
   const isReady = steps.length > 0 && findCustomLessonProblems(draft).length === 0;
+  // Render again when the author answers the question about their changes.
+  usePersistedDraft(LESSON_EDIT_KEY);
+  const isUndecided = findLessonEdit(raftarium.drafts, runDescription)?.isDecided === false;
   const { commandLabels, sheets } = useWords();
   const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const list = useRef<HTMLOListElement>(null);
@@ -189,10 +198,10 @@ function LessonFields() {
         )}
       </p>
       <EditRejectionNotice refusal={refusal} />
-      {isReady && runDescription !== null ? (
+      {!isReady && <p className="note">{words.intro}</p>}
+      {isUndecided && <CorrectionQuestion />}
+      {!isUndecided && isReady && runDescription !== null && (
         <LessonLink runDescription={runDescription} />
-      ) : (
-        <p className="note">{words.intro}</p>
       )}
       <details>
         <summary>{words.description}</summary>
@@ -222,6 +231,7 @@ const createLessonLink = async (runDescription: RunDescription): Promise<string 
     : createRunLink(documentForLesson(runDescription, runDescription.lesson));
 
 function LessonLink({ runDescription }: { readonly runDescription: RunDescription }) {
+  const { raftarium } = useApp();
   const words = useLocalizedCatalog(shareWords);
   const { make } = useLessonWords();
   const [link, setLink] = useState<string | null>('');
@@ -231,14 +241,18 @@ function LessonLink({ runDescription }: { readonly runDescription: RunDescriptio
     () => void trackLatest(createLessonLink(runDescription)),
     [trackLatest, runDescription],
   );
+  const markShared = (): void => markLessonShared(raftarium.drafts, runDescription);
   if (link === null) return <p className="note">{words.noLink}</p>;
   return (
-    <div className="stack" ref={revealLink}>
+    <div className="stack" ref={revealLink} onCopy={markShared}>
       <CopyableTextField
         label={make.link}
         value={link}
         getLatest={() => createLessonLink(runDescription)}
-        onCopied={setCopied}
+        onCopied={(text) => {
+          setCopied(text);
+          markShared();
+        }}
       >
         {words.copy}
       </CopyableTextField>

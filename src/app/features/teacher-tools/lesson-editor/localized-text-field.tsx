@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { localizeText } from '../../../../i18n/localized-text.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import { useAppState } from '../../../ui/app-context.js';
@@ -16,15 +17,21 @@ export function LocalizedTextField({
   readonly onChange: (wording: LocalizedText | undefined) => void;
 }) {
   const language = useAppState((state) => state.preferences.language);
+  // A text that the author empties keeps its other languages, which must not move into the field as they type.
+  const [isEmptied, setEmptied] = useState(false);
+  const text = value == null ? '' : localizeText(value, language);
+  const showsFallback = isEmptied && typeof value === 'object' && value?.[language] === undefined;
   return (
     <label className="stack">
       <span className="field-label">{label}</span>
       <input
-        value={value == null ? '' : localizeText(value, language)}
+        value={showsFallback ? '' : text}
+        placeholder={showsFallback ? text : undefined}
         maxLength={maxLength}
-        onChange={({ target }) =>
-          onChange(withTranslation(value ?? undefined, language, target.value))
-        }
+        onChange={({ target }) => {
+          setEmptied(target.value === '');
+          onChange(withTranslation(value ?? undefined, language, target.value));
+        }}
       />
     </label>
   );

@@ -14,8 +14,8 @@ import {
   lessonIdOf,
   questionsOf,
 } from '../../../../../src/app/features/course/progress/lesson-id.js';
+import { loadLessonProgress } from '../../../../../src/app/features/course/progress/load-progress.js';
 import {
-  loadLessonProgress,
   saveCurrentStep,
   saveLessonAnswer,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';

@@ -28,10 +28,10 @@ import {
 import { ignoreDoubleClick } from '../../../../../src/app/features/course/lesson/ignore-double-click.js';
 import {
   resetLessonProgress,
-  loadLessonProgress,
   saveCurrentStep,
   saveResultSeen,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
+import { loadLessonProgress } from '../../../../../src/app/features/course/progress/load-progress.js';
 import { resumeLesson } from '../../../../../src/app/features/course/lesson/resume-lesson.js';
 import { listLessonQuestions } from '../../../../../src/teaching/scenarios/lesson-questions.js';
 import reasons from '../../../../../src/teaching/scenarios/reasons.json';

@@ -9,8 +9,8 @@ import {
 import { updateRunDescription } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { resumeLesson } from '../../../../../src/app/features/course/lesson/resume-lesson.js';
 import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
+import { loadLessonProgress } from '../../../../../src/app/features/course/progress/load-progress.js';
 import {
-  loadLessonProgress,
   questionsWithSavedAnswers,
   resetLessonProgress,
   resolveInheritedAnswers,

@@ -8,8 +8,8 @@ import {
   builtInLessonOf,
   questionChecksumOf,
 } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
+import { loadLessonProgress } from '../../../../../src/app/features/course/progress/load-progress.js';
 import {
-  loadLessonProgress,
   resetLessonProgress,
   saveCurrentStep,
   saveLessonAnswer,
@@ -34,8 +34,11 @@ import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import checksums from '../../../../../src/teaching/scenarios/question-checksums.json';
 import releasedQuestions from '../../../../../src/teaching/scenarios/released-questions.json';
 import { lessonVersionKey } from '../../../../../src/teaching/scenarios/lesson-versions.js';
-import { listAskedQuestions } from '../../../../../src/app/features/course/progress/copied-progress.js';
-import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
+import { listAskedQuestions } from '../../../../../src/formats/migrations/records/progress-of-copies.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../../src/teaching/scenarios/run-description.js';
 import {
   documentForLesson,
   parseScenario,
@@ -128,7 +131,7 @@ it('The questions of every built-in lesson are listed, so that a copy can inheri
   const listed: Record<string, Record<string, string>> = releasedQuestions;
   const missing = [...(await loadBuiltInLessons()), ...(await loadCourseTests())].flatMap((one) => {
     const name = lessonVersionKey(one.lesson!.name!, one.version);
-    return listAskedQuestions(one.lesson!)
+    return listAskedQuestions({ steps: stepsOfLesson(one.lesson!), questions: questionsOf(one) })
       .filter(({ key, checksum }) => listed[name]?.[key]?.includes(checksum) !== true)
       .map(({ key, checksum }) => [name, key, checksum]);
   });

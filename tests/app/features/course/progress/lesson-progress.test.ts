@@ -93,9 +93,17 @@ async function loadPageWith(storage: string) {
   for (const [name, checksum] of standIns) known[name]!.push(checksum);
   const progress =
     await import('../../../../../src/app/features/course/progress/progress-storage.js');
+  const loading = await import('../../../../../src/app/features/course/progress/load-progress.js');
+  const records = await import('../../../../../src/app/features/course/progress/record-storage.js');
   const checking =
     await import('../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js');
-  return { ...progress, ...checking, stored: () => items.get('raftarium.lessons') ?? '' };
+  return {
+    ...progress,
+    ...loading,
+    ...records,
+    ...checking,
+    stored: () => items.get('raftarium.lessons') ?? '',
+  };
 }
 
 beforeEach(() => void vi.unstubAllGlobals());

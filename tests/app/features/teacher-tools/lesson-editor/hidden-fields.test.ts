@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { openLessonStep } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { findCustomLessonProblems } from '../../../../../src/app/features/course/lesson/open-lesson.js';
 import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
-import { withDistinctIds } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
 import { stepsWithStartMoments } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-parts.js';
 import { removeStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-removal.js';
 import {
@@ -157,29 +156,15 @@ it('An added question counts, and gets an id that no other question has', () => 
   updateStep(page, addStepAtPlayhead(moveTo(page, 260)) as number, { ask: 'New', answers });
   expect(savedSteps(page).map(({ id, scored = true }) => [id, scored])).toEqual([
     [0, false],
-    [2, true],
+    [expect.toSatisfy((id: number) => id > 1), true],
     [1, true],
   ]);
 });
 
-it.each([
-  ['its position is free', [5, undefined], [5, undefined]],
-  ['a deleted question has left a gap', [1, undefined, 7], [1, 8, 7]],
-  ['two questions need one', [2, 3, undefined, undefined], [2, 3, 4, 5]],
-  ['the highest id is still free', [1, undefined, 998], [1, 999, 998]],
-  ['the highest id is taken', [1, undefined, 999], [1, 0, 999]],
-])('A question without an id gets an unused one only if it needs one: %s', (_, ids, expected) => {
-  const steps = ids.map((id) => ({ answers, ...(id !== undefined && { id }) }));
-  expect(withDistinctIds(steps).map(({ id }) => id)).toEqual(expected);
-});
-
-it.each([
-  ['week-4', 'week-4'],
-  ['untitled-abc', 'Mine'],
-])('After an edit, a lesson with a title and the ID %s is known as %s', (lesson, id) => {
+it.each(['week-4', 'untitled-abc'])('A lesson keeps its ID %s after an edit', (lesson) => {
   const page = open({ lesson, steps: stepsWith({}) });
   updateStep(page, 0, { ask: 'Changed' });
-  expect(lessonIdOf(savedLesson(page))).toBe(id);
+  expect(lessonIdOf(savedLesson(page))).toBe(lesson);
 });
 
 it('Only a question with answers has a box for the score, which is ticked unless it does not count', async () => {
@@ -226,11 +211,11 @@ it('A lesson that names a scenario keeps its title, version and ending', () => {
   expect(scenarioToJson(toRunDocument(page))).toMatchObject(fields);
 });
 
-it('An edited built-in lesson loses its ID and its version, even if its title was once its ID', () => {
+it('An edited built-in lesson gets an ID and a version of its own', () => {
   const file = readFileSync('src/teaching/scenarios/lessons/leader.json', 'utf8');
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   openRunDocument(page, documentOf(parseScenario(JSON.parse(file))));
   updateStep(page, 0, { ask: 'Changed' });
   const edited = savedLesson(page);
-  expect([lessonIdOf(edited), edited.version]).toEqual(['Choosing a leader (custom)', undefined]);
+  expect([lessonIdOf(edited), edited.version]).toEqual([expect.stringMatching(/^lesson-/), '1']);
 });

@@ -1,10 +1,10 @@
-/* In release 7dbfef9b, the introduction consisted of the beginnings of six lessons, and saved its progress in them. */
-import type { LessonName } from '../../../../teaching/scenarios/lesson-names.js';
-import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-versions.js';
-import { loadAllProgress } from './progress-storage.js';
-import type { StoredProgress } from './stored-progress.js';
+/* The introduction once consisted of the beginnings of six lessons, and saved its progress in them. */
+import type { LessonName } from '../../../teaching/scenarios/lesson-names.js';
+import { versionKeyCoversLesson } from '../../../teaching/scenarios/lesson-versions.js';
+import type { StoredProgress } from '../../lesson-progress.js';
+import { readProgressRecord, type ProgressRecords } from './progress-records.js';
 
-/** The progress key of each lesson in that release, and how many of its steps were part of the introduction. */
+/** The progress key that each lesson had, and how many of its steps were part of the introduction. */
 const EXCERPTS: readonly (readonly [lesson: LessonName, key: string, steps: number])[] = [
   ['majority', 'majority', 4],
   ['leader', 'leader@2', 7],
@@ -19,23 +19,21 @@ const REWRITTEN_LESSON: LessonName = 'five-logs';
 
 /** What a learner did in the lessons of the earlier introduction, whether they took them as a part of it or not. */
 export interface EarlierIntroduction {
-  /** The lessons that have answers from an earlier release. There is at least one. */
+  /** The lessons that have answers from that time. There is at least one. */
   readonly answered: readonly LessonName[];
   /** The lesson in which that introduction continues, or null if the learner has reached the end of every excerpt. */
   readonly next: LessonName | null;
 }
 
-/** Returns null if none of those lessons has an answer from an earlier release. */
-export function findEarlierIntroduction(): EarlierIntroduction | null {
-  const all = loadAllProgress();
+/** Returns null if none of those lessons has an answer from that time. */
+export function readEarlierIntroduction(records: ProgressRecords): EarlierIntroduction | null {
   const excerpts = EXCERPTS.map(([lesson, key, steps]) => {
-    const stored = all[key];
-    const progress = stored && 'answers' in stored ? stored : undefined;
+    const progress = readProgressRecord(records[key]);
     const { step = 0, reached = 0 } = progress ?? {};
     // The learner may have gone on in a later version of the lesson.
-    const isDone = Object.entries(all).some(
+    const isDone = Object.entries(records).some(
       ([otherKey, other]) =>
-        versionKeyCoversLesson(otherKey, lesson) && 'done' in other && other.done,
+        versionKeyCoversLesson(otherKey, lesson) && readProgressRecord(other)?.done === true,
     );
     return {
       lesson,

@@ -1,22 +1,15 @@
 /*
- * Up to release 352f42d0, a teacher's copy of a built-in lesson saved its answers under that lesson's key, without their
- * questions. So an answer there may belong to the built-in question or to the teacher's.
+ * A teacher's copy of a built-in lesson once saved its answers under that lesson's key, without their questions. So an
+ * answer there may belong to the built-in question or to the teacher's.
  */
-import { resultChecksum } from '../../../../formats/lesson-result.js';
-import { listLessonQuestions } from '../../../../teaching/scenarios/lesson-questions.js';
-import { lessonVersionKey } from '../../../../teaching/scenarios/lesson-versions.js';
-import { textInFirstLanguage } from '../../../../teaching/scenarios/localized-text.js';
-import releasedQuestions from '../../../../teaching/scenarios/released-questions.json';
-import {
-  stepsOfLesson,
-  type Lesson,
-  type RunDescription,
-} from '../../../../teaching/scenarios/run-description.js';
-import { lessonIdOf } from './lesson-id.js';
-import { countLessonSteps } from './step-lookup.js';
-import type { StoredProgress } from './stored-progress.js';
+import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
+import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
+import releasedQuestions from '../../../teaching/scenarios/released-questions.json';
+import type { StoredProgress } from '../../lesson-progress.js';
+import { resultChecksum } from '../../lesson-result.js';
+import type { OpenedLesson } from './progress-records.js';
 
-/** For each version of a built-in lesson, the checksums of the wordings that each question has had in those releases. */
+/** For each version of a built-in lesson, the checksums of the wordings that each question has had. */
 const RELEASED: Readonly<Record<string, Readonly<Record<string, string>>>> = releasedQuestions;
 
 interface AskedQuestion {
@@ -28,10 +21,12 @@ interface AskedQuestion {
   readonly checksum: string;
 }
 
-export function listAskedQuestions(lesson: Lesson): readonly AskedQuestion[] {
-  const choices = listLessonQuestions(lesson);
-  return stepsOfLesson(lesson).flatMap(({ ask = '', figure, points }, step) => {
-    const question = choices.find((one) => one.step === step);
+export function listAskedQuestions({
+  steps,
+  questions,
+}: Pick<OpenedLesson, 'steps' | 'questions'>): readonly AskedQuestion[] {
+  return steps.flatMap(({ ask = '', figure, points }, step) => {
+    const question = questions.find((one) => one.step === step);
     if (question === undefined && points === undefined) return [];
     const answers = question?.answers.map(({ id, say }) => [id, textInFirstLanguage(say)]);
     const checksum = resultChecksum(JSON.stringify([textInFirstLanguage(ask), figure, answers]));
@@ -46,11 +41,9 @@ export function listAskedQuestions(lesson: Lesson): readonly AskedQuestion[] {
  */
 export function progressForCopy(
   { step, began, done, restarts, ...saved }: StoredProgress,
-  runDescription: RunDescription,
-  lesson: Lesson,
+  lesson: OpenedLesson,
 ): StoredProgress {
-  const key = lessonVersionKey(lessonIdOf(runDescription), runDescription.version);
-  const wordings = RELEASED[key];
+  const wordings = RELEASED[lessonVersionKey(lesson.id, lesson.version)];
   const questions = listAskedQuestions(lesson);
   const same = questions.filter(
     (one) =>
@@ -67,7 +60,7 @@ export function progressForCopy(
       : !(one.id in answers) && (done || one.id in saved.answers),
   );
   return {
-    step: Math.min(step, open?.step ?? countLessonSteps(lesson) - 1),
+    step: Math.min(step, open?.step ?? lesson.steps.length - 1),
     began,
     isSeparate: true,
     done: done && open === undefined,

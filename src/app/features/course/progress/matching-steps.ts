@@ -1,0 +1,129 @@
+/*
+ * Finds the steps that two editions of a teacher's lesson have in common. Their ids decide. A file without ids can be
+ * matched only by its pictures and words, because two lessons can have the same title.
+ */
+import { distance } from 'fastest-levenshtein';
+import type { StepIdentity } from '../../../../formats/lesson-progress.js';
+import { isSameWording } from './same-wording.js';
+import { defaultStepId, type StepWording } from './step-identity.js';
+
+/** One edition of a teacher's lesson. */
+export interface Edition {
+  readonly code: string;
+  readonly corrects: string | undefined;
+  readonly steps: readonly StepIdentity[];
+}
+
+/** True if at least half of a text has changed. */
+const isRewritten = (a: string, b: string): boolean =>
+  a !== b && 2 * distance(a.toLowerCase(), b.toLowerCase()) >= Math.max(a.length, b.length);
+
+const questionOf = ({ text }: StepWording): string => text.split('\n').at(-2) ?? '';
+
+/**
+ * True if a step has become another question, whatever its id says: its text has changed, and none of its answers is
+ * left. A question without answers to choose from must have been rewritten.
+ */
+export function isReplaced(now: StepWording, before: StepWording): boolean {
+  if (before.answers.length === 0) return isRewritten(questionOf(now), questionOf(before));
+  return (
+    !isSameWording(now.text, before.text) &&
+    now.answers.every((one) => before.answers.every(({ text }) => isRewritten(one.text, text)))
+  );
+}
+
+/**
+ * Returns the index of each current item among the earlier items, or -1. Each earlier item is used once, and a match
+ * under an earlier rule takes precedence.
+ */
+function pairUp<Item>(
+  current: readonly Item[],
+  earlier: readonly Item[],
+  rules: readonly ((now: Item, before: Item) => boolean)[],
+): readonly number[] {
+  const indexes = current.map(() => -1);
+  const unused = new Set(earlier.keys());
+  for (const matches of rules)
+    for (const [i, now] of current.entries()) {
+      if (indexes[i] !== -1) continue;
+      const index = earlier.findIndex((before, j) => unused.has(j) && matches(now, before));
+      indexes[i] = index;
+      unused.delete(index);
+    }
+  return indexes;
+}
+
+const pairAnswersByText = (now: StepIdentity, before: StepIdentity): readonly number[] =>
+  pairUp(now.answers, before.answers, [
+    (a, b) => a.text === b.text,
+    (a, b) => isSameWording(a.text, b.text),
+  ]);
+
+/** A step, with its id if the other edition uses the same ids. */
+interface ComparedStep extends StepIdentity {
+  readonly commonId: number | null;
+}
+
+/**
+ * Lists an edition's steps for a comparison with another edition. A correction takes the default ids of the edition that
+ * it corrects, and its title as the ID. Corrections of two lessons with one title therefore have no ids in common.
+ */
+function comparedSteps(edition: Edition, other: Edition): readonly ComparedStep[] {
+  const isSameLesson = (edition.corrects ?? edition.code) === (other.corrects ?? other.code);
+  const areBothCorrections = edition.corrects !== undefined && other.corrects !== undefined;
+  return edition.steps.map((step, index) => ({
+    ...step,
+    commonId:
+      isSameLesson || (step.isIdPermanent && !areBothCorrections)
+        ? (step.id ?? step.stepId ?? defaultStepId(index))
+        : null,
+  }));
+}
+
+const isSameKind = (now: StepIdentity, before: StepIdentity): boolean =>
+  (now.id === null) === (before.id === null);
+
+/** True if the student has seen this picture, this text and all of these answers. */
+const looksAlike = (now: StepIdentity, before: StepIdentity): boolean =>
+  now.picture === before.picture &&
+  isSameKind(now, before) &&
+  isSameWording(now.text, before.text) &&
+  !pairAnswersByText(now, before).includes(-1);
+
+const hasSameId = (now: ComparedStep, before: ComparedStep): boolean =>
+  now.commonId !== null && now.commonId === before.commonId && isSameKind(now, before);
+
+/** True if a step asks something else about another picture, as in a file that was copied with its ids. */
+const isUnrelated = (now: StepIdentity, before: StepIdentity): boolean =>
+  now.picture !== before.picture && isRewritten(questionOf(now), questionOf(before));
+
+/** Returns the index of each step of the current edition among the steps of another edition, or -1 for a new step. */
+export const pairSteps = (current: Edition, other: Edition): readonly number[] =>
+  pairUp(comparedSteps(current, other), comparedSteps(other, current), [
+    (now, before) => now.text === before.text && hasSameId(now, before),
+    (now, before) => now.text === before.text && looksAlike(now, before),
+    (now, before) =>
+      hasSameId(now, before) && !isReplaced(now, before) && !isUnrelated(now, before),
+    looksAlike,
+  ]);
+
+/**
+ * Returns the current id of an answer that was chosen in another edition. Returns undefined if that answer is gone, or if
+ * both it and its question were rewritten.
+ */
+export function findCurrentAnswerId(
+  now: StepIdentity,
+  before: StepIdentity,
+  chosenId: number,
+): number | undefined {
+  // The text decides first, because an author reorders answers by exchanging their texts.
+  const earlierIds = pairAnswersByText(now, before).map((index) => before.answers[index]?.id);
+  const unchanged = now.answers.find((_, i) => earlierIds[i] === chosenId);
+  if (unchanged !== undefined) return unchanged.id;
+  const reworded = now.answers.find(({ id }, i) => id === chosenId && earlierIds[i] === undefined);
+  const chosen = before.answers.find(({ id }) => id === chosenId);
+  if (reworded === undefined || chosen === undefined) return undefined;
+  const isAnother =
+    isRewritten(questionOf(now), questionOf(before)) && isRewritten(reworded.text, chosen.text);
+  return isAnother ? undefined : chosenId;
+}
