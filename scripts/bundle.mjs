@@ -31,6 +31,8 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
   await build({
     configFile: false,
     logLevel: 'warn',
+    // For Node.js, this entry would add 90 kB of tables for East Asian encodings, which we never decode.
+    resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding-lite.js' } },
     ssr: includeLibraries ? { noExternal: true } : {},
     plugins: [
       includeLibraries && licencesPlugin('programs'),

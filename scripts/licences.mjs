@@ -72,11 +72,22 @@ function findBundledPackages(bundle, importedIds) {
 /** @returns {BundledPackage} */
 function describePackage(/** @type {string} */ folder) {
   const { name, version, license } = readManifest(folder);
+  return { name, version, identifier: license, text: readLicence(name, folder).trim() };
+}
+
+/** The packages that have no licence file, with the sources whose first comments hold their notices. */
+const NOTICES_IN_SOURCES = new Map([
+  ['@bufbuild/protobuf', ['dist/esm/wire/binary-encoding.js', 'dist/esm/wire/varint.js']],
+]);
+
+function readLicence(/** @type {string} */ name, /** @type {string} */ folder) {
+  const read = (/** @type {string} */ file) => readFileSync(join(folder, file), 'utf8');
   const file = readdirSync(folder).find((one) => /^(?:licen[cs]e|copying)/i.test(one));
-  if (file === undefined) throw new Error(`The bundled package ${name} has no licence file.`);
   // Vite's file goes on with the packages that only its build tools contain.
-  const [text = ''] = readFileSync(join(folder, file), 'utf8').split('# Licenses of bundled');
-  return { name, version, identifier: license, text: text.trim() };
+  if (file !== undefined) return read(file).split('# Licenses of bundled')[0] ?? '';
+  const notices = NOTICES_IN_SOURCES.get(name)?.map((one) => /^(?:\/\/.*\n)+/.exec(read(one))?.[0]);
+  if (!notices?.every(Boolean)) throw new Error(`The bundled package ${name} has no licence file.`);
+  return notices.join('\n').replaceAll(/^\/\/ ?/gm, '');
 }
 
 function formatLicences(/** @type {BundledPackage[]} */ packages) {

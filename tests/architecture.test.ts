@@ -247,8 +247,8 @@ describe('core, teaching and external', () => {
     expect(pure.filter((file) => impure.test(codeOf(file)))).toEqual([]);
   });
 
-  it('import no library other than valibot', () => {
-    const library = /\bfrom '(?!\.|valibot')/;
+  it('import only libraries that are as pure as they are', () => {
+    const library = /\bfrom '(?!\.|(?:valibot|d3-array|fast-equals|fastest-levenshtein)')/;
     expect(pure.filter((file) => library.test(readFileSync(file, 'utf8')))).toEqual([]);
   });
 });

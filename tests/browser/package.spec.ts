@@ -66,7 +66,9 @@ test('The package carries the licence of every package in its programs, and thos
   const bundled = programs.flatMap(
     (file) => read(file).match(/(?<=\/\/ node_modules\/)(?:@[^/]+\/)?[^/]+/g) ?? [],
   );
-  expect(bundled).toContain('hono');
+  expect(bundled).toEqual(expect.arrayContaining(['hono', '@bufbuild/protobuf']));
+  // The notice of @bufbuild/protobuf only refers to this text.
+  expect(read('licences.txt')).toContain('TERMS AND CONDITIONS FOR USE, REPRODUCTION');
   expect(bundled.filter((name) => !read('licences.txt').includes(`\n${name} `))).toEqual([]);
   expect(read('page/licences.txt')).toContain('SIL OPEN FONT LICENSE');
 });
