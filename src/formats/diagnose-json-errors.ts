@@ -1,3 +1,4 @@
+import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import type { ValidationResult } from '../core/history/validation.js';
 import type { JsonSyntaxErrorKind, LineAndColumn } from '../core/history/validation-problem.js';
 
@@ -56,7 +57,7 @@ const WRONG_CHARACTERS: readonly (readonly [JsonSyntaxErrorKind, RegExp])[] = [
 /** Finds the likely cause of an error, which can be earlier in the line. */
 function diagnoseError(
   text: string,
-  { at, expected }: { readonly at: number; readonly expected: string },
+  { at, expectsComma }: SyntaxErrorPlace,
 ): { readonly at: number; readonly mistake: JsonSyntaxErrorKind | null } {
   const nextChars = text.slice(at, at + 2);
   const [wrongCharacter] = WRONG_CHARACTERS.find(([, pattern]) => pattern.test(nextChars)) ?? [];
@@ -65,7 +66,7 @@ function diagnoseError(
   if (before.endsWith(',') && /^[}\],]/.test(nextChars)) {
     return { at: before.length - 1, mistake: 'extra-comma' };
   }
-  if (expected.startsWith(',') && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
+  if (expectsComma && /^["{[]/.test(nextChars)) return { at, mistake: 'missing-comma' };
   // Look for a curly closing quote in the line. It does not end a JSON string, so the parser fails only at the next
   // straight quote.
   const lineStart = text.lastIndexOf('\n', at - 1) + 1;
@@ -78,42 +79,22 @@ function diagnoseError(
   return { at, mistake: at === text.length ? 'unfinished' : null };
 }
 
-const TOKEN =
-  /(?<mark>[{}[\],:])|(?<text>"(?:[ !#-[\]-\uffff]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*")|(?<word>-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false|null)\b)/y;
-const WHITESPACE = /[ \t\n\r]*/y;
+interface SyntaxErrorPlace {
+  readonly at: number;
+  readonly expectsComma: boolean;
+}
 
-/** Token kinds that can start a value: `{`, `[`, `t` for a string, `w` for a number or keyword. */
-const VALUE_TOKENS = '{[tw';
-
-/**
- * Finds the position of the first syntax error, and the tokens that were expected there. Browsers report this
- * inconsistently, or not at all.
- */
-function findSyntaxError(text: string): { readonly at: number; readonly expected: string } {
-  const openBrackets: string[] = [];
-  const afterValue = () =>
-    openBrackets.length === 0 ? '' : `,${openBrackets.at(-1) === '{' ? '}' : ']'}`;
-  let expected = VALUE_TOKENS;
-  let at = 0;
-  for (;;) {
-    WHITESPACE.lastIndex = at;
-    WHITESPACE.test(text);
-    TOKEN.lastIndex = WHITESPACE.lastIndex;
-    at = TOKEN.lastIndex;
-    const groups = TOKEN.exec(text)?.groups;
-    if (groups === undefined) return { at, expected };
-    // A string before a colon is a key.
-    const stringKind = expected[0] === 'k' ? 'k' : 't';
-    const kind = groups['mark'] ?? (groups['word'] === undefined ? stringKind : 'w');
-    if (!expected.includes(kind)) return { at, expected };
-    at = TOKEN.lastIndex;
-    if (kind === '{' || kind === '[') openBrackets.push(kind);
-    if (kind === '}' || kind === ']') openBrackets.pop();
-    if (kind === '{') expected = 'k}';
-    else if (kind === '[') expected = `${VALUE_TOKENS}]`;
-    else if (kind === ',') expected = openBrackets.at(-1) === '{' ? 'k' : VALUE_TOKENS;
-    else if (kind === ':') expected = VALUE_TOKENS;
-    else if (kind === 'k') expected = ':';
-    else expected = afterValue();
+/** Finds the first syntax error. Browsers report its position inconsistently, or not at all. */
+function findSyntaxError(text: string): SyntaxErrorPlace {
+  const errors: ParseError[] = [];
+  try {
+    parse(text, errors, { disallowComments: true });
+  } catch {
+    // The parser is recursive, so thousands of open brackets overflow the stack.
   }
+  const [first] = errors;
+  return {
+    at: first?.offset ?? text.length,
+    expectsComma: first !== undefined && printParseErrorCode(first.error) === 'CommaExpected',
+  };
 }

@@ -103,8 +103,8 @@ function decodeDamagedLine(line: string): readonly string[] {
   return [0, 1, 2, 3].map((shift) => {
     const encoded = packed.slice(shift);
     try {
-      // Drop a leftover character at the end, because one base64 character is less than a byte and cannot be decoded.
-      const decodable = encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded;
+      // Fill the last group of four with zeros, because a cut group is not valid base64.
+      const decodable = encoded.padEnd(Math.ceil(encoded.length / 4) * 4, 'A');
       return new TextDecoder().decode(fromBase64Url(decodable));
     } catch {
       return '';

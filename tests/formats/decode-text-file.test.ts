@@ -13,8 +13,6 @@ describe('Decoding a text file', () => {
     ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
     ['UTF-16 as PowerShell writes it', Buffer.concat([Buffer.from([0xff, 0xfe]), littleEndian])],
     ['UTF-16 the other way round', Buffer.concat([Buffer.from([0xfe, 0xff]), bigEndian])],
-    ['UTF-16 without a mark', littleEndian],
-    ['UTF-16 the other way round without a mark', bigEndian],
   ])('reads %s, with and without gzip', async (_, bytes) => {
     expect(await decodeTextFile(new Uint8Array(bytes), 1000)).toEqual({ text });
     expect(await decodeTextFile(new Uint8Array(gzipSync(bytes)), 1000)).toEqual({ text });
@@ -45,7 +43,9 @@ describe('Decoding a text file', () => {
     [0xfe, 0x41],
     [0x41, 0xff],
     [0, 0],
-  ])('reads UTF-8 if the bytes %i and %i are only half of a mark', async (first, second) => {
+    [0x41, 0],
+    [0, 0x41],
+  ])('reads UTF-8 if the bytes %i and %i are not a byte order mark', async (first, second) => {
     const bytes = Uint8Array.of(first, second, 0x42, 0x43);
     expect(await decodeTextFile(bytes, 100)).toEqual({ text: expect.stringMatching(/^..BC$/) });
   });

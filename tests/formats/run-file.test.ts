@@ -68,6 +68,12 @@ describe('A syntax error in JSON', () => {
       problems: [{ kind: 'no-json', line: 1, column, mistake }],
     });
   });
+
+  it('is reported even after very many open brackets', () => {
+    expect(parseJsonWithDiagnosis('['.repeat(100_000))).toMatchObject({
+      problems: [{ mistake: 'unfinished' }],
+    });
+  });
 });
 
 it('An undecodable character is found even if it is the first', () => {

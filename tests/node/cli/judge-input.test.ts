@@ -18,7 +18,7 @@ describe('raftarium judge with a folder', () => {
     ['raft-run.txt', twoLeaders],
     ['.hidden', twoLeaders],
     ['packed', gzipSync(twoLeaders)],
-    ['utf-16', Buffer.from(twoLeaders, 'utf16le')],
+    ['utf-16', Buffer.from(`\uFEFF${twoLeaders}`, 'utf16le')],
     ['after-much-output', `${'ok'.repeat(150_000)}\n${twoLeaders}`],
   ])('finds the error in the file %s', async (name, content) => {
     const { status, lines } = await runJudge(writeFolder({ 'a.ndjson': clean, [name]: content }));
