@@ -1,3 +1,5 @@
+import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
+
 /** A field's value: a number, or the bytes of a text or message. */
 type Value = bigint | Uint8Array;
 
@@ -13,7 +15,7 @@ export class ProtobufFields {
   readonly #values: readonly (readonly [field: number, value: Value])[];
 
   constructor(bytes: Uint8Array) {
-    this.#values = [...decodeFields(bytes)];
+    this.#values = decodeFields(bytes);
   }
 
   has(field: number): boolean {
@@ -60,61 +62,30 @@ export class ProtobufFields {
   }
 }
 
-function* decodeFields(bytes: Uint8Array): Generator<readonly [number, Value]> {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  let at = 0;
-  const advance = (length: number): number => {
-    const from = at;
-    at += length;
-    if (!(at <= bytes.length)) throw new ProtobufError('a field ends after its message');
-    return from;
-  };
-  const varint = (): bigint => {
-    let value = 0n;
-    for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = bytes[advance(1)] ?? 0;
-      value |= BigInt(byte & 127) << shift;
-      if (byte < 128) return BigInt.asUintN(64, value);
+function decodeFields(bytes: Uint8Array): readonly (readonly [number, Value])[] {
+  const reader = new BinaryReader(bytes);
+  const fields: (readonly [number, Value])[] = [];
+  try {
+    while (reader.pos < reader.len) {
+      const [field, type] = reader.tag();
+      if (type === WireType.Varint) fields.push([field, BigInt(reader.uint64())]);
+      else if (type === WireType.LengthDelimited) fields.push([field, reader.bytes()]);
+      else reader.skip(type, field);
     }
-    throw new ProtobufError('a number is too long');
-  };
-  while (at < bytes.length) {
-    const key = Number(varint());
-    const field = Math.floor(key / 8);
-    switch (key % 8) {
-      case 0:
-        yield [field, varint()];
-        break;
-      case 1:
-        yield [field, view.getBigUint64(advance(8), true)];
-        break;
-      case 2: {
-        const length = Number(varint());
-        const from = advance(length);
-        yield [field, bytes.subarray(from, at)];
-        break;
-      }
-      case 5:
-        yield [field, BigInt(view.getUint32(advance(4), true))];
-        break;
-      default:
-        throw new ProtobufError(`unknown wire type ${key % 8}`);
-    }
+  } catch (cause) {
+    throw new ProtobufError('invalid message', { cause });
   }
+  return fields;
 }
 
 /** The integer and string fields of a message to send, by their numbers. A Boolean is 0n or 1n. */
 export type ProtobufMessage = Readonly<Record<number, bigint | string>>;
 
 export function encodeProtobuf(message: ProtobufMessage): Buffer {
-  const bytes = Object.entries(message).flatMap(([field, value]) => {
-    const key = BigInt(field) * 8n;
-    if (typeof value === 'bigint') return [...encodeVarint(key), ...encodeVarint(value)];
-    const text = Buffer.from(value);
-    return [...encodeVarint(key + 2n), ...encodeVarint(BigInt(text.length)), ...text];
-  });
-  return Buffer.from(bytes);
+  const writer = new BinaryWriter();
+  for (const [field, value] of Object.entries(message)) {
+    if (typeof value === 'bigint') writer.tag(Number(field), WireType.Varint).uint64(value);
+    else writer.tag(Number(field), WireType.LengthDelimited).string(value);
+  }
+  return Buffer.from(writer.finish());
 }
-
-const encodeVarint = (value: bigint): readonly number[] =>
-  value < 128n ? [Number(value)] : [Number(value & 127n) + 128, ...encodeVarint(value >> 7n)];

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, fstatSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { crc32c } from './crc32c.js';
+import crc32c from 'crc-32/crc32c.js';
 import { ProtobufError, ProtobufFields } from './protobuf.js';
 
 /** A `raftpb.Entry`, whose data has not been interpreted. */
@@ -126,7 +126,7 @@ export class WalReader {
       const record = RECORD_DECODERS[type]?.(new ProtobufFields(data));
       // Each file begins with the last checksum of the file before it, which reveals missing records.
       const isValid = record
-        ? crc32c(this.#checksum, data) === storedChecksum
+        ? crc32c.buf(data, this.#checksum) >>> 0 === storedChecksum
         : type === CHECKSUM_RECORD && [0, storedChecksum].includes(this.#checksum);
       if (!isValid) return null;
       this.#checksum = storedChecksum;

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { crc32c } from '../../../src/node/etcd/crc32c.js';
+import crc32c from 'crc-32/crc32c.js';
 
 const varint = (value: number): readonly number[] =>
   value < 128 ? [value] : [128 + (value % 128), ...varint(Math.floor(value / 128))];
@@ -52,7 +52,7 @@ export const snapshotRecord = (index: number, term: number): EncodedWalRecord =>
 export function writeWal(folder: string, records: readonly EncodedWalRecord[]): string {
   let checksum = 0;
   const parts = records.flatMap(([type, data]) => {
-    checksum = crc32c(checksum, data);
+    checksum = crc32c.buf(data, checksum) >>> 0;
     const record = message({ 1: type, 2: checksum, 3: data });
     const padding = -record.length & 7;
     const head = Buffer.alloc(8);
