@@ -1,10 +1,11 @@
+import { distance } from 'fastest-levenshtein';
 import type { ExpressionError } from '../edits/expression-error.js';
 
 /** Longest name that is compared and shown in full. */
 const MAX_NAME_LENGTH = 40;
 
-/** The minimum similarity for suggesting a name, on a scale from 0 to 1. */
-const MIN_SIMILARITY = 0.625;
+/** The minimum similarity for suggesting a name, on a scale from 0 to 1. It just allows `ndoe` for `node`. */
+const MIN_SIMILARITY = 0.5;
 
 /**
  * Pairs of a written field name and the name to suggest instead. For example, some commands call their server `to`
@@ -13,11 +14,7 @@ const MIN_SIMILARITY = 0.625;
 const SYNONYMS = [['node', 'to']] as const;
 
 /** The known name that is most similar to an unknown one; null if none is similar enough. */
-export function findSimilarName(
-  name: string,
-  known: readonly string[],
-  minSimilarity: number = MIN_SIMILARITY,
-): string | null {
+export function findSimilarName(name: string, known: readonly string[]): string | null {
   const written = name.slice(0, MAX_NAME_LENGTH).toLowerCase();
   const [, other] =
     SYNONYMS.find(([candidate, synonym]) => candidate === written && known.includes(synonym)) ?? [];
@@ -26,23 +23,12 @@ export function findSimilarName(
     .map((candidate) => [candidate, similarity(written, candidate.toLowerCase())] as const)
     // Break ties in favour of the longer name, because it shares more letters with the input.
     .toSorted(([candidate, a], [other, b]) => b - a || other.length - candidate.length);
-  return nearest !== null && nearest[1] >= minSimilarity ? nearest[0] : null;
+  return nearest !== null && nearest[1] >= MIN_SIMILARITY ? nearest[0] : null;
 }
 
-/** The fraction of letters that two names have in common, in the same order; 1 if `b` contains `a`. */
-function similarity(a: string, b: string): number {
-  if (a.length > 3 && b.includes(a)) return 1;
-  let shared = Array.from(b, () => 0);
-  for (const letter of a) {
-    const row: number[] = [];
-    for (const [i, above] of shared.entries()) {
-      const withLetter = letter === b[i] ? 1 + (shared[i - 1] ?? 0) : 0;
-      row.push(Math.max(withLetter, above, row.at(-1) ?? 0));
-    }
-    shared = row;
-  }
-  return (2 * (shared.at(-1) ?? 0)) / (a.length + b.length);
-}
+/** Rates two names from 0 to 1 by their edit distance. The result is 1 if `b` contains `a`. */
+const similarity = (a: string, b: string): number =>
+  a.length > 3 && b.includes(a) ? 1 : 1 - distance(a, b) / Math.max(a.length, b.length);
 
 /** The name that was probably meant in an edited line of Figure 2. */
 export const suggestNameForError = ({ reason }: ExpressionError): string | null =>

@@ -94,13 +94,8 @@ export const enumValidator =
  * are too short to compare.
  */
 function nearestWord(value: unknown, words: readonly string[]): string | null {
-  return typeof value === 'string' && value.length > 3
-    ? findSimilarName(value, words, MIN_WORD_SIMILARITY)
-    : null;
+  return typeof value === 'string' && value.length > 3 ? findSimilarName(value, words) : null;
 }
-
-/** Required similarity if only a few words are possible. */
-const MIN_WORD_SIMILARITY = 0.5;
 
 export const nullValidator: Validator<null> = (value, path) =>
   value === null ? null : throwUnexpectedValue(path, 'nothing');

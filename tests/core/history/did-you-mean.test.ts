@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatUntrustedName } from '../../../src/core/history/did-you-mean.js';
+import { findSimilarName, formatUntrustedName } from '../../../src/core/history/did-you-mean.js';
 import {
   booleanValidator,
   optionalFieldsValidator,
@@ -20,4 +20,15 @@ it.each([
   const validate = optionalFieldsValidator({ paused: booleanValidator });
   const result = tryValidate((ctx) => validate(value, '', ctx));
   expect(result).toMatchObject({ ignored: names.map((nearest) => ({ nearest })) });
+});
+
+it.each([
+  ['ndoe', 'node'],
+  ['Titel', 'title'],
+  ['branch', 'branches'],
+  ['note', 'node'],
+  ['navy', null],
+  ['author', null],
+])('For %s, the suggested name is %s', (written, suggested) => {
+  expect(findSimilarName(written, ['node', 'title', 'branches'])).toBe(suggested);
 });

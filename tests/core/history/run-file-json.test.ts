@@ -248,12 +248,9 @@ describe('An invalid run file', () => {
     [{ raftarium: 1, seed: 1, agenda: {} }, wrongType('agenda', 'list')],
     [{ raftarium: 1, seed: 1, agenda: [1] }, wrongType('agenda[0]', 'object')],
     [{ raftarium: 1, seed: 1, agenda: [{ at: 1 }] }, wrongType('agenda[0].do', 'action')],
+    [withAction({ do: 'constructor' }), wrongType(actionPath('do'), 'action')],
     [
-      withAction({ do: 'constructor' }),
-      withSuggestion(wrongType(actionPath('do'), 'action'), 'reconnect'),
-    ],
-    [
-      withAction({ do: 'pauseall' }),
+      withAction({ do: 'healall' }),
       withSuggestion(wrongType(actionPath('do'), 'action'), 'heal-all'),
     ],
     [withAction({ do: 'kill', node: 'S4' }), wrongType(actionPath('node'), 'node')],
