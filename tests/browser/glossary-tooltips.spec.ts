@@ -13,6 +13,10 @@ test.describe('The tooltip of a Raft term', () => {
       const tooltip = page.getByRole('tooltip');
       await expect(tooltip).toHaveText(/Figure 2, §5\.2$/);
       await expect(tooltip).toBeInViewport({ ratio: 1 });
+      // In the panel, the tooltip is beside its term, so that it covers neither this term nor the next.
+      const [term, box] = [(await name.boundingBox())!, (await tooltip.boundingBox())!];
+      const gap = Math.max(box.x - term.x - term.width, term.x - box.x - box.width);
+      expect(Math.abs(gap - 10)).toBeLessThanOrEqual(1);
       await tooltip.hover();
       await expect(tooltip).toBeVisible();
       await app.headline.hover();

@@ -1,9 +1,9 @@
+import { computePosition, flip, offset, shift, type Placement } from '@floating-ui/dom';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { glossaryWords, formatPaperReference } from '../../../../i18n/catalogs/glossary.js';
 import type { GlossaryId } from '../../../../i18n/glossary-paper-references.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
-import { positionTooltip } from './tooltip-position.js';
 import './glossary-tooltip.css';
 
 /**
@@ -11,6 +11,9 @@ import './glossary-tooltip.css';
  * time to move the pointer onto an open tooltip.
  */
 const HOVER_DELAY_MS = 120;
+
+/** The distance of a tooltip from its term and from the window's edge. */
+const GAP_PX = 10;
 
 /**
  * Shows the definition of a glossary term. The tooltip opens on hover, focus or tap, and stays open while the pointer
@@ -25,12 +28,7 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
   useLayoutEffect(() => {
     const element = box.current;
     if (anchor === null || element === null) return undefined;
-    const { clientWidth: width, clientHeight: height } = document.documentElement;
-    const size = { width: element.offsetWidth, height: element.offsetHeight };
-    // In the side panel, put the tooltip beside the glossary term, because below it would cover the next term.
-    const side = anchor.closest('[role="tabpanel"]') === null ? 'below' : 'beside';
-    const { x, y } = positionTooltip(anchor.getBoundingClientRect(), size, { width, height }, side);
-    element.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
+    void placeTooltip(element, anchor);
     const control = anchor.matches('button, select, .explained')
       ? anchor
       : anchor.querySelector('button, select');
@@ -48,6 +46,25 @@ export function GlossaryTooltip({ initialTarget }: { readonly initialTarget: Ele
     // everything outside it.
     anchor.closest('dialog, header, main, .transport') ?? document.body,
   );
+}
+
+/** Puts a tooltip on the first side of its term that has room, and always within the window. */
+async function placeTooltip(tooltip: HTMLElement, term: Element): Promise<void> {
+  // In the side panel, a tooltip below its term would cover the next term.
+  const [placement, ...fallbackPlacements]: [Placement, ...Placement[]] =
+    term.closest('[role="tabpanel"]') === null
+      ? ['bottom', 'top', 'right', 'left']
+      : ['right', 'left', 'bottom', 'top'];
+  const { x, y } = await computePosition(term, tooltip, {
+    placement,
+    strategy: 'fixed',
+    middleware: [
+      offset(GAP_PX),
+      flip({ fallbackPlacements, crossAxis: false, padding: GAP_PX }),
+      shift({ crossAxis: true, padding: GAP_PX }),
+    ],
+  });
+  tooltip.style.translate = `${Math.round(x)}px ${Math.round(y)}px`;
 }
 
 /** The term whose tooltip is shown now. */
