@@ -2,7 +2,6 @@ import { useRef, useState, type ReactNode } from 'react';
 import { Copy } from 'lucide-react';
 import { shareWords } from '../../i18n/catalogs/share.js';
 import { useLocalizedCatalog } from './app-context.js';
-import { copyPendingText } from './clipboard.js';
 import './copy-field.css';
 
 /** A text with a button that copies it. If the page has no access to the clipboard, the text can be copied by hand. */
@@ -28,7 +27,9 @@ export function CopyableTextField({
     const latest = getLatest();
     const text = latest.then((found) => found ?? Promise.reject(new Error('nothing to copy')));
     try {
-      await copyPendingText(text);
+      // WebKit refuses a write after an `await`, so the clipboard gets a promise.
+      const blob = text.then((found) => new Blob([found], { type: 'text/plain' }));
+      await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
       onCopied(await text);
     } catch {
       if ((await latest) === null) return;
