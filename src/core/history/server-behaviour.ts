@@ -1,3 +1,4 @@
+import { isSameJson } from '../util/same-json.js';
 import { isSameEntry } from '../raft/log.js';
 import type { AppendEntriesReply } from '../raft/messages.js';
 import { configurationOf, type Log, type NodeId, type RaftNode } from '../raft/node.js';
@@ -294,8 +295,7 @@ export function findBehaviourDifference(
 ): Pick<DeviationFact, 'actual' | 'correct'> | null {
   for (const aspect of ASPECTS) {
     const [actual, correct] = [aspect(edited, unedited), aspect(unedited, edited)];
-    if (actual && correct && JSON.stringify(actual) !== JSON.stringify(correct))
-      return { actual, correct };
+    if (actual && correct && !isSameJson(actual, correct)) return { actual, correct };
   }
   return null;
 }

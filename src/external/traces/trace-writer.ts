@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { hasFactPurpose } from '../../core/history/fact-traits.js';
 import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import {
@@ -71,7 +72,7 @@ export class SimulationTraceWriter {
       log: node.log,
     });
     const changedFields = Object.entries(current).filter(
-      ([field, value]) => JSON.stringify(value) !== JSON.stringify(previous.state[field]),
+      ([field, value]) => !deepEqual(value, previous.state[field]),
     );
     const state = {
       ...Object.fromEntries(changedFields),

@@ -1,3 +1,4 @@
+import { isSameJson } from '../../core/util/same-json.js';
 import { factPriority } from '../../core/history/fact-priority.js';
 import { factTrait, hasFactPurpose } from '../../core/history/fact-traits.js';
 import { startsElection } from '../../core/history/news.js';
@@ -237,10 +238,12 @@ export function isRepeat(fact: Fact, before: World, { feed }: Moment): boolean {
     return wasCandidate && !isConnectedToMajority(before, fact.node);
   }
   if (!hasFactPurpose(fact, 'recurs')) return false;
-  const text = JSON.stringify(fact);
   return feed
     .slice(Math.max(1, feed.length - REPEAT_LOOKBACK))
-    .some(({ event, fact: earlier }) => event <= before.events && JSON.stringify(earlier) === text);
+    .some(
+      ({ event, fact: earlier }) =>
+        event <= before.events && earlier.kind === fact.kind && isSameJson(earlier, fact),
+    );
 }
 
 /**

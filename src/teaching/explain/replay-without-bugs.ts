@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { replayEvent, withoutEdits } from '../../core/simulation/replay-event.js';
@@ -10,12 +11,15 @@ export function divergesFromCorrectRaft(before: World, after: World, node: NodeI
   if (actual === undefined || correct === undefined) return false;
   return (
     !hasSameRaftState(actual.node, correct.node) ||
-    stateMachineJson(actual) !== stateMachineJson(correct)
+    !deepEqual(stateMachineOf(actual), stateMachineOf(correct))
   );
 }
 
-const stateMachineJson = ({ machine, sessions, node }: RaftServer) =>
-  JSON.stringify([machine, sessions, node.log.snapshot]);
+const stateMachineOf = ({ machine, sessions, node }: RaftServer) => [
+  machine.toRecord(),
+  sessions.toRecord(),
+  node.log.snapshot,
+];
 
 /** The result of an event if every node ran correct Raft. */
 export function replayEventWithoutBugs(before: World, after: World): World {
@@ -31,7 +35,7 @@ function hasSameRaftState(a: RaftNode, b: RaftNode): boolean {
     a.commitIndex === b.commitIndex &&
     (a.leadership === null) === (b.leadership === null) &&
     a.candidacy?.granted.length === b.candidacy?.granted.length &&
-    JSON.stringify(a.leadership?.matchIndex) === JSON.stringify(b.leadership?.matchIndex) &&
+    deepEqual(a.leadership?.matchIndex, b.leadership?.matchIndex) &&
     a.log.length === b.log.length &&
     a.log.extends(b.log)
   );

@@ -1,9 +1,9 @@
+import { groups } from 'd3-array';
 import { isSameEntry } from '../../core/raft/log.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { followersOf, hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';
 import { findServer, type World } from '../../core/simulation/world.js';
-import { groupBy } from '../../core/util/group-by.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 
 /** Why a follower lacks an entry. If several causes occur, the first one listed is reported. */
@@ -63,8 +63,8 @@ export function findCommitBlockage(node: RaftNode, worlds: readonly World[]): Co
       : findCauseOfMissingCopy(worlds, leader, id, index);
     return { id, cause };
   });
-  const obstacles = groupBy(causes, ({ cause }) => cause).map((same) => ({
-    cause: same[0].cause,
+  const obstacles = groups(causes, ({ cause }) => cause).map(([cause, same]) => ({
+    cause,
     followers: same.map(({ id }) => id),
   }));
   return {

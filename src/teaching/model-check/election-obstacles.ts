@@ -1,10 +1,10 @@
+import { greatest, groups } from 'd3-array';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
 import { isPreCandidate, lastLogTerm, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES, isCandidateUpToDate } from '../../core/raft/rules.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
 import { findServer, rulesOf, type World } from '../../core/simulation/world.js';
-import { findMostFrequent, groupBy } from '../../core/util/group-by.js';
 import { findReceivedExchange } from '../explain/find-exchange-of-event.js';
 
 /** Why a voter refuses its vote. With `vote-unused` and `term-not-stale`, the reason of correct Raft does not apply. */
@@ -76,8 +76,8 @@ export function findElectionBlockage(worlds: readonly World[]): ElectionBlockage
   const elections = starts.filter((fact) => fact.kind === 'election-started');
   return {
     kind: 'no-winner',
-    obstacles: groupBy(answers, ({ cause, isPreVote }) => `${cause} ${isPreVote}`).flatMap(
-      toObstacle,
+    obstacles: groups(answers, ({ cause, isPreVote }) => `${cause} ${isPreVote}`).flatMap(
+      ([, same]) => toObstacle(same),
     ),
     logs: logEndsOf(end, compared),
     misjudged: compared.find((pair) => isUpToDateInCorrectRaft(end, pair)) ?? null,
@@ -140,10 +140,14 @@ function causeOfRefusal(
 
 /** Returns the most frequent answer of each voter to each candidate, because elections also fail by chance. */
 function usualAnswers(answers: readonly VoteAnswer[]): readonly VoteAnswer[] {
-  const decisive = groupBy(answers, ({ candidate }) => candidate).flatMap(withoutIdleAnswers);
-  return groupBy(decisive, ({ voter, candidate }) => `${voter} ${candidate}`).map((ofPair) =>
-    findMostFrequent(ofPair, ({ cause }) => cause)!,
+  const decisive = groups(answers, ({ candidate }) => candidate).flatMap(([, same]) =>
+    withoutIdleAnswers(same),
   );
+  return groups(
+    decisive,
+    ({ voter, candidate }) => `${voter} ${candidate}`,
+    ({ cause }) => cause,
+  ).map(([, byCause]) => greatest(byCause, ([, same]) => same.length)![1][0]!);
 }
 
 /**
@@ -174,10 +178,10 @@ function logEndsOf({ servers }: World, pairs: readonly VotePair[]): readonly Sha
   const ends = servers
     .filter(({ id }) => pairs.some(({ voter, candidate }) => id === voter || id === candidate))
     .map(({ id, node: { log } }) => ({ id, index: log.length, term: lastLogTerm(log) }));
-  return groupBy(ends, ({ index, term }) => `${term} ${index}`).map((same) => ({
+  return groups(ends, ({ index, term }) => `${term} ${index}`).map(([, same]) => ({
     nodes: same.map(({ id }) => id),
-    index: same[0].index,
-    term: same[0].term,
+    index: same[0]!.index,
+    term: same[0]!.term,
   }));
 }
 

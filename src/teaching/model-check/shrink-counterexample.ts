@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { ModelCluster } from './model-cluster.js';
 import type { ModelMove } from './model-move.js';
 import { listPossibleActions } from './possible-moves.js';
@@ -28,8 +29,7 @@ function movesUntilViolation(
 ): readonly ModelMove[] | null {
   let state = initialModelState(cluster);
   for (const [i, move] of moves.entries()) {
-    const actionJson = JSON.stringify(move.action);
-    if (!listPossibleActions(state, move.node).some((one) => JSON.stringify(one) === actionJson))
+    if (!listPossibleActions(state, move.node).some((one) => deepEqual(one, move.action)))
       return null;
     if (move.delay !== null && state.late !== null) return null;
     state = applyMove(state, move);

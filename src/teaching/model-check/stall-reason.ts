@@ -1,3 +1,4 @@
+import { greatest, groups } from 'd3-array';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
 import {
   createWorld,
@@ -6,7 +7,6 @@ import {
   type Origin,
   type World,
 } from '../../core/simulation/world.js';
-import { findMostFrequent } from '../../core/util/group-by.js';
 import { findCommitBlockage, type CommitBlockage } from './commit-obstacles.js';
 import { findDecisiveEdits } from './decisive-edits.js';
 import { findElectionBlockage, type ElectionBlockage } from './election-obstacles.js';
@@ -59,10 +59,9 @@ export function* findStallReason(
     const cause = world.time < from ? null : findStepDownCause(before, world);
     if (cause !== null) stepDowns.push({ cause, before });
   }
-  const lasting = findMostFrequent(
-    stepDowns.filter(({ before }) => nextEventAt(before) >= finalFrom),
-    ({ cause }) => cause,
-  );
+  const late = stepDowns.filter(({ before }) => nextEventAt(before) >= finalFrom);
+  const byCause = groups(late, ({ cause }) => cause);
+  const lasting = greatest(byCause, ([, same]) => same.length)?.[1][0];
   if (lasting !== undefined && stepDowns.length >= REPEATED_STEP_DOWNS)
     return withEvent({ kind: 'changing-leaders', cause: lasting.cause }, lasting.before, until);
   const leader = findLeader(world)?.node;

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { recentFacts } from '../explain/recent-facts.js';
@@ -62,7 +63,7 @@ function libraryScenarioOf({ runDescription, run }: ScenarioDocument): ScenarioD
   if (runDescription?.name == null || (runDescription.stops ?? runDescription.end) !== undefined)
     return null;
   const scenario = loadScenario(runDescription.name);
-  return JSON.stringify(scenario.run.origin) === JSON.stringify(run.origin) ? scenario : null;
+  return deepEqual(scenario.run.origin, run.origin) ? scenario : null;
 }
 
 function outlineOf(

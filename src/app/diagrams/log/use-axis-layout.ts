@@ -1,5 +1,6 @@
 import { sum } from 'd3';
 import { useLayoutEffect, useState, type RefObject } from 'react';
+import { isSameJson } from '../../../core/util/same-json.js';
 import type { ColumnSpan, LogGeometry } from './annotation-geometry.js';
 import type { SideColumnNeeds } from './side-columns.js';
 import { createResizeObserver } from '../../ui/resize-observer.js';
@@ -44,7 +45,7 @@ export function useAxisLayout(track: RefObject<HTMLElement | null>): AxisLayout 
         allowed: numberOf('--side-columns'),
         widthEm: { votes: numberOf('--votes-em'), commit: numberOf('--commit-em') },
       };
-      setLayout((old) => (JSON.stringify(old) === JSON.stringify(measured) ? old : measured));
+      setLayout((old) => (isSameJson(old, measured) ? old : measured));
     };
     measure();
     const observer = createResizeObserver(cells, measure);

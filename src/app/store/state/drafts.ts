@@ -5,6 +5,7 @@
  * results are deleted with the tab. A draft whose key sets `outlastsTab` is also written to a list in local storage. A
  * new tab starts from the latest item of that list, and each tab replaces only its own item.
  */
+import { isSameJson } from '../../../core/util/same-json.js';
 import {
   throwUnexpectedValue,
   tryValidate,
@@ -126,7 +127,7 @@ function readStoredDraft<Value>(key: DraftKey<Value>): Value | undefined {
 function newestVersion(key: DraftKey<unknown>, own: unknown): unknown {
   if (own === undefined) return undefined;
   const shared = sharedDrafts(key.name);
-  const isCurrent = shared.some((one) => JSON.stringify(one) === JSON.stringify(own));
+  const isCurrent = shared.some((one) => isSameJson(one, own));
   return isCurrent ? own : (validateDraft(key, shared.at(-1)) ?? own);
 }
 
@@ -147,7 +148,7 @@ function sharedDrafts(name: string): readonly unknown[] {
 
 /** Replaces only the version that this tab had, so that the drafts of other tabs stay. Returns whether it was stored. */
 function replaceSharedDraft(name: string, before: unknown, value: unknown): boolean {
-  const others = sharedDrafts(name).filter((one) => JSON.stringify(one) !== JSON.stringify(before));
+  const others = sharedDrafts(name).filter((one) => !isSameJson(one, before));
   return writeStored(
     'local',
     STORAGE_PREFIX + name,

@@ -1,5 +1,6 @@
 import { select } from 'd3';
 import { shallow } from 'zustand/vanilla/shallow';
+import { isSameJson } from '../../../../core/util/same-json.js';
 import type { Moment } from '../../../../core/history/moment.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
@@ -242,8 +243,6 @@ function findNodeElement(page: Document, node: string): SVGElement | null {
   return page.querySelector<SVGElement>(`[data-node="${node}"]`);
 }
 
-const isDeepEqual = (x: unknown, y: unknown) => x === y || JSON.stringify(x) === JSON.stringify(y);
-
 /** True if two messages look the same. On another branch, a different exchange can have the same number. */
 function looksSame(old: StageMessage, now: StageMessage): boolean {
   if (old.count !== now.count || drawnScaleOf(old) !== drawnScaleOf(now)) return false;
@@ -254,8 +253,8 @@ function looksSame(old: StageMessage, now: StageMessage): boolean {
     a.from === b.from &&
     a.to === b.to &&
     a.path === b.path &&
-    isDeepEqual(a.request, b.request) &&
-    isDeepEqual(a.reply?.body, b.reply?.body) &&
+    isSameJson(a.request, b.request) &&
+    isSameJson(a.reply?.body, b.reply?.body) &&
     a.reply?.failure === b.reply?.failure
   );
 }

@@ -1,10 +1,10 @@
 import { ChevronUp } from 'lucide-react';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
+import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
 import { MenuButton } from '../../../ui/menu.js';
 import { ClientRequestForm } from './client-request-form.js';
 import { useClientRequestDraft } from '../send/use-client-request-draft.js';
 import { CommandButton } from './action-button.js';
-import { isSameAction } from './action.js';
 import { PartitionButton } from './partition-button.js';
 import {
   crashLeaderAction,
@@ -23,8 +23,8 @@ import { MoreActions } from './lazy.js';
 export function ActionBar({ isPanelHidden = false }: { readonly isPanelHidden?: boolean }) {
   const words = useWords().actions;
   const draft = useClientRequestDraft();
-  const crashLeader = useAppState(({ moment }) => crashLeaderAction(moment), isSameAction);
-  const heal = useAppState(({ moment }) => healAction(moment), isSameAction);
+  const crashLeader = useDeepEqualSlice(({ moment }) => crashLeaderAction(moment));
+  const heal = useDeepEqualSlice(({ moment }) => healAction(moment));
   const lastCrashed = useAppState(({ moment }) => lastCrashedServer(moment));
   const suggested = useAppState(suggestedAction);
   const emphasis = (name: SuggestedAction) => (name === suggested ? 'primary' : '');

@@ -22,6 +22,3 @@ export function disableIfUnsupportedLive(
   const impossible = refusal === 'onlySimulated' ? refusal : (action.impossible ?? refusal);
   return { ...action, impossible };
 }
-
-export const isSameAction = (a: Action, b: Action): boolean =>
-  JSON.stringify(a) === JSON.stringify(b);

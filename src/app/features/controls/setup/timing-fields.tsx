@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { Dices } from 'lucide-react';
 import type { PropsWithChildren, ReactNode } from 'react';
 import {
@@ -30,7 +31,7 @@ export function TimingFields({
     onChange({ settings: { ...settings, ...changes } });
   const isDefault =
     entriesPerRequest === DEFAULT_ENTRIES_PER_REQUEST &&
-    JSON.stringify({ ...settings, ...DEFAULT_SETTINGS }) === JSON.stringify(settings);
+    deepEqual({ ...settings, ...DEFAULT_SETTINGS }, settings);
   const lossLimit: NumberRange = [SETTING_LIMITS.loss[0] * 100, SETTING_LIMITS.loss[1] * 100];
   return (
     <section className="setup-timing column">

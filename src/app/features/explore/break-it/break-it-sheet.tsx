@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
@@ -25,7 +26,7 @@ import { Card } from '../gallery/card.js';
 import { GalleryFrame, type CardSection } from '../gallery/gallery-frame.js';
 import { BugCard, ChallengeCard } from './break-it-cards.js';
 import { findBugs, findChallenges, findRules } from './find-bugs-and-rules.js';
-import { findKnownBug, isSameRuleDraft, ruleDraftOf, type RuleDraft } from './rule-draft.js';
+import { findKnownBug, ruleDraftOf, type RuleDraft } from './rule-draft.js';
 import { RuleWorkbench } from './rule-workbench.js';
 import './break-it-sheet.css';
 
@@ -48,7 +49,7 @@ export function BreakItSheet() {
   function openRules(rules: RuleDraft, firstLine: EditableLineName | null = null): void {
     const sheet = document.activeElement?.closest('.break-it');
     flushSync(() => {
-      setDraft(isSameRuleDraft(rules, rulesOfRun) ? undefined : rules);
+      setDraft(deepEqual(rules, rulesOfRun) ? undefined : rules);
       setLine(firstLine);
       setShowsRules(true);
     });

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
 import {
   EDITABLE_LINES,
@@ -10,9 +11,6 @@ import type { Moment } from '../../../../core/history/moment.js';
 
 /** The text of the rule fields that the user has changed, as typed. It is not part of the run. */
 export type RuleDraft = LineEdits;
-
-export const isSameRuleDraft = (one: RuleDraft | undefined, other: RuleDraft): boolean =>
-  JSON.stringify(one) === JSON.stringify(other);
 
 /** Returns the editor's initial draft: the run's edited lines, or else the edits of its active bug. */
 export function ruleDraftOf(moment: Moment): RuleDraft {
@@ -38,6 +36,6 @@ export function findKnownBug(edits: LineEdits): BugName | null {
   const isSame = (bug: LineEdits) =>
     Object.keys(bug).length === lineCount &&
     Object.keys(bug).every((name) => name in edits) &&
-    JSON.stringify(lineEditsOfDraft(bug)) === JSON.stringify(edits);
+    deepEqual(lineEditsOfDraft(bug), edits);
   return (Object.keys(BUG_EDITS) as BugName[]).find((bug) => isSame(BUG_EDITS[bug])) ?? null;
 }

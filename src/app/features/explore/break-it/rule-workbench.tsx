@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { ArrowLeft } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
@@ -16,7 +17,7 @@ import {
   TYPED_RULES_DRAFT_KEY,
 } from '../../../store/state/rule-draft-keys.js';
 import { useBugLabWords } from '../../panels/violations/words.js';
-import { lineEditsOfDraft, findKnownBug, isSameRuleDraft, type RuleDraft } from './rule-draft.js';
+import { lineEditsOfDraft, findKnownBug, type RuleDraft } from './rule-draft.js';
 import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
 import { canReuseSearchFor, searchControllerFor } from './counterexample-controller.js';
@@ -64,7 +65,7 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
 
   function change(changed: RuleDraft | undefined): void {
     controller.stop();
-    setDraft(isSameRuleDraft(changed, rulesOfRun) ? undefined : changed);
+    setDraft(deepEqual(changed, rulesOfRun) ? undefined : changed);
   }
 
   function show(rules: RuleDraft | undefined): void {
@@ -107,12 +108,10 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
         {(bug === null || !isVerdictFirst) && (
           <DiscardDraftButton
             draft={draft === rulesOfRun ? undefined : draft}
-            kept={
-              Object.keys(typed).length === 0 || isSameRuleDraft(typed, draft) ? undefined : typed
-            }
+            kept={Object.keys(typed).length === 0 || deepEqual(typed, draft) ? undefined : typed}
             onChange={(rules) => {
               show(rules);
-              if (isSameRuleDraft(typed, draft) || Object.keys(typed).length === 0) setTyped(rules);
+              if (deepEqual(typed, draft) || Object.keys(typed).length === 0) setTyped(rules);
             }}
           />
         )}

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { Entry } from '../../../../core/raft/node.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
@@ -18,7 +19,7 @@ export function describeRequestChanges(
   if (previous?.path !== path) return [];
   return Object.entries(previous.request).flatMap(([field, old]: [string, unknown]) => {
     const current: unknown = Reflect.get(request, field);
-    if (JSON.stringify(old) === JSON.stringify(current)) return [];
+    if (deepEqual(old, current)) return [];
     const [before, now] = [abbreviate(field, old), abbreviate(field, current)];
     return before === now ? field : `${field} ${before} → ${now}`;
   });

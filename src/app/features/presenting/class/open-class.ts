@@ -1,4 +1,5 @@
 /* Opens a class from the editor, a link, a file or a web server. */
+import { deepEqual } from 'fast-equals';
 import type { ValidationResult } from '../../../../core/history/validation.js';
 import type { ClassDocument } from '../../../../formats/class-document.js';
 import { formatClassFile, parseClassFile } from '../../../../formats/class-file.js';
@@ -81,7 +82,7 @@ export async function resumeClassFromHash(raftarium: Raftarium, hash: string): P
   if (link !== '') return resumeClass(raftarium, { document, link, url: null }, at);
   const [url, shown] = [remoteLessonUrl(), classOfTab(raftarium)];
   const hosted = url === null ? null : await fetchClass(url);
-  if (hosted?.ok === true && JSON.stringify(hosted.value) !== JSON.stringify(shown))
+  if (hosted?.ok === true && !deepEqual(hosted.value, shown))
     await presentClassDocument(raftarium, hosted.value, at, url);
   else if (shown !== null) await resumeClass(raftarium, { document: shown, link, url }, at);
   if (hosted?.ok === false) raftarium.showProblems(hosted.problems);

@@ -2,6 +2,7 @@
  * Decides where a run starts when it is added to a class. For example, a lecturer adds a run with an election and a write,
  * crashes the leader, and adds the run again. The second item starts at the crash, because the first has shown the rest.
  */
+import { deepEqual } from 'fast-equals';
 import type { Moment } from '../../../../core/history/moment.js';
 import { compareRunPoints } from '../../../../core/history/run-point.js';
 import { contentOfItem, runItemOf } from '../../../../formats/class-document.js';
@@ -10,7 +11,7 @@ import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
 import { momentAtPoint } from '../../course/scenarios/document-with-stops.js';
 import { momentsAtEnds, stopsOf } from './scratch-item.js';
-import { canonicalJson, lastSharedPoint } from './stop-editing.js';
+import { lastSharedPoint } from './stop-editing.js';
 
 /** Saving leaves out default values, so only saved origins can be compared. */
 const savedOriginOf = (page: Raftarium): unknown =>
@@ -20,8 +21,8 @@ const savedOriginOf = (page: Raftarium): unknown =>
 function findEndOfRepetition(earlier: Raftarium, later: Raftarium): Moment | undefined {
   const [before, after] = [earlier.branch().actions, later.branch().actions];
   const isContinuation =
-    canonicalJson([savedOriginOf(earlier), before]) ===
-    canonicalJson([savedOriginOf(later), after.slice(0, before.length)]);
+    deepEqual(savedOriginOf(earlier), savedOriginOf(later)) &&
+    deepEqual(before, after.slice(0, before.length));
   const [end, change] = [stopsOf(earlier).at(-1), lastSharedPoint(before, after)];
   if (!isContinuation || end === undefined || change === undefined) return undefined;
   const point = compareRunPoints(end, change) < 0 ? end : change;

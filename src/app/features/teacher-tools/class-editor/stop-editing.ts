@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { compareRunPoints, type RunPoint } from '../../../../core/history/run-point.js';
 import type { UserCommandAtEvent } from '../../../../core/history/run-source.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
@@ -86,21 +87,17 @@ export function withRestoredText({ title: _title, why: _why, ...stop }: StorySto
 }
 
 export const hasTypedText = ({ title, why, original }: StoryStop): boolean =>
-  JSON.stringify([title, why]) !== JSON.stringify([original?.title, original?.why]);
+  !deepEqual([title, why], [original?.title, original?.why]);
 
 /** Like `hasTypedText`, but an empty explanation does not count. */
 export const hasTypedWords = (stop: StoryStop): boolean =>
-  stop.why === ''
-    ? JSON.stringify(stop.title) !== JSON.stringify(stop.original?.title)
-    : hasTypedText(stop);
+  stop.why === '' ? !deepEqual(stop.title, stop.original?.title) : hasTypedText(stop);
 
 /** Counts the stops that have a number. The start and the end have none. */
 export const countNumberedStops = (stops: Stops): number =>
   stops.filter(({ place }) => place === 'between').length;
 
-/** Serializes an action so that the order of its fields does not matter. */
-const keyOf = (action: UserCommandAtEvent | undefined): string => canonicalJson(action ?? null);
-
+/** Serializes a value so that the order of its fields does not matter. */
 export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) =>
     typeof part === 'object' && part !== null
@@ -111,7 +108,7 @@ export const canonicalJson = (value: unknown): string =>
 /** Returns the last point that two runs with the same origin share, or undefined if their actions are the same. */
 export function lastSharedPoint(before: Actions, after: Actions): RunPoint | undefined {
   const longer = before.length > after.length ? before : after;
-  const index = longer.findIndex((_, i) => keyOf(before[i]) !== keyOf(after[i]));
+  const index = longer.findIndex((_, i) => !deepEqual(before[i], after[i]));
   return [before[index], after[index]]
     .flatMap((action) => (action ? [{ at: action.timed.at, events: action.after }] : []))
     .toSorted(compareRunPoints)[0];
