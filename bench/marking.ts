@@ -1,20 +1,22 @@
-import { formatResultLine } from '../src/formats/lesson-result.js';
+import { attemptFieldsOf, formatResultLine } from '../src/formats/lesson-result.js';
 import { en } from '../src/i18n/en/words.js';
 import { waitForConsole, waitForPaint, type BenchBrowser } from './bench-browser.js';
 import { median, type Measurement } from './measurements.js';
 
 const QUESTIONS = 14;
+const START = 1_800_000_000_000;
 
 function resultOfStudent(number: number): string {
   return formatResultLine({
     about: 'test-a',
     studentName: `Student ${number}`,
-    word: '',
-    firstAnswers: Array.from({ length: QUESTIONS }, (_, i) => (number + i) % 3),
-    correctAnswers: Array.from({ length: QUESTIONS }, (_, i) => i % 3),
-    minutes: 10,
+    choices: Array.from({ length: QUESTIONS }, (_, id) => ({
+      id,
+      chosen: (number + id) % 3,
+      correct: [id % 3],
+    })),
     run: null,
-    at: 1_800_000_000 + number,
+    ...attemptFieldsOf(START + number, START + number + 600_000),
   });
 }
 

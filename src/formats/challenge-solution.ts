@@ -27,6 +27,8 @@ export interface ReplayedChallengeSolution {
    * identical.
    */
   readonly moves?: string;
+  /** The actions that led to the goal. They stay the same however long the run is continued afterwards. */
+  readonly attempt?: string;
 }
 
 /**
@@ -56,7 +58,8 @@ export async function replayChallengeSolution({
   const moves = actions.map(({ timed }) => timed);
   const opensAt = (builtIn ?? challenge)?.from ?? 0;
   const isDistinctive = moves.some(({ at }) => at > opensAt);
-  return { steps, task, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
+  const attempt = JSON.stringify(moves.slice(0, steps));
+  return { steps, task, attempt, ...(isDistinctive && { moves: JSON.stringify(moves) }) };
 }
 
 /** The status of the goals at the end of a run, or null if the run is too long. */

@@ -1,3 +1,4 @@
+import { integerRangeValidator, objectValidator } from '../core/history/json-validators.js';
 import {
   LATEST_GENERATOR_VERSION,
   parseAssignment,
@@ -5,19 +6,24 @@ import {
 import { generateExercise } from '../teaching/log-questions/exercises/exercise-generator.js';
 import {
   isTaskSolved,
+  validateTasks,
   type ExerciseTask,
 } from '../teaching/log-questions/exercises/exercise-task.js';
-import type { LessonResult } from './lesson-result.js';
+import type { LessonResult, SubmittedExercise } from './lesson-result.js';
 
-/** Adds scores to an exercise result, computed from its logs: 1 for a solved task, and 0 otherwise. */
+export const submittedExerciseValidator = objectValidator<SubmittedExercise>({
+  generator: integerRangeValidator(1, Number.MAX_SAFE_INTEGER),
+  tasks: validateTasks,
+});
+
+/** Adds a choice for each task of an exercise, computed from its logs: 1 for a solved task, and 0 otherwise. */
 export function withExerciseScores<Result extends Pick<LessonResult, 'exercise'>>(
   result: Result,
-): Result & Pick<LessonResult, 'firstAnswers' | 'correctAnswers'> {
+): Result & Pick<LessonResult, 'choices'> {
   const tasks = result.exercise?.tasks ?? [];
   return {
     ...result,
-    firstAnswers: tasks.map((task) => Number(isTaskSolved(task))),
-    correctAnswers: tasks.map(() => 1),
+    choices: tasks.map((task, id) => ({ id, chosen: Number(isTaskSolved(task)), correct: [1] })),
   };
 }
 

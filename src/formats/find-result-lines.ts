@@ -2,15 +2,20 @@ import { fromBase64Url } from './deflate-base64url.js';
 import { parseResultLine } from './parse-result-line.js';
 import { RESULT_LINE_PREFIX, resultChecksum, type LessonResult } from './lesson-result.js';
 
-/** A student's result line, found in text that a teacher has pasted. */
-export interface SubmittedResultLine {
+/** What a student's result line says. */
+export interface ResultLineContent {
+  /** The parsed result, or null if the line is damaged or incomplete. */
+  readonly result: LessonResult | null;
+  /** The student's name and the lesson's ID, or null if they are not legible. */
+  readonly studentName: string | null;
+  readonly about: string | null;
+}
+
+/** A line without e-mail noise, found in text that a teacher has pasted. */
+export interface LocatedLine {
   readonly line: string;
   /** The line number at which the result begins in the pasted text, counted from 1. */
   readonly at: number;
-  /** The parsed result, or null if the line is damaged or incomplete. */
-  readonly result: LessonResult | null;
-  /** The student's name, as far as it is legible. */
-  readonly studentName: string | null;
 }
 
 /** Characters that e-mail inserts into a line: line breaks, `>` for quoting, and `=` for soft breaks. */
@@ -22,22 +27,25 @@ const RESULT_LINE = /R1\.([\w\s>=-]*)\.([\w\s>=-]*)/y;
  * Finds all submitted lines in a text, without duplicates, even between other words or with line breaks from e-mail.
  * Damaged lines are included, and so are those whose beginning is missing.
  */
-export function findResultLines(text: string): readonly SubmittedResultLine[] {
-  const found = new Map<string, SubmittedResultLine>();
+export function locateResultLines(text: string): readonly LocatedLine[] {
+  const found = new Map<string, LocatedLine>();
   let [at, countedUpTo] = [1, 0];
   for (const { line, start } of allLinesIn(text)) {
     if (found.has(line)) continue;
-    const result = parseResultLine(line);
     at += text.slice(countedUpTo, start).split('\n').length - 1;
     countedUpTo = start;
-    found.set(line, {
-      line,
-      at,
-      result,
-      studentName: result?.studentName ?? findStudentName(line),
-    });
+    found.set(line, { line, at });
   }
   return [...found.values()];
+}
+
+/** Parses a line, or recovers whose result it is if the line is damaged. */
+export function readResultLine(line: string): ResultLineContent {
+  const result = parseResultLine(line);
+  if (result !== null) return { result, studentName: result.studentName, about: result.about };
+  const texts = decodeDamagedLine(line);
+  const studentName = findString(texts, NAME_AFTER_START) ?? findString(texts, NAME_BEFORE_ANSWERS);
+  return { result, studentName, about: findString(texts, ABOUT) };
 }
 
 /** A line without e-mail noise, and its position in the text. */
@@ -116,15 +124,22 @@ function decodeDamagedLine(line: string): readonly string[] {
 const isResultFragment = (line: string): boolean =>
   decodeDamagedLine(line).some((text) => /","|",\[|\],\[/.test(text));
 
-/**
- * Recovers the student's name from a damaged line. The line decodes to `["lesson","name","code word",[…`, so the name
- * is found from the opening bracket or, if that is missing, from the nested array.
- */
-function findStudentName(line: string): string | null {
-  const name = /^\["[^"]*","([^"\uFFFD]+)"|"([^"\uFFFD]+)","[^"]*",\[/;
-  const [, first, last] =
-    decodeDamagedLine(line)
-      .map((text) => name.exec(text))
-      .find((match) => match !== null) ?? [];
-  return first ?? last ?? null;
+const JSON_STRING = String.raw`"(?:[^"\\\uFFFD]|\\.)*"`;
+
+const ABOUT = new RegExp(String.raw`^\[(${JSON_STRING}),`);
+const NAME_AFTER_START = new RegExp(String.raw`^\["(?:[^"\\]|\\.)*",(${JSON_STRING})(?:,|$)`);
+
+/** Finds the name if the line's beginning is missing. A code word may stand between the name and the answers. */
+const NAME_BEFORE_ANSWERS = new RegExp(
+  String.raw`(?:^|,)(${JSON_STRING}),(?:\{"choices"|${JSON_STRING},\[)`,
+);
+
+/** Returns the first string that a pattern captures in any of the texts, without its quotes and escapes. */
+function findString(texts: readonly string[], pattern: RegExp): string | null {
+  const [found = '""'] = texts.flatMap((text) => pattern.exec(text)?.[1] ?? []);
+  try {
+    return (JSON.parse(found) as string) || null;
+  } catch {
+    return null;
+  }
 }

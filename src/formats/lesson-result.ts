@@ -1,38 +1,72 @@
 import type { ExerciseTask } from '../teaching/log-questions/exercises/exercise-task.js';
+import type { LocalizedText } from '../teaching/scenarios/localized-text.js';
 import { toBase64Url } from './deflate-base64url.js';
 
-/** A submitted result: a line of text with the student, the lesson and the answers. */
+/** What a student hands in for a lesson, test, challenge or exercise. */
 export interface LessonResult {
-  /** The stable name of the lesson or challenge. Old lines contain the English title of the lesson instead. */
+  /** The ID of the lesson or challenge, or its title if it has none. */
   readonly about: string;
   readonly studentName: string;
-  /** A code word from the teacher. It is empty except in results from earlier releases. */
-  readonly word: string;
-  /** The id of the first answer to each question, indexed by question id; null if there was none. */
-  readonly firstAnswers: readonly (number | null)[];
-  /** The ids of the correct answers; null if no question has this id. */
-  readonly correctAnswers: readonly (number | null)[];
-  readonly minutes: number;
+  /** The scored questions, in the order of the lesson. */
+  readonly choices: readonly ChosenAnswer[];
   /** The run that solves a challenge, in the format of a link. */
   readonly run: string | null;
-  /**
-   * When the line was created, in seconds since 1970. Lines from the first release lack this field and all later
-   * fields.
-   */
-  readonly at?: number;
   /** The version of a teacher's lesson or challenge, or of a built-in lesson that was rewritten. */
   readonly version?: string;
-  /** The texts of a teacher's questions and chosen answers; null for unused ids. */
-  readonly answerTexts?: readonly (QuestionAndAnswer | null)[];
-  /** The lesson's title. `wrote` holds the questions that the student answered in their own words. */
+  /** True if the version is only a checksum of the wording, so that ids alone say which results belong together. */
+  readonly hasLastingIds?: boolean;
+  /** The title of a teacher's lesson. */
   readonly title?: string;
-  readonly wrote?: readonly QuestionAndAnswer[];
-  /** How often the student cleared their answers before this attempt; missing if never, and in older lines. */
+  /** The checksum of a built-in lesson's questions as the student saw them. It replaces their texts. */
+  readonly wording?: string;
+  readonly written?: readonly WrittenAnswer[];
+  /** Identifies the attempt among those of one student. A challenge has none, because its moves do that. */
+  readonly attempt?: number;
+  /** When the student finished, in ms since 1970, and how long they took. Both are missing if they were not recorded. */
+  readonly finishedAt?: number;
+  readonly minutes?: number;
+  /** When the line was made, in ms since 1970. It orders the copies of an attempt whose written answers were corrected. */
+  readonly copiedAt?: number;
+  /** How often the student cleared their answers before this attempt; missing if never. */
   readonly restarts?: number;
   /** The submitted tasks of a log exercise. The result's `version` is then the assignment's code. */
   readonly exercise?: SubmittedExercise;
-  /** How much of the lesson was taken. It is missing in older lines, and if the lesson asks nothing. */
+  /** How much of the lesson was taken. It is missing if the lesson asks nothing, or if that was not recorded. */
   readonly participation?: Participation;
+  /** A later version that asks the same questions. This field and the next are never part of a new line. */
+  readonly sameAsVersion?: string;
+  /** A word that the teacher gave to the class. */
+  readonly codeWord?: string;
+}
+
+/** A result before the student has entered a name. */
+export type UnsignedResult = Omit<LessonResult, 'studentName'>;
+
+/** The texts of a question, of the student's answer and of the correct answer, as far as they are known. */
+export interface ChoiceTexts {
+  readonly ask?: LocalizedText;
+  readonly answer?: LocalizedText;
+  readonly correctAnswer?: LocalizedText;
+}
+
+/** A student's answer to a multiple-choice question. */
+export interface ChosenAnswer extends ChoiceTexts {
+  /** The id of the question. */
+  readonly id: number;
+  /** The id of the graded answer; null if there was none. */
+  readonly chosen: number | null;
+  /** The ids of the correct answers. Each of them earns the point. */
+  readonly correct: readonly number[];
+  /** True if the student may have seen other logs than the question has now. It is never part of a new line. */
+  readonly hasUnknownLogs?: true;
+}
+
+/** An answer in the student's own words. The text is empty if they wrote nothing. */
+export interface WrittenAnswer {
+  /** The id of the question or, in a built-in lesson, its position among the written questions. */
+  readonly id?: number;
+  readonly ask?: LocalizedText;
+  readonly text: string;
 }
 
 /** How many of a lesson's questions the student answered, whether they are scored or not. */
@@ -51,41 +85,64 @@ export interface SubmittedExercise {
 /** The value of `LessonResult.about` for a log exercise. */
 export const EXERCISE_RESULT_NAME = 'log-exercise';
 
-/** A question and the chosen answer, in the student's language. The answer is empty if there was none. */
-export type QuestionAndAnswer = readonly [ask: string, said: string];
-
 export const RESULT_LINE_PREFIX = 'R1.';
 
-/** Formats a result as a line with a prefix, the content, and a checksum against damage. */
-export function formatResultLine(result: LessonResult): string {
-  const { about, studentName, word, firstAnswers, correctAnswers, minutes, run } = result;
-  const { at, version, answerTexts, title, wrote, restarts, exercise } = result;
-  const { participation } = result;
-  // Earlier releases refuse a line with one more field, but ignore numbers after the last question's answer.
-  const counts = participation ? [participation.answered, participation.questions] : [];
-  const answersAndCounts = [...firstAnswers, ...counts];
-  const required = [about, studentName, word, answersAndCounts, correctAnswers, minutes, run];
-  const optional = [at, version, answerTexts, title, wrote, restarts, exercise];
+/**
+ * Formats a result as a line with a prefix, the content, and a checksum against damage. The content is
+ * `["lesson","name",{"choices":[…],…}]`, so that the name can still be found in a damaged line.
+ */
+export function formatResultLine({
+  about,
+  studentName,
+  choices,
+  run,
+  ...details
+}: LessonResult): string {
   const packed = JSON.stringify([
-    ...required,
-    ...optional.slice(0, optional.findLastIndex((one) => one !== undefined) + 1),
+    about,
+    studentName,
+    { choices: choices.map(packChoice), run: run ?? undefined, ...details },
   ]);
   const text = toBase64Url(new TextEncoder().encode(packed));
   return `${RESULT_LINE_PREFIX}${text}.${resultChecksum(text)}`;
 }
 
-/** Number of correct answers, and number of questions. */
-export function scoreLessonResult({
-  firstAnswers,
-  correctAnswers,
-}: Pick<LessonResult, 'firstAnswers' | 'correctAnswers'>) {
-  const questions = correctAnswers.filter((one) => one !== null).length;
-  return {
-    right: firstAnswers.filter((chosen, i) => chosen !== null && chosen === correctAnswers[i])
-      .length,
-    questions,
-  };
+/** Lists a choice's fields without their names, which would double the length of a line. */
+function packChoice(choice: ChosenAnswer): readonly unknown[] {
+  const { id, chosen, correct, ask, answer } = choice;
+  const fields = [
+    id,
+    chosen,
+    correct,
+    ask,
+    answer,
+    isRight(choice) ? undefined : choice.correctAnswer,
+  ];
+  return fields.slice(0, fields.findLastIndex((one) => one !== undefined) + 1);
 }
+
+export const isRight = ({ chosen, correct }: ChosenAnswer): boolean =>
+  chosen !== null && correct.includes(chosen);
+
+/** Number of correct answers, and number of questions. A question without a correct answer does not count. */
+export const scoreLessonResult = ({
+  choices,
+}: Pick<LessonResult, 'choices'>): { readonly right: number; readonly questions: number } => ({
+  right: choices.filter(isRight).length,
+  questions: choices.filter(({ correct }) => correct.length > 0).length,
+});
+
+/** Returns the fields that identify and date an attempt. Both times are in ms since 1970. */
+export const attemptFieldsOf = (
+  began: number,
+  finishedAt: number | undefined,
+): Pick<LessonResult, 'attempt' | 'finishedAt' | 'minutes'> => ({
+  attempt: began,
+  ...(finishedAt !== undefined && {
+    finishedAt,
+    minutes: Math.max(1, Math.ceil((finishedAt - began) / 60_000)),
+  }),
+});
 
 /** An FNV-1a checksum. It finds typing mistakes and missing parts, but does not prevent cheating. */
 export function resultChecksum(text: string): string {

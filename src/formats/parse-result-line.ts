@@ -1,75 +1,100 @@
-import { integerRangeValidator, objectValidator } from '../core/history/json-validators.js';
-import { tryValidate } from '../core/history/validation.js';
-import { validateTasks } from '../teaching/log-questions/exercises/exercise-task.js';
+import {
+  booleanValidator,
+  boundedStringValidator,
+  integerRangeValidator,
+  isJsonObject,
+  listValidator,
+  mergeValidators,
+  nullableValidator,
+  numberRangeValidator,
+  objectValidator,
+  optionalFieldsValidator,
+  validatorWithDefault,
+} from '../core/history/json-validators.js';
+import { throwUnexpectedValue, tryValidate, type Validator } from '../core/history/validation.js';
+import { localizedTextValidator } from '../teaching/scenarios/lesson-steps.js';
 import { fromBase64Url } from './deflate-base64url.js';
+import { submittedExerciseValidator } from './exercise-result.js';
 import {
   EXERCISE_RESULT_NAME,
   RESULT_LINE_PREFIX,
   resultChecksum,
+  type ChosenAnswer,
   type LessonResult,
-  type QuestionAndAnswer,
-  type SubmittedExercise,
+  type Participation,
+  type WrittenAnswer,
 } from './lesson-result.js';
+import { upgradeResultContent } from './migrations/records/result-line.js';
+import { withEarlierQuestions } from './migrations/records/result-questions.js';
 
-type NumberList = readonly (number | null)[];
+const anyText = boundedStringValidator(Infinity);
+const anyWording = localizedTextValidator(Infinity);
+const anyId = integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+const count = integerRangeValidator(0, Number.MAX_SAFE_INTEGER);
+/** The range of a `Date`, in ms since 1970. */
+const time = numberRangeValidator(-8.64e15, 8.64e15);
+const correctIds = listValidator(Infinity, anyId);
 
-export const submittedExerciseValidator = objectValidator<SubmittedExercise>({
-  generator: integerRangeValidator(1, Number.MAX_SAFE_INTEGER),
-  tasks: validateTasks,
-});
+const choiceValidator: Validator<ChosenAnswer> = (value, path, ctx) => {
+  if (!Array.isArray(value)) return throwUnexpectedValue(path, 'list');
+  const [id, chosen, correct, ask, answer, correctAnswer] = value as readonly unknown[];
+  return {
+    id: anyId(id, path, ctx),
+    chosen: nullableValidator(anyId)(chosen, path, ctx),
+    correct: correctIds(correct, path, ctx),
+    ...(ask != null && { ask: anyWording(ask, path, ctx) }),
+    ...(answer != null && { answer: anyWording(answer, path, ctx) }),
+    ...(correctAnswer != null && { correctAnswer: anyWording(correctAnswer, path, ctx) }),
+  };
+};
+
+const writtenAnswerValidator: Validator<WrittenAnswer> = mergeValidators(
+  optionalFieldsValidator({ id: anyId, ask: anyWording }),
+  objectValidator({ text: anyText }),
+);
+
+const resultValidator: Validator<LessonResult> = mergeValidators(
+  objectValidator({
+    about: anyText,
+    studentName: anyText,
+    choices: listValidator(Infinity, choiceValidator),
+    run: validatorWithDefault(null, nullableValidator(anyText)),
+  }),
+  optionalFieldsValidator({
+    version: anyText,
+    hasLastingIds: booleanValidator,
+    title: anyText,
+    wording: anyText,
+    written: listValidator(Infinity, writtenAnswerValidator),
+    attempt: time,
+    finishedAt: time,
+    minutes: time,
+    copiedAt: time,
+    restarts: count,
+    exercise: submittedExerciseValidator,
+    participation: objectValidator<Participation>({ answered: count, questions: count }),
+    codeWord: anyText,
+  }),
+);
 
 /** Parses a submitted line. Returns null if it is not a result or its checksum is wrong. */
 export function parseResultLine(line: string): LessonResult | null {
   const [prefix, text = '', checksum] = line.trim().split('.');
   if (`${prefix}.` !== RESULT_LINE_PREFIX || checksum !== resultChecksum(text)) return null;
-  try {
-    const packed: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
-    const [about, studentName, word, firstAnswers, correctAnswers, minutes, run, ...optional] =
-      packed as unknown[];
-    const [at, version, answerTexts, title, wrote, restarts, packedExercise] = optional;
-    if (!isNumberList(firstAnswers) || !isNumberList(correctAnswers)) return null;
-    const isResult =
-      [about, studentName, word].every((one) => typeof one === 'string') &&
-      typeof minutes === 'number' &&
-      (run === null || typeof run === 'string');
-    const exercise = tryValidate((ctx) => submittedExerciseValidator(packedExercise, '', ctx));
-    const needsExercise = about === EXERCISE_RESULT_NAME || packedExercise !== undefined;
-    if (!isResult || (needsExercise && !exercise.ok)) return null;
-    return {
-      ...({ about, studentName, word, firstAnswers, correctAnswers, minutes, run } as LessonResult),
-      ...splitOffParticipation(firstAnswers, correctAnswers.length),
-      ...(Number.isSafeInteger(at) && { at: at as number }),
-      ...(typeof version === 'string' && { version }),
-      ...(isAnswerList(answerTexts) && { answerTexts }),
-      ...(typeof title === 'string' && { title }),
-      ...(isAnswerList(wrote) && { wrote: wrote.filter((one) => one !== null) }),
-      ...(Number.isSafeInteger(restarts) && Number(restarts) > 0 && { restarts: Number(restarts) }),
-      ...(exercise.ok && { exercise: exercise.value }),
-    };
-  } catch {
+  const [about, studentName, details] = upgradeResultContent(decodeContent(text));
+  if (!isJsonObject(details)) return null;
+  const read = tryValidate((ctx) => resultValidator({ ...details, about, studentName }, '', ctx));
+  if (!read.ok || (about === EXERCISE_RESULT_NAME && read.value.exercise === undefined))
     return null;
+  return withEarlierQuestions(read.value);
+}
+
+/** Returns the list that a line encodes, or an empty list if it encodes something else. */
+function decodeContent(text: string): readonly unknown[] {
+  try {
+    const content: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
+    return Array.isArray(content) ? content : [];
+  } catch {
+    return [];
   }
 }
-
-/** Separates a line's answers from the two counts that may follow them. Impossible counts are dropped. */
-function splitOffParticipation(
-  numbers: NumberList,
-  answerCount: number,
-): Pick<LessonResult, 'firstAnswers' | 'participation'> {
-  const [answered, questions] = numbers.slice(answerCount);
-  const firstAnswers = numbers.slice(0, answerCount);
-  if (answered == null || questions == null) return { firstAnswers: numbers };
-  const isPossible = answered >= 0 && answered <= questions && questions > 0;
-  return { firstAnswers, ...(isPossible && { participation: { answered, questions } }) };
-}
-
-const isNumberList = (list: unknown): list is NumberList =>
-  Array.isArray(list) && list.every((one) => one === null || Number.isInteger(one));
-
-const isAnswerList = (list: unknown): list is readonly (QuestionAndAnswer | null)[] =>
-  Array.isArray(list) &&
-  list.every(
-    (one: unknown) =>
-      one === null ||
-      (Array.isArray(one) && one.length === 2 && one.every((text) => typeof text === 'string')),
-  );

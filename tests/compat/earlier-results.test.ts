@@ -9,8 +9,9 @@ import {
 import { describeAnswers } from '../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { textInFirstLanguage } from '../../src/teaching/scenarios/localized-text.js';
+import { oldResultOf } from '../support/result-lines.js';
 
-/* A result does not say which release made it, so its questions must fit every release of its lesson's version. */
+/* An old result does not say which release made it, so its logs must fit every release of its lesson's version. */
 
 const RELEASED = readFileSync('tests/compat/released-figures.txt', 'utf8')
   .split('\n')
@@ -20,17 +21,11 @@ const RELEASED = readFileSync('tests/compat/released-figures.txt', 'utf8')
 const loadLessons = async () => [...(await loadBuiltInLessons()), ...(await loadCourseTests())];
 
 /** Describes a result in which one question has the answer with the id 1. */
-async function describeAnswerTo(key: string, id: number) {
+async function describeAnswerTo(key: string, id: number, at?: number) {
   const [about = '', version] = key.split('@');
   const answers = Array.from({ length: id + 1 }, (_, i) => (i === id ? 1 : null));
-  const result = {
-    about,
-    firstAnswers: answers,
-    correctAnswers: answers,
-    ...(version && { version }),
-  };
   const [described] = describeAnswers(
-    { ...result, studentName: '', word: '', minutes: 0, run: null },
+    oldResultOf({ about, version, at, firstAnswers: answers, correctAnswers: answers }),
     (await loadLessons()).find(({ lesson }) => lesson!.name === about),
     textInFirstLanguage,
     enLessonUi.check,
@@ -66,12 +61,17 @@ it('lists the logs of every current question', async () => {
   expect(RELEASED).toEqual(expect.arrayContaining(current));
 });
 
-it.each(['one-two', 'one-two@2'])(
-  'words a replaced question of "%s" to fit both forms',
-  async (key) => {
-    expect(await describeAnswerTo(key, 0)).toMatchObject({
-      question: 'What becomes of x = 1 when S1 crashes?',
-      answer: 'It is out of reach until S1 restarts',
-    });
-  },
-);
+const FIRST_FORM = ['Is x = 1 lost?', 'No, but nobody can get at it now'];
+const SECOND_FORM = [
+  'What must happen before users can read x = 1 again?',
+  'S1 only has to start up again',
+];
+
+it.each([
+  ['one-two', 1_799_000_000, FIRST_FORM],
+  ['one-two@2', 1_798_504_309, FIRST_FORM],
+  ['one-two@2', 1_798_504_310, SECOND_FORM],
+])('shows a replaced question of "%s" in the form that it had at %i', async (key, at, texts) => {
+  const { question, answer } = await describeAnswerTo(key, 0, at);
+  expect([question, answer]).toEqual(texts);
+});

@@ -19,7 +19,7 @@ import { buildLessonResult } from '../../src/app/features/course/submit-result/b
 import { describeAnswers } from '../../src/app/features/teacher-tools/marking/analyze-student-results.js';
 import { textDraftKey } from '../../src/app/store/state/drafts.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
@@ -100,17 +100,15 @@ describe.each(['two-leaders', 'five-logs', 'disk', 'own-term', 'figure-2'] as co
       const released = lessonOf(page);
       expect([builtInLessonOf(released), page.store.getState().problems]).toEqual([name, []]);
       const result = {
-        ...buildLessonResult(released, String),
+        ...buildLessonResult(released, textInFirstLanguage),
         studentName: '',
-        word: '',
-        run: null,
       };
       const today = await loadLessonFile(LESSON_LOADERS[name]);
       const marked = describeAnswers(result, today, textInFirstLanguage, enLessonUi.check);
-      expect(marked.map(({ question }) => question)).toEqual(
-        questionsOf(released)
-          .toSorted((a, b) => a.id - b.id)
-          .map(({ ask }) => expect.stringContaining(textInFirstLanguage(ask))),
+      expect(
+        marked.filter(({ isRight }) => isRight !== null).map(({ question }) => question),
+      ).toEqual(
+        questionsOf(released).map(({ ask }) => expect.stringContaining(textInFirstLanguage(ask))),
       );
     });
   },

@@ -7,7 +7,7 @@ import { openClassFromHash } from '../../src/app/features/presenting/class/open-
 import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
 import { classDocumentOf } from '../../src/app/features/presenting/my-classes/stored-class.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';

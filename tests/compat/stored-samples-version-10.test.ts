@@ -3,7 +3,7 @@ import { loadBestChallengeScores } from '../../src/app/features/course/scenarios
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { documentOf, installSamplesOf, openWithoutNotes } from './stored-samples.js';
 

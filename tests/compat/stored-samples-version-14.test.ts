@@ -14,7 +14,7 @@ import { openRunFromUrl } from '../../src/app/navigation/open-url.js';
 import { textDraftKey } from '../../src/app/store/state/drafts.js';
 import { readPreferences } from '../../src/app/store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
@@ -150,9 +150,9 @@ it('lets a student who finished the introduction hand in the same marks', async 
   expect(isLessonFinished(page.store.getState().runDescription!)).toBe(true);
   const card = cardOf(page);
   expect(card).toContain(enLessonUi.score(1, 6, false));
-  const { firstAnswers, correctAnswers } = findResultLines(readSample('results.txt'))[0]!.result!;
+  const { choices } = findResultLines(readSample('results.txt'))[0]!.result!;
   expect(findResultLines(card).map(({ result }) => result)).toMatchObject([
-    { about: '30-minutes', firstAnswers, correctAnswers, participation: { answered: 31 } },
+    { about: '30-minutes', choices, participation: { answered: 31 } },
   ]);
 });
 

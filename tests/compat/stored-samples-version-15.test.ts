@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readIntroductionStatus } from '../../src/app/features/course/progress/introduction-status.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';

@@ -6,7 +6,7 @@ import { loadLessonFile } from '../../src/app/features/course/progress/syllabus.
 import { openClassFromHash } from '../../src/app/features/presenting/class/open-class.js';
 import { openUserFiles } from '../../src/app/features/explore/open-files/open-files.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';

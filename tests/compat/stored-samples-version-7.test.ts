@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { latestAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
+import { findAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
@@ -95,5 +95,5 @@ it('draws the same logs for the exercise, and finds it finished', { tags: 'slow'
     '1 1 3 3 3 / 1 1 3 3 3 5 / 1 1 2 4 / 1 1 3 3 3 3 / 1 1 3 3 3',
     '1 3 3 4 6 6 / 1 3 / 1 3 3 4 / 1 5 5 / 1 3 3 4',
   ]);
-  expect(latestAttempt(code)?.finished).toBeTypeOf('number');
+  expect(findAttempt({ code: code, who: 'Grace Hopper' })?.finished).toBeTypeOf('number');
 });

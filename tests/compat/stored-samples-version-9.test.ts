@@ -7,7 +7,7 @@ import { isOnClassDetour } from '../../src/app/store/modes/class-item.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { latestAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
+import { findAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
@@ -74,7 +74,7 @@ it('finds the finished test', async () => {
 });
 
 it('finds the finished exercise', () => {
-  const attempt = latestAttempt('occur.elect.safe-5-1-m7q2-v2');
+  const attempt = findAttempt({ code: 'occur.elect.safe-5-1-m7q2-v2', who: 'grace hopper' });
   expect(attempt?.who).toBe('Grace Hopper');
   expect(attempt?.finished).toBeTypeOf('number');
 });

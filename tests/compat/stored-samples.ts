@@ -12,7 +12,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { ValidationResult } from '../../src/core/history/validation.js';
 import type { ClassItem } from '../../src/formats/class-document.js';
 import { decodeClassLink } from '../../src/formats/class-link.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 import { fakeHistory } from '../support/fake-history.js';

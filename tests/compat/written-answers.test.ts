@@ -17,12 +17,16 @@ import {
   buildEarlierResult,
   buildLessonResult,
 } from '../../src/app/features/course/submit-result/build-result.js';
+import { describeAnswers } from '../../src/app/features/teacher-tools/marking/analyze-student-results.js';
+import { formatResultLine, type UnsignedResult } from '../../src/formats/lesson-result.js';
+import { parseResultLine } from '../../src/formats/parse-result-line.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { versionsBefore } from '../../src/teaching/scenarios/earlier-versions.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import { lessonVersionKey } from '../../src/teaching/scenarios/lesson-versions.js';
+import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { textInFirstLanguage } from '../../src/teaching/scenarios/localized-text.js';
 import { stepsOfLesson } from '../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
@@ -45,6 +49,12 @@ function storeProgress(lessons: object): void {
     JSON.stringify({ localStorage: { 'raftarium.lessons': JSON.stringify(lessons) } }),
   );
 }
+
+const marked = (result: UnsignedResult) => {
+  const read = parseResultLine(formatResultLine({ ...result, studentName: 'Ada' }))!;
+  const answers = describeAnswers(read, undefined, textInFirstLanguage, enLessonUi.check);
+  return { ...read, choices: null, written: null, answers: new Set(answers) };
+};
 
 describe.each(['two-leaders', 'five-logs', 'own-term', 'figure-2'] as const)(
   'The student who finished the longer lesson "%s"',
@@ -75,9 +85,10 @@ describe.each(['two-leaders', 'five-logs', 'own-term', 'figure-2'] as const)(
     it('gets the result that the longer lesson offered', async () => {
       stubBrowserStorage(readSample('written-answers.json'));
       const [attempt] = findEarlierAttempts(await loadLessonFile(LESSON_LOADERS[name]));
-      const { minutes: _, ...offered } = buildLessonResult(readReleasedLesson(name), String);
+      const offered = buildLessonResult(readReleasedLesson(name), textInFirstLanguage);
       expect(offered.participation!.answered).toBe(offered.participation!.questions);
-      expect(buildEarlierResult(attempt!)).toEqual({ ...offered, minutes: expect.any(Number) });
+      expect(marked(buildEarlierResult(attempt!))).toEqual(marked(offered));
+      expect(offered.written).toMatchObject([{ text: expect.stringMatching(/\S/) }]);
     });
   },
 );

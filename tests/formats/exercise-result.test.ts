@@ -24,9 +24,7 @@ const resultWith = (
 ): LessonResult => ({
   about: EXERCISE_RESULT_NAME,
   studentName: 'Ann',
-  word: '',
-  firstAnswers: [1, 1],
-  correctAnswers: [1, 1],
+  choices: [0, 1].map((id) => ({ id, chosen: 1, correct: [1] })),
   minutes: 3,
   run: null,
   version: CODE,

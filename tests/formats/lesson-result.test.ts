@@ -5,7 +5,7 @@ import { encodeRunLink } from '../../src/formats/run-link.js';
 import { parseResultLine } from '../../src/formats/parse-result-line.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
 import { formatResultLine, type LessonResult } from '../../src/formats/lesson-result.js';
-import { findResultLines } from '../../src/formats/find-result-lines.js';
+import { findResultLines, oldLineOf } from '../support/result-lines.js';
 import { toRunDocument, openRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
@@ -15,11 +15,13 @@ const countSolutionSteps = async (result: LessonResult): Promise<number | null> 
   (await replayChallengeSolution(result))?.steps ?? null;
 
 const result: LessonResult = {
-  about: 'More than half',
+  about: 'majority',
   studentName: '王小明',
-  word: 'cs101',
-  firstAnswers: [1, null, 0],
-  correctAnswers: [1, 2, 0],
+  choices: [
+    { id: 0, chosen: 1, correct: [1] },
+    { id: 1, chosen: null, correct: [2] },
+    { id: 2, chosen: 0, correct: [0] },
+  ],
   minutes: 7,
   run: null,
 };
@@ -74,15 +76,25 @@ describe('A result', () => {
     expect(findResultLines(mail).map(({ line }) => line)).toEqual([one, two]);
   });
 
-  it('keeps its optional time, version and answer texts', () => {
-    const own = {
+  it('keeps its times, its version, large ids and all its texts', () => {
+    const id = 1_800_000_000_000;
+    const own: LessonResult = {
       ...result,
-      at: 1_800_000_000,
+      choices: [
+        { id, chosen: id + 1, correct: [id + 2], ask: 'Who?', answer: 'S1', correctAnswer: 'S2' },
+        { id: id + 3, chosen: null, correct: [0, 1], ask: 'And?', correctAnswer: 'S3' },
+      ],
+      written: [{ id: id + 4, ask: 'Why?', text: 'x\n'.repeat(2000) }],
+      title: 'Mine',
       version: '2',
-      answerTexts: [['Who?', 'S1'], null],
-    } as const;
+      hasLastingIds: true,
+      attempt: id,
+      finishedAt: id + 1,
+      copiedAt: id + 2,
+      restarts: 1,
+      participation: { answered: 2, questions: 3 },
+    };
     expect(parseResultLine(formatResultLine(own))).toEqual(own);
-    expect(parseResultLine(formatResultLine({ ...result, at: 5 }))).toEqual({ ...result, at: 5 });
   });
 
   it('is found despite soft line breaks, and when two lines run together', () => {
@@ -95,11 +107,16 @@ describe('A result', () => {
     expect(intact.map(({ line }) => line)).toEqual([one, two]);
   });
 
-  it('is reported with its line number and student when it is damaged', () => {
-    const names = ['Ann Lee', '王小明', 'Zoë'];
-    const lines = names.map((studentName) =>
-      formatResultLine({ ...result, studentName, at: 1_800_000_000 }),
-    );
+  it.each([
+    ['a line', (studentName: string) => formatResultLine({ ...result, studentName })],
+    [
+      'an old line',
+      (studentName: string) =>
+        oldLineOf({ studentName, word: 'cs101', firstAnswers: [1, 0], correctAnswers: [1, 1] }),
+    ],
+  ])('is reported with its line number and student when %s is damaged', (_, lineFor) => {
+    const names = ['O\'Neil, Mary "Mo"', '王小明', 'Zoë \\'];
+    const lines = names.map(lineFor);
     const damage: readonly ((line: string) => string)[] = [
       (line) => line.slice(6),
       (line) => line.slice(7),

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { toBase64Url } from '../../src/formats/deflate-base64url.js';
-import { formatResultLine, resultChecksum } from '../../src/formats/lesson-result.js';
 import { parseResultLine } from '../../src/formats/parse-result-line.js';
+import { lineOf, oldLineOf } from '../support/result-lines.js';
 
-/** The fields of a line, in the order in which it holds them. */
+/** The fields of an old line, in the order in which it holds them. */
 const FIELDS = {
   about: 'majority',
   studentName: 'Ann',
@@ -20,18 +19,69 @@ const FIELDS = {
   restarts: 1,
 };
 
-/** Encodes any value as a line with a correct checksum. */
-function lineOf(content: unknown): string {
-  const text = toBase64Url(new TextEncoder().encode(JSON.stringify(content)));
-  return `R1.${text}.${resultChecksum(text)}`;
-}
+const RESULT = {
+  about: 'majority',
+  studentName: 'Ann',
+  choices: [
+    { id: 0, chosen: 1, correct: [1], ask: 'Who wins?', answer: 'S1' },
+    { id: 1, chosen: null, correct: [0] },
+  ],
+  minutes: 7,
+  run: null,
+  finishedAt: 1_700_000_000_000,
+  version: '2',
+  title: 'More than half',
+  written: [{ ask: 'Why?', text: 'Two of three' }],
+  restarts: 1,
+};
 
-const parseWith = (changes: object) =>
-  parseResultLine(lineOf(Object.values({ ...FIELDS, ...changes })));
+const parseWith = (changes: object) => parseResultLine(oldLineOf({ ...FIELDS, ...changes }));
+
+const parseDetails = (details: object) =>
+  parseResultLine(lineOf(['Mine', 'Ann', { choices: [[0, 1, [1]]], ...details }]));
 
 describe('A result line with a correct checksum', () => {
+  it('is read even if it has a field that is not known', () => {
+    expect(parseDetails({ more: 1 })).toEqual({
+      about: 'Mine',
+      studentName: 'Ann',
+      choices: [{ id: 0, chosen: 1, correct: [1] }],
+      run: null,
+    });
+  });
+
+  it.each([
+    { choices: undefined },
+    { choices: [1] },
+    { choices: [[0, '1', [1]]] },
+    { choices: [[0, 1, 1]] },
+    { choices: [[0, 1, [1], 7]] },
+    { written: [{ ask: 'Why?' }] },
+    { finishedAt: 1e16 },
+  ])('is refused if it has %j', (details) => {
+    expect(parseDetails(details)).toBeNull();
+  });
+});
+
+describe('An old result line with a correct checksum', () => {
   it('gives all its fields', () => {
-    expect(parseWith({})).toEqual(FIELDS);
+    expect(parseWith({})).toEqual(RESULT);
+    expect(parseWith({ word: 'cs101' })).toEqual({ ...RESULT, codeWord: 'cs101' });
+  });
+
+  it('names a built-in lesson by its ID instead of its title', () => {
+    expect(parseWith({ about: 'Figure 8', answerTexts: null, title: null })?.about).toBe(
+      'own-term',
+    );
+    expect(parseWith({ about: 'Figure 8' })?.about).toBe('Figure 8');
+  });
+
+  it('shows where a text was cut', () => {
+    const [cut, whole, long] = ['x'.repeat(100), 'x'.repeat(99), 'x'.repeat(500)];
+    expect(parseWith({ answerTexts: [[cut, whole]], wrote: [['Why?', long]] })).toMatchObject({
+      choices: [{ ask: `${cut}…`, answer: whole }, {}],
+      written: [{ text: `${long}…` }],
+    });
   });
 
   it.each([
@@ -49,18 +99,22 @@ describe('A result line with a correct checksum', () => {
     expect(parseWith(changes)).toBeNull();
   });
 
+  const withoutTexts = {
+    choices: RESULT.choices.map(({ id, chosen, correct }) => ({ id, chosen, correct })),
+  };
+
   it.each([
-    ['at', 1.5],
-    ['version', 2],
-    ['title', null],
-    ['answerTexts', 'S1'],
-    ['answerTexts', ['ab']],
-    ['answerTexts', [['Who wins?']]],
-    ['wrote', [['Why?', 2]]],
-    ['restarts', 0],
-    ['restarts', '1'],
-  ])('loses only the optional field %s if that is %j', (field, value) => {
-    expect(parseWith({ [field]: value })).toEqual({ ...FIELDS, [field]: undefined });
+    ['at', 1.5, { finishedAt: undefined }],
+    ['version', 2, { version: undefined }],
+    ['title', null, { title: 'majority' }],
+    ['answerTexts', 'S1', withoutTexts],
+    ['answerTexts', ['ab'], withoutTexts],
+    ['answerTexts', [['Who wins?']], withoutTexts],
+    ['wrote', [['Why?', 2]], { written: undefined }],
+    ['restarts', 0, { restarts: undefined }],
+    ['restarts', '1', { restarts: undefined }],
+  ])('loses only the optional field %s if that is %j', (field, value, lost) => {
+    expect(parseWith({ [field]: value })).toEqual({ ...RESULT, ...lost });
   });
 
   it.each([
@@ -73,13 +127,7 @@ describe('A result line with a correct checksum', () => {
     [[0, 0], undefined],
   ])('reads %j after the answers as the participation %j', (counts, participation) => {
     const firstAnswers = [...FIELDS.firstAnswers, ...counts];
-    expect(parseWith({ firstAnswers })).toEqual({ ...FIELDS, participation });
-  });
-
-  it('is written with no field that release c7e6b734 would refuse', () => {
-    const result = { ...parseWith({})!, participation: { answered: 3, questions: 5 } };
-    const fields = { ...FIELDS, firstAnswers: [1, null, 3, 5] };
-    expect(formatResultLine(result)).toBe(lineOf(Object.values(fields)));
+    expect(parseWith({ firstAnswers })).toEqual({ ...RESULT, participation });
   });
 
   it('is refused if its content is not a list', () => {

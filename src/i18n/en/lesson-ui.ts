@@ -187,15 +187,21 @@ export const enLessonUi = {
     /** Reports a damaged line among the submitted results. `start` is the beginning of that line. */
     damaged: (at: number, who: string | null, start: string) =>
       `Line ${at}${who === null ? '' : `, from ${who},`} is damaged or incomplete (${start}…). Ask the student to resend it.`,
+    damagedTitle: (count: number) =>
+      count === 1 ? '1 result could not be read' : `${count} results could not be read`,
     damagedCopy: (at: number, who: string, intactAt: number) =>
       `Line ${at} is damaged, but matches ${who}’s intact result in line ${intactAt}, which was read instead.`,
     withFirstQuestion: (title: string, question: string) => `${title} (“${question}”)`,
     handedIn: (count: number) => `${count} handed in`,
-    /** `count` is the number of results in this average, if the table has several averages. */
-    average: (right: string, of: number, count: number | null = null) =>
-      `average score ${right} of ${of}${count === null ? '' : ` (${count} ${count === 1 ? 'result' : 'results'})`}`,
-    differentTotals:
-      'These results count different numbers of questions, so they are averaged separately. This happens if the lesson was edited without a new version, or if the page was updated and no longer counts a question with “scored: false”.',
+    average: (right: string, of: number) => `average score ${right} of ${of}`,
+    /** Extends a heading that several tables share. `detail` is one of the next three texts, or a version. */
+    withDetail: (heading: string, detail: string) => `${heading} (${detail})`,
+    questionCount: (count: number) => `${count} scored ${count === 1 ? 'question' : 'questions'}`,
+    keyDetail: (question: string, answer: string) => `correct answer to “${question}”: ${answer}`,
+    tableNumber: (number: number) => `table ${number}`,
+    unknownWording: 'this student may have seen another wording',
+    unknownWordingAdvice:
+      'Some of these results come from another release of this page, which may have worded the questions differently. Their marks are not affected.',
     versionName: (version: string) => `version ${version}`,
     columns: ['Name', 'Code word', 'Result', 'Date', 'Minutes', 'Questions answered'],
     answered: (count: number, of: number) => `${count} of ${of}`,

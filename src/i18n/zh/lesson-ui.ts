@@ -164,14 +164,18 @@ export const zhLessonUi: LessonWords = {
     none: '这段文字里没有结果。每份结果都以“R1.”开头。',
     damaged: (at, who, start) =>
       `第 ${at} 行${who === null ? '' : `（${who}）`}已损坏或不完整（${start}…），请让学生重新发送。`,
+    damagedTitle: (count) => `有 ${count} 份结果无法读取`,
     damagedCopy: (at, who, intactAt) =>
       `第 ${at} 行已损坏，但与第 ${intactAt} 行（${who}）的完整结果相符，已改用后者。`,
     withFirstQuestion: (title, question) => `${title}（“${question}”）`,
     handedIn: (count) => `已上交 ${count} 份`,
-    average: (right, of, count = null) =>
-      `共 ${of} 题，平均答对 ${right} 题${count === null ? '' : `（${count} 份）`}`,
-    differentTotals:
-      '这些结果的计分题数不同，所以分别计算平均分。原因可能是课程修改后没有更换版本，也可能是页面更新后不再给带有“scored: false”的题目计分。',
+    average: (right, of) => `共 ${of} 题，平均答对 ${right} 题`,
+    withDetail: (heading, detail) => `${heading}（${detail}）`,
+    questionCount: (count) => `${count} 道计分题`,
+    keyDetail: (question, answer) => `“${question}”的正确答案：${answer}`,
+    tableNumber: (number) => `表 ${number}`,
+    unknownWording: '这位学生看到的措辞可能不同',
+    unknownWordingAdvice: '部分结果来自这个页面的其他版本，题目的措辞可能不同。成绩不受影响。',
     versionName: (version) => `版本 ${version}`,
     columns: ['姓名', '口令', '结果', '日期', '分钟', '已答题数'],
     answered: (count, of) => `${of} 题中的 ${count} 题`,

@@ -11,7 +11,7 @@ import {
 } from '../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { loadLessonFile } from '../../../src/app/features/course/progress/syllabus.js';
 import {
-  latestAttempt,
+  findAttempt,
   newAssignment,
   startOrResumeAttempt,
 } from '../../../src/app/features/explore/log-questions/exercise-attempts.js';
@@ -84,7 +84,7 @@ export const PROGRESS: Readonly<Record<string, InputAction>> = {
       { ...assignment, kinds: assignment.kinds.slice(0, 1) },
       value,
     );
-    return { name: code, value, read: () => latestAttempt(code)?.who };
+    return { name: `${code} ${value}`, value, read: () => findAttempt({ code, who: value })?.who };
   },
   solveChallenge(_, steps) {
     const name = `challenge-${steps}`;

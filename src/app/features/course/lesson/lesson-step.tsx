@@ -125,7 +125,7 @@ export function LessonSummary({
   const { right, questions } = scoreLessonResult(result);
   const isSingleQuestion =
     runDescription.lesson?.test === false && countLessonSteps(runDescription.lesson) === 1;
-  const hasAnswered = result.firstAnswers.some((answer) => answer !== null);
+  const hasAnswered = result.choices.some(({ chosen }) => chosen !== null);
   const isGoalAhead =
     useAppState(
       (state) => goalOfferedBy(state) !== undefined && lessonGoalOf(state.tool) === undefined,
@@ -147,9 +147,7 @@ export function LessonSummary({
             words.score(right, questions, runDescription.lesson?.test === true)}
         </p>
       )}
-      {canSubmit && (
-        <SubmitResultForm result={{ ...result, run: null }} isFolded={isSingleQuestion} />
-      )}
+      {canSubmit && <SubmitResultForm result={result} isFolded={isSingleQuestion} />}
       <StartOver runDescription={runDescription} />
     </div>
   );

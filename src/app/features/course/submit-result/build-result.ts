@@ -1,117 +1,117 @@
 import type { StoredProgress } from '../../../../formats/lesson-progress.js';
-import type { LessonResult, QuestionAndAnswer } from '../../../../formats/lesson-result.js';
-import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
+import { choiceTextsOf } from '../../../../formats/choice-texts.js';
+import {
+  attemptFieldsOf,
+  type ChosenAnswer,
+  type LessonResult,
+  type UnsignedResult,
+  type WrittenAnswer,
+} from '../../../../formats/lesson-result.js';
+import {
+  isScored,
+  type MultipleChoiceQuestion,
+} from '../../../../teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
+import knownChecksums from '../../../../teaching/scenarios/question-checksums.json';
 import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
-import { builtInLessonOf } from '../progress/built-in-lesson.js';
+import { builtInLessonOf, questionChecksumOf } from '../progress/built-in-lesson.js';
 import { lessonIdOf, questionsOf } from '../progress/lesson-id.js';
 import { loadLessonProgress, type EarlierAttempt } from '../progress/load-progress.js';
-import { resultVersionOf } from '../progress/result-version.js';
+import { hasLastingIds, resultVersionOf } from '../progress/result-version.js';
 
-/** Limits for the text of a question or an answer in a result line. */
-const MAX_TEXT_LENGTH = 100;
-const MAX_FREE_TEXT_LENGTH = 500;
+/** The checksum of each built-in lesson as this page words it. An old link can contain another wording. */
+const CURRENT_WORDINGS = new Map(
+  Object.entries(knownChecksums).map(([name, checksums]) => [name, checksums.at(-1)]),
+);
 
-type UnsignedResult = Omit<LessonResult, 'studentName' | 'word' | 'run' | 'at'>;
+type Localize = (wording: LocalizedText) => string;
 
-/** What one version of a lesson asks. */
-interface AnswerKey {
-  readonly about: string;
-  readonly version: string | undefined;
-  /** Each multiple-choice question, with the ids of its correct answers. */
-  readonly choices: readonly {
-    readonly id: number;
-    readonly correct: readonly number[];
-    readonly isScored: boolean;
-  }[];
-  /** The steps that ask for a written answer. */
-  readonly writtenSteps: readonly number[];
-}
-
-/** Returns a list that is indexed by question id. The holes left by deleted and unscored questions are null. */
-function indexById<Question extends { readonly id: number }, Value>(
-  questions: readonly Question[],
-  valueOf: (question: Question) => Value | undefined,
-): readonly (Value | null)[] {
-  const values: (Value | undefined)[] = [];
-  for (const question of questions) values[question.id] = valueOf(question);
-  return Array.from(values, (one) => one ?? null);
-}
-
-/** Builds the result of an attempt. It has the ids of the student's answer and the correct answer for each scored question. */
-function buildResult(
-  { about, version, choices, writtenSteps }: AnswerKey,
-  { answers, wrote = {}, began, restarts }: StoredProgress,
-): UnsignedResult {
-  const scored = choices.filter((one) => one.isScored);
+/** Describes an attempt apart from its choices. `questionIds` lists all multiple-choice questions, scored or not. */
+function describeAttempt(
+  { answers, began, finishedAt, restarts }: StoredProgress,
+  questionIds: readonly number[],
+  written: readonly WrittenAnswer[],
+): Omit<UnsignedResult, 'about' | 'choices'> {
   // The furthest step would prove nothing, because a student can jump to it.
   const areAnswered = [
-    ...choices.map(({ id }) => answers[id] != null),
-    ...writtenSteps.map((step) => Boolean(wrote[step]?.trim())),
+    ...questionIds.map((id) => answers[id] != null),
+    ...written.map(({ text }) => text.trim() !== ''),
   ];
   const questions = areAnswered.length;
   return {
-    about,
-    firstAnswers: indexById(scored, ({ id }) => answers[id]),
-    // If several answers are marked as correct, each of them counts.
-    correctAnswers: indexById(
-      scored,
-      ({ id, correct }) => correct.find((one) => one === answers[id]) ?? correct[0],
-    ),
-    minutes: Math.ceil((Date.now() - began) / 60_000),
+    run: null,
+    ...attemptFieldsOf(began, finishedAt),
     ...(restarts !== undefined && { restarts }),
     ...(questions > 0 && {
       participation: { answered: areAnswered.filter(Boolean).length, questions },
     }),
-    ...(version !== undefined && { version }),
+    ...(written.length > 0 && { written }),
   };
 }
 
 /**
- * Returns the result that a student submits for a lesson or test. A custom lesson's result also has the texts, because
- * the teacher's page may not have that lesson.
+ * Returns the result that a student submits for a lesson or test. It has the texts that the student saw, unless the
+ * teacher's page has them too. A checksum of the wording then keeps the line short.
  */
 export function buildLessonResult(
   runDescription: RunDescription,
-  localize: (wording: LocalizedText) => string,
+  localize: Localize,
 ): UnsignedResult {
   const { lesson, title } = runDescription;
   const about = lessonIdOf(runDescription);
+  const version = resultVersionOf(runDescription);
   const progress = loadLessonProgress(runDescription);
   const questions = questionsOf(runDescription);
-  const written = (lesson === undefined ? [] : stepsOfLesson(lesson)).flatMap(
-    ({ points, ask = '' }, step) => (points === undefined ? [] : [{ ask, step }]),
-  );
-  const key: AnswerKey = {
-    about,
-    version: resultVersionOf(runDescription),
-    choices: questions.map((question) => ({
+  const isBuiltIn = builtInLessonOf(runDescription) !== null;
+  const wording = questionChecksumOf(runDescription);
+  const needsTexts = wording !== CURRENT_WORDINGS.get(about);
+  const choices = questions.filter(isScored).map((question): ChosenAnswer => {
+    const choice = {
       id: question.id,
+      chosen: progress.answers[question.id] ?? null,
       correct: question.answers.filter(({ right }) => right).map(({ id }) => id),
-      isScored: isScored(question),
-    })),
-    writtenSteps: written.map(({ step }) => step),
-  };
-  const result = buildResult(key, progress);
-  if (builtInLessonOf(runDescription) !== null) return result;
-  const truncated = (wording: LocalizedText) => localize(wording).slice(0, MAX_TEXT_LENGTH);
+    };
+    return needsTexts ? withTexts(choice, question, localize) : choice;
+  });
+  const written = (lesson === undefined ? [] : stepsOfLesson(lesson))
+    .map((step, i) => ({ ...step, text: progress.wrote?.[i] ?? '' }))
+    .filter(({ points }) => points !== undefined)
+    .map(({ id, ask = '', text }, i) => ({
+      ...(isBuiltIn ? { id: i } : id !== undefined && { id }),
+      ...(needsTexts && { ask: localize(ask) }),
+      text,
+    }));
+  const source: Partial<LessonResult> = isBuiltIn
+    ? // Answers without a time were saved by an earlier release, whose wording is not known.
+      { ...(progress.finishedAt !== undefined && { wording }) }
+    : {
+        title: localize(title ?? questions[0]?.ask ?? about),
+        ...(hasLastingIds(runDescription) && { hasLastingIds: true }),
+      };
+  const questionIds = questions.map(({ id }) => id);
   return {
-    ...result,
-    answerTexts: indexById(
-      questions.filter(isScored),
-      ({ id, ask, answers }): QuestionAndAnswer => [
-        truncated(ask),
-        truncated(answers.find((one) => one.id === progress.answers[id])?.say ?? ''),
-      ],
-    ),
-    title: truncated(title ?? questions[0]?.ask ?? about),
-    wrote: written.map(({ ask, step }) => [
-      truncated(ask),
-      progress.wrote?.[step]?.slice(0, MAX_FREE_TEXT_LENGTH) ?? '',
-    ]),
+    about,
+    choices,
+    ...(version !== undefined && { version }),
+    ...source,
+    ...describeAttempt(progress, questionIds, written),
+  };
+}
+
+function withTexts(
+  choice: ChosenAnswer,
+  question: MultipleChoiceQuestion,
+  localize: Localize,
+): ChosenAnswer {
+  const { ask, answer, correctAnswer } = choiceTextsOf(choice, question);
+  return {
+    ...choice,
+    ask: localize(ask),
+    ...(answer !== undefined && { answer: localize(answer) }),
+    ...(correctAnswer !== undefined && { correctAnswer: localize(correctAnswer) }),
   };
 }
 
@@ -121,13 +121,16 @@ export function buildEarlierResult({
   progress,
   writtenQuestion,
 }: EarlierAttempt): UnsignedResult {
-  const key: AnswerKey = {
+  const choices = lesson.correctAnswers.flatMap((correct, id) =>
+    correct === null ? [] : [{ id, chosen: progress.answers[id] ?? null, correct: [correct] }],
+  );
+  const text = progress.wrote?.[lesson.steps - 1] ?? '';
+  const written = writtenQuestion === null ? [] : [{ id: 0, text }];
+  const questionIds = choices.map(({ id }) => id);
+  return {
     about: lesson.name,
-    version: lesson.version,
-    choices: lesson.correctAnswers.flatMap((correct, id) =>
-      correct === null ? [] : [{ id, correct: [correct], isScored: true }],
-    ),
-    writtenSteps: writtenQuestion === null ? [] : [lesson.steps - 1],
+    choices,
+    ...(lesson.version !== undefined && { version: lesson.version }),
+    ...describeAttempt(progress, questionIds, written),
   };
-  return buildResult(key, progress);
 }

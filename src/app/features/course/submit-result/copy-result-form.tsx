@@ -1,6 +1,6 @@
 import { Copy } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { formatResultLine, type LessonResult } from '../../../../formats/lesson-result.js';
+import { formatResultLine, type UnsignedResult } from '../../../../formats/lesson-result.js';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
@@ -10,9 +10,16 @@ import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 interface Props {
-  readonly result: Omit<LessonResult, 'studentName' | 'word'>;
+  readonly result: UnsignedResult;
   /** The student's name, or undefined if the form has to ask for it. */
   readonly student: string | undefined;
+}
+
+/** Returns the time at which the component first rendered with the current value, in ms since 1970. */
+function useTimeOfChange(value: string | undefined): number {
+  const [seen, setSeen] = useState(() => ({ value, at: Date.now() }));
+  if (seen.value !== value) setSeen(() => ({ value, at: Date.now() }));
+  return seen.at;
 }
 
 /**
@@ -23,12 +30,12 @@ export function CopyResultForm({ result, student }: Props): Markup {
   const words = useLessonWords().submit;
   const { byHand } = useLocalizedCatalog(shareWords);
   const [typedName = '', setTypedName] = usePersistedDraft(textDraftKey('submit.name'));
-  const [at] = useState(() => Math.floor(Date.now() / 1000));
+  const copiedAt = useTimeOfChange(JSON.stringify(result.written));
   const [copiedLine, setCopiedLine] = useState<string | null>(null);
   const [isCopyBlocked, setCopyBlocked] = useState(false);
   const lineField = useRef<HTMLInputElement>(null);
   const studentName = (student ?? typedName).trim();
-  const line = formatResultLine({ ...result, at, studentName, word: '' });
+  const line = formatResultLine({ ...result, studentName, ...(result.written && { copiedAt }) });
   async function copy(): Promise<void> {
     try {
       await navigator.clipboard.writeText(line);

@@ -68,13 +68,7 @@ export function EarlierVersionNotice({
       )}
       {results.map((result) => {
         const version = versionLabelOf(result.about, result.version) ?? '';
-        return (
-          <SubmitResultForm
-            key={version}
-            result={{ ...result, run: null }}
-            title={words.result(version)}
-          />
-        );
+        return <SubmitResultForm key={version} result={result} title={words.result(version)} />;
       })}
     </div>
   );

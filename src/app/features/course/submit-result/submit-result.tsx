@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
 import { encodeRunLink } from '../../../../formats/run-link.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
-import type { LessonResult } from '../../../../formats/lesson-result.js';
+import type { UnsignedResult } from '../../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { CopyResultForm } from './copy-result-form.js';
@@ -29,7 +29,7 @@ export function SubmitResultForm({
   isFolded = false,
   title,
 }: {
-  readonly result: Omit<LessonResult, 'studentName' | 'word'>;
+  readonly result: UnsignedResult;
   /** The student's name, if the result depends on it, as in a log exercise. The form then has no name field. */
   readonly student?: string;
   /** Keeps the form closed at first, even for a teacher's own lesson. */
@@ -39,8 +39,7 @@ export function SubmitResultForm({
 }) {
   const words = useLessonWords().submit;
   const isByTeacher =
-    result.answerTexts !== undefined ||
-    (result.version !== undefined && !isBuiltInLesson(result.about));
+    result.title !== undefined || (result.version !== undefined && !isBuiltInLesson(result.about));
   return (
     <>
       {result.restarts !== undefined && <p>{words.restarted(result.restarts)}</p>}
@@ -74,6 +73,7 @@ export function SubmitChallengeForm({
   const { raftarium } = useApp();
   const { submit: words, tooEasy } = useLessonWords();
   const version = useAppState(({ runDescription }) => runDescription?.version);
+  const [finishedAt] = useState(() => Date.now());
   const [run, setRun] = useState<string | null>();
   useEffect(() => {
     // Encode the run when the goal is reached, even if playback continues, and again whenever it pauses.
@@ -85,7 +85,7 @@ export function SubmitChallengeForm({
   }, [raftarium]);
   if (run === undefined) return null;
   if (run === null) return <p className="note">{words.tooLong}</p>;
-  const result = { about, firstAnswers: [], correctAnswers: [], minutes: 0, run };
+  const result = { about, choices: [], run, finishedAt };
   return (
     <>
       {steps === 0 && <p className="note">{tooEasy}</p>}

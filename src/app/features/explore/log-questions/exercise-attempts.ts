@@ -5,7 +5,7 @@ import {
   objectValidator,
 } from '../../../../core/history/json-validators.js';
 import { tryValidate } from '../../../../core/history/validation.js';
-import { submittedExerciseValidator } from '../../../../formats/parse-result-line.js';
+import { submittedExerciseValidator } from '../../../../formats/exercise-result.js';
 import { type SubmittedExercise } from '../../../../formats/lesson-result.js';
 import {
   formatAssignment,
@@ -78,10 +78,6 @@ function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
   return attempt;
 }
 
-/** Returns the most recent attempt at an assignment. There can be several if students share a browser. */
-export const latestAttempt = (code: string): ExerciseAttempt | null =>
-  loadAttempts().findLast((one) => one.code === code) ?? null;
-
 function createAttempt(key: AttemptKey, assignment: Assignment): ExerciseAttempt {
   const exercise = {
     generator: assignment.generator,
@@ -109,9 +105,13 @@ export const newAssignment = (tasksPerKind: number): Assignment => ({
   generator: LATEST_GENERATOR_VERSION,
 });
 
+const PRACTICE_KEY: AttemptKey = { code: PRACTICE_ASSIGNMENT_CODE, who: '' };
+
+export const findPractice = (): ExerciseAttempt | undefined => findAttempt(PRACTICE_KEY);
+
 /** Starts a practice exercise, which replaces the previous one. */
 export function startPractice(): ExerciseAttempt {
-  return saveAttempt(createAttempt({ code: PRACTICE_ASSIGNMENT_CODE, who: '' }, newAssignment(1)));
+  return saveAttempt(createAttempt(PRACTICE_KEY, newAssignment(1)));
 }
 
 /** Changes the saved attempt, unless another tab has finished or replaced it. Returns the attempt that counts. */

@@ -1,7 +1,11 @@
 import { RotateCcw } from 'lucide-react';
 import { Suspense, useMemo, useState } from 'react';
 import { withExerciseScores } from '../../../../formats/exercise-result.js';
-import { EXERCISE_RESULT_NAME, scoreLessonResult } from '../../../../formats/lesson-result.js';
+import {
+  attemptFieldsOf,
+  EXERCISE_RESULT_NAME,
+  scoreLessonResult,
+} from '../../../../formats/lesson-result.js';
 import { formatExerciseTitle, logExerciseWords } from '../../../../i18n/catalogs/log-exercise.js';
 import {
   normalizeName,
@@ -18,8 +22,8 @@ import { useOnSaveInOtherTab } from '../../../ui/use-other-tab-save.js';
 import {
   areAttemptsSaved,
   findAttempt,
+  findPractice,
   finishAttempt,
-  latestAttempt,
   saveSelectedOptions,
   MAX_NAME_LENGTH,
   PRACTICE_ASSIGNMENT_CODE,
@@ -39,11 +43,20 @@ export function ExerciseSheet() {
 function Exercise({ code }: { readonly code: string }) {
   const words = useLocalizedCatalog(logExerciseWords);
   const isPractice = code === PRACTICE_ASSIGNMENT_CODE;
-  const [attempt, setAttempt] = useState(
-    () => latestAttempt(code) ?? (isPractice ? startPractice() : null),
+  // Students may share a browser, so only this tab remembers whose attempt is open.
+  const [student, setStudent] = usePersistedDraft(
+    textDraftKey(`exercise.student.${code}`, MAX_NAME_LENGTH),
   );
+  const [attempt, setAttempt] = useState(() => {
+    if (isPractice) return findPractice() ?? startPractice();
+    return student === undefined ? null : (findAttempt({ code, who: student }) ?? null);
+  });
+  function switchTo(next: ExerciseAttempt | null): void {
+    setStudent(next?.who);
+    setAttempt(next);
+  }
   useOnSaveInOtherTab(() => setAttempt(attempt && (findAttempt(attempt) ?? attempt)));
-  if (attempt === null) return <NameForm code={code} onStart={setAttempt} />;
+  if (attempt === null) return <NameForm code={code} onStart={switchTo} />;
   const { who, began, finished, exercise } = attempt;
   return (
     <div className="exercise stack reading-column" key={began}>
@@ -56,7 +69,7 @@ function Exercise({ code }: { readonly code: string }) {
             <RotateCcw size="1em" aria-hidden="true" /> {words.newExercise}
           </button>
         ) : (
-          <button type="button" onClick={() => setAttempt(null)}>
+          <button type="button" onClick={() => switchTo(null)}>
             {words.changeName}
           </button>
         )}
@@ -167,7 +180,6 @@ function Score({
   const words = useLocalizedCatalog(logExerciseWords);
   const scored = useMemo(() => withExerciseScores({ exercise }), [exercise]);
   const { right, questions } = scoreLessonResult(scored);
-  const minutes = Math.ceil((finished - began) / 60_000);
   return (
     <div className="exercise-score stack">
       <p>
@@ -177,7 +189,13 @@ function Score({
         <Suspense>
           <SubmitResultForm
             student={who}
-            result={{ ...scored, about: EXERCISE_RESULT_NAME, version: code, minutes, run: null }}
+            result={{
+              ...scored,
+              ...attemptFieldsOf(began, finished),
+              about: EXERCISE_RESULT_NAME,
+              version: code,
+              run: null,
+            }}
           />
         </Suspense>
       )}

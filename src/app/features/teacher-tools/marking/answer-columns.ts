@@ -1,11 +1,43 @@
+import { group } from 'd3';
 import type { LessonWords } from '../../../../i18n/en/lesson-ui.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
 import type { CsvCell } from './csv.js';
+import type { ResultRow, ResultTable } from './result-tables.js';
 
 interface AnswerColumn {
   readonly heading: string;
-  /** Returns this column's cell for one student's answers. It is empty if the student did not have the question. */
-  readonly cellOf: (answers: readonly QuestionAndAnswerText[]) => CsvCell;
+  /** Returns this column's cell for one student. It is empty if the student did not have the question. */
+  readonly cellOf: (row: ResultRow) => CsvCell;
+}
+
+/** One question of a table, with each student's answer. */
+interface AskedQuestion {
+  readonly heading: string;
+  readonly isScored: boolean;
+  readonly answers: ReadonlyMap<ResultRow, QuestionAndAnswerText>;
+}
+
+/** Lists the questions of a table. A question's heading has every wording that a student saw. */
+function questionsOfTable(
+  { title, rows }: ResultTable,
+  words: LessonWords['check'],
+): readonly AskedQuestion[] {
+  const all = rows.flatMap((row) => row.answers.map((answer) => ({ row, answer })));
+  const keysWithId = new Map(
+    all.flatMap(({ answer: { key, keyWithoutId = key } }) =>
+      key === keyWithoutId ? [] : [[keyWithoutId, key] as const],
+    ),
+  );
+  const byQuestion = [...group(all, ({ answer: { key } }) => keysWithId.get(key) ?? key).values()];
+  const texts = byQuestion.map((given) =>
+    [...new Set(given.map(({ answer }) => answer.question))].join(' / '),
+  );
+  const hasTwins = new Set(texts).size < texts.length;
+  return byQuestion.map((given, i) => ({
+    heading: `${title}: ${hasTwins ? `${words.question(i + 1)} ` : ''}${texts[i]}`,
+    isScored: given.some(({ answer }) => answer.isRight !== null),
+    answers: new Map(given.map(({ row, answer }) => [row, answer])),
+  }));
 }
 
 /**
@@ -13,31 +45,29 @@ interface AnswerColumn {
  * question.
  */
 export function answerColumns(
-  rows: readonly { readonly title: string; readonly answers: readonly QuestionAndAnswerText[] }[],
+  tables: readonly ResultTable[],
   words: LessonWords['check'],
 ): readonly AnswerColumn[] {
-  const all = rows.flatMap(({ title, answers }) =>
-    answers.map((answer) => ({ ...answer, heading: `${title}: ${answer.question}` })),
-  );
-  const questions = [...new Map(all.map((one) => [one.key, one])).values()];
-  const scored = questions.filter(({ isRight }) => isRight !== null);
+  const questions = tables.flatMap((table) => questionsOfTable(table, words));
   return [
-    ...questions.map(({ key, heading }) => column(key, heading, ({ answer }) => answer)),
-    ...scored.flatMap(({ key, heading }) => [
-      column(key, words.correctAnswerTo(heading), ({ correctAnswer }) => correctAnswer),
-      column(key, words.scoreFor(heading), ({ isRight }) => Number(isRight)),
-    ]),
+    ...questions.map((one) => column(one, one.heading, ({ answer }) => answer)),
+    ...questions
+      .filter(({ isScored }) => isScored)
+      .flatMap((one) => [
+        column(one, words.correctAnswerTo(one.heading), ({ correctAnswer }) => correctAnswer),
+        column(one, words.scoreFor(one.heading), ({ isRight }) => Number(isRight)),
+      ]),
   ];
 }
 
 const column = (
-  key: string,
+  { answers }: AskedQuestion,
   heading: string,
   read: (answer: QuestionAndAnswerText) => CsvCell,
 ): AnswerColumn => ({
   heading,
-  cellOf(answers) {
-    const answer = answers.find((one) => one.key === key);
+  cellOf(row) {
+    const answer = answers.get(row);
     return answer === undefined ? null : read(answer);
   },
 });

@@ -1,61 +1,63 @@
 import { Check, X } from 'lucide-react';
-import { useState } from 'react';
-import { scoreLessonResult, type LessonResult } from '../../../../formats/lesson-result.js';
+import { memo, useMemo, useState, type ReactNode } from 'react';
+import { scoreLessonResult } from '../../../../formats/lesson-result.js';
 import { logExerciseWords } from '../../../../i18n/catalogs/log-exercise.js';
-import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.js';
 import { useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
-import { stableLessonName } from '../../../../formats/migrations/records/old-lesson-titles.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
-import { averageByTotal, countWrongAnswers } from './class-summary.js';
-import { SaveCsvButton } from './save-csv-button.js';
-import type { ResultRow } from './use-result-rows.js';
+import { averageMarkOf, countWrongAnswers } from './class-summary.js';
+import type { ResultRow, ResultTable } from './result-tables.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 
 const MAX_WRONG_ANSWERS = 5;
 
-function shownVersionOf({ about, version, exercise, run }: LessonResult): string | undefined {
-  // The heading of an exercise already identifies its version.
-  if (exercise !== undefined) return undefined;
-  return run === null ? versionLabelOf(stableLessonName(about), version) : version;
-}
-
 /** One assignment: how many results were handed in, the common wrong answers, and a row for each result. */
 export function AssignmentResults({
-  heading,
-  rows,
+  table,
+  children,
 }: {
-  readonly heading: string;
-  readonly rows: readonly ResultRow[];
+  readonly table: ResultTable;
+  /** The button that saves the table. */
+  readonly children?: ReactNode;
 }): Markup {
+  const { heading, versions, rows } = table;
   const words = useLessonWords().check;
-  const averages = averageByTotal(rows.map(({ result }) => result));
-  const hasSeveralTotals = averages.length > 1;
-  const wrongAnswers = countWrongAnswers(rows.flatMap(({ answers }) => answers));
-  const versions = [
-    ...new Set(rows.flatMap(({ result }) => shownVersionOf(result) ?? [])),
-  ].toSorted();
+  const mark = useMemo(() => averageMarkOf(rows.map(({ result }) => result)), [rows]);
   const facts = [
     words.handedIn(rows.length),
-    ...averages.map(({ average, questions, count }) =>
-      words.average(average.toFixed(1), questions, hasSeveralTotals ? count : null),
-    ),
+    ...(mark === null ? [] : [words.average(mark.average.toFixed(1), mark.questions)]),
     ...versions.map(words.versionName),
   ];
-  // Show the column for code words only if a result has one. Only earlier releases asked students for a code word.
-  const hasCodeWord = rows.some(({ result }) => result.word !== '');
   return (
     <section className="stack">
       <h2 className="section-title">{heading}</h2>
       <div className="row">
         <p>{facts.join(' · ')}</p>
-        <SaveCsvButton rows={rows} label={words.save} name={heading} />
+        {children}
       </div>
-      {hasSeveralTotals && <p className="note">{words.differentTotals}</p>}
+      <TableContent table={table} />
+    </section>
+  );
+}
+
+/** It is not rendered again while the teacher types in the box, unless that changes a result. */
+const TableContent = memo(function TableContent({
+  table: { heading, rows },
+}: {
+  readonly table: ResultTable;
+}): Markup {
+  const words = useLessonWords().check;
+  const wrongAnswers = countWrongAnswers(rows.flatMap(({ answers }) => answers));
+  const hasCodeWord = rows.some(({ result }) => result.codeWord !== undefined);
+  return (
+    <>
       {rows.some(({ countWithName }) => countWithName > 1) && (
         <p className="note">{words.sameNameAdvice}</p>
+      )}
+      {rows.some(({ isWordingUnknown }) => isWordingUnknown) && (
+        <p className="note">{words.unknownWordingAdvice}</p>
       )}
       {wrongAnswers.length > 0 && (
         <div>
@@ -85,36 +87,41 @@ export function AssignmentResults({
           </thead>
           <tbody>
             {rows.map((row) => (
-              <StudentRow key={row.line} row={row} hasCodeWord={hasCodeWord} />
+              <StudentRow key={row.line} {...row} hasCodeWord={hasCodeWord} />
             ))}
           </tbody>
         </table>
       </div>
-    </section>
+    </>
   );
-}
+});
+
+const timeFormats = new Map<string, Intl.DateTimeFormat>();
 
 /** Formats a time with the month's name, in the browser's regional form of the page's language. */
-function formatSubmissionTime(seconds: number, language: string): string {
-  const browserLocale = new Intl.DateTimeFormat().resolvedOptions().locale;
-  const locale = browserLocale.startsWith(language) ? browserLocale : language;
-  return new Date(seconds * 1000).toLocaleString(locale, {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  });
+function formatSubmissionTime(ms: number, language: string): string {
+  let format = timeFormats.get(language);
+  if (format === undefined) {
+    const browserLocale = new Intl.DateTimeFormat().resolvedOptions().locale;
+    const locale = browserLocale.startsWith(language) ? browserLocale : language;
+    format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
+    timeFormats.set(language, format);
+  }
+  return format.format(ms);
 }
 
-function StudentRow({
-  row,
+/** One result. It is not rendered again when other results are added or removed. */
+const StudentRow = memo(function StudentRow({
+  result,
+  solution,
+  answers,
+  note,
+  isWordingUnknown,
   hasCodeWord,
-}: {
-  readonly row: ResultRow;
-  readonly hasCodeWord: boolean;
-}): Markup {
+}: ResultRow & { readonly hasCodeWord: boolean }): Markup {
   const words = useLessonWords().check;
   const language = useAppState((state) => state.preferences.language);
-  const { result, solution, answers, note } = row;
-  const { studentName, word, at, run, minutes, participation } = result;
+  const { studentName, codeWord, finishedAt, run, minutes, participation } = result;
   const { right, questions } = scoreLessonResult(result);
   const steps = solution?.steps ?? null;
   const stepCount = steps === null ? null : words.steps(steps);
@@ -123,19 +130,23 @@ function StudentRow({
     <tr>
       <td>
         {answers.length > 0 ? (
-          <AnswerList studentName={studentName} answers={answers} />
+          <AnswerList
+            studentName={studentName}
+            answers={answers}
+            isWordingUnknown={isWordingUnknown}
+          />
         ) : (
           <span translate="no">{studentName}</span>
         )}
       </td>
-      {hasCodeWord && <td translate="no">{word}</td>}
+      {hasCodeWord && <td translate="no">{codeWord}</td>}
       <td>{scoreParts.filter((one) => one !== null).join(', ')}</td>
-      <td>{at !== undefined && formatSubmissionTime(at, language)}</td>
-      <td>{run === null && minutes}</td>
+      <td>{finishedAt !== undefined && formatSubmissionTime(finishedAt, language)}</td>
+      <td>{minutes}</td>
       <td>{participation && words.answered(participation.answered, participation.questions)}</td>
     </tr>
   );
-}
+});
 
 /**
  * Shows a student's name, which expands to list each question with the chosen answer, its score and the correct answer.
@@ -143,8 +154,10 @@ function StudentRow({
 function AnswerList({
   studentName,
   answers,
+  isWordingUnknown,
 }: {
   readonly studentName: string;
+  readonly isWordingUnknown: boolean;
   readonly answers: readonly QuestionAndAnswerText[];
 }) {
   const words = useLessonWords();
@@ -156,6 +169,7 @@ function AnswerList({
       <summary translate="no" aria-label={words.check.answers(studentName)}>
         {studentName}
       </summary>
+      {isOpen && isWordingUnknown && <p className="note">({words.check.unknownWording})</p>}
       <ol>
         {(isOpen ? answers : []).map(({ key, question, answer, correctAnswer, isRight, logs }) => (
           <li key={key}>

@@ -13,7 +13,7 @@ import type { QuestionAndAnswerText } from './analyze-student-results.js';
  * student.
  */
 export function describeExerciseAnswers(
-  { about, version, firstAnswers, exercise }: LessonResult,
+  { choices, exercise }: LessonResult,
   words: LogExerciseWords,
 ): readonly QuestionAndAnswerText[] {
   const formatOptions = (options: readonly string[]) =>
@@ -23,11 +23,11 @@ export function describeExerciseAnswers(
     const question = words.questions[task.kind];
     const topics = rulesBehindWrongAnswer(task).map((rule) => words.tempting(words.rules[rule]));
     return {
-      key: JSON.stringify([about, version, i]),
+      key: `${i}`,
       question: words.numbered(i + 1, question),
       answer: words.check.answer(formatOptions(task.ticked), logs),
       correctAnswer: formatOptions(correctOptions(task) ?? []),
-      isRight: firstAnswers[i] === 1,
+      isRight: choices[i]?.chosen === 1,
       topics: topics.map((topic) => `${question} ${topic}`),
       logs: questionOfTask(task),
     };

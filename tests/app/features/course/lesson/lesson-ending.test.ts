@@ -113,7 +113,7 @@ it('The result and the marking contain only the first answers to the scored ques
   const lesson = readLesson();
   answerAll(lesson);
   answerAll(lesson, [0, 0, 0]);
-  const result = { ...buildLessonResult(lesson, String), studentName: 'Ada', word: '', run: null };
+  const result = { ...buildLessonResult(lesson, String), studentName: 'Ada' };
   expect(scoreLessonResult(result)).toEqual({ right: 1, questions: 2 });
   const marked = describeAnswers(result, lesson, String, enLessonUi.check);
   expect(marked.map(({ question, isRight }) => [question, isRight])).toEqual([

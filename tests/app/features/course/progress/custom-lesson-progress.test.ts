@@ -92,7 +92,10 @@ describe('Two lessons with the same title', () => {
     const [first, second] = ['Why?', 'How?'].map((ask) => lessonWith([{ ask, points: ['So.'] }]));
     saveFreeTextAnswer(first!, 0, 'Because.');
     const [one, other] = [first!, second!].map((lesson) => buildLessonResult(lesson, String));
-    expect([one?.wrote, other?.wrote]).toEqual([[['Why?', 'Because.']], [['How?', '']]]);
+    expect([one?.written, other?.written]).toEqual([
+      [{ ask: 'Why?', text: 'Because.' }],
+      [{ ask: 'How?', text: '' }],
+    ]);
     expect(one?.version).not.toBe(other?.version);
   });
 

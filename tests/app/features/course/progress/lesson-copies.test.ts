@@ -22,10 +22,8 @@ import {
   loadCourseTests,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
 import { SubmitResultForm } from '../../../../../src/app/features/course/submit-result/submit-result.js';
-import {
-  assignmentKeyOf,
-  findLessonOfResult,
-} from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
+import { findLessonOfResult } from '../../../../../src/app/features/teacher-tools/marking/analyze-student-results.js';
+import { assignmentKeyOf } from '../../../../../src/app/features/teacher-tools/marking/mark-result.js';
 import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { builtInAddressOf } from '../../../../../src/app/features/sharing/share/use-offered-link.js';
 import { createRunLink } from '../../../../../src/app/urls/create-run-link.js';
@@ -46,7 +44,6 @@ import {
   type ScenarioDocument,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { questionsOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
-import { averageByTotal } from '../../../../../src/app/features/teacher-tools/marking/class-summary.js';
 import { createLinkForNote } from '../../../../../src/app/urls/use-share-link.js';
 import { openLessonByName } from '../../../../../src/app/features/course/lesson/resume-lesson.js';
 import { documentOf, stubBrowserStorage } from '../../../../compat/stored-samples.js';
@@ -91,8 +88,6 @@ const lastSteps = (file: LessonJson): StepJson[] => file.next.at(-1)!.steps;
 const resultOf = (lesson: RunDescription): LessonResult => ({
   ...buildLessonResult(lesson, String),
   studentName: 'Ada',
-  word: '',
-  run: null,
 });
 
 const addQuestion: Change = (file) =>
@@ -119,11 +114,11 @@ beforeAll(loadAllLanguages);
 beforeEach(() => void (tab = new BrowserTab()));
 afterEach(() => void vi.unstubAllGlobals());
 
-it('The checksum of every built-in lesson and test is listed', async () => {
+it('The checksum of every built-in lesson and test is the last in its list', async () => {
   const listed = new Map<unknown, readonly string[]>(Object.entries(checksums));
   const missing = [...(await loadBuiltInLessons()), ...(await loadCourseTests())]
     .map((one) => [one.lesson!.name, questionChecksumOf(one)] as const)
-    .filter(([name, checksum]) => listed.get(name)?.includes(checksum) !== true);
+    .filter(([name, checksum]) => listed.get(name)?.at(-1) !== checksum);
   expect(missing).toEqual([]);
 });
 
@@ -194,7 +189,7 @@ describe('A copy of the introduction', () => {
   it.each(CHANGED_QUESTIONS)('is a teacher’s lesson with %s', async (_, change) => {
     const [builtIn, copy] = [lessonOf(INTRODUCTION), lessonOf(INTRODUCTION, change)];
     const result = resultOf(copy);
-    expect(result.answerTexts).toBeDefined();
+    expect(result.choices[0]!.ask).toBeDefined();
     expect(assignmentKeyOf(result)).not.toBe(assignmentKeyOf(resultOf(builtIn)));
     expect(findLessonOfResult(result, [builtIn, copy])).toBe(copy);
     expect(listMissedQuestions(copy)).toEqual([]);
@@ -204,7 +199,7 @@ describe('A copy of the introduction', () => {
   it.each(OTHER_CHANGES)('is marked with the built-in lesson if it has %s', (_, change) => {
     expect(resultOf(lessonOf(INTRODUCTION, change))).toMatchObject({
       about: '30-minutes',
-      correctAnswers: resultOf(lessonOf(INTRODUCTION)).correctAnswers,
+      choices: resultOf(lessonOf(INTRODUCTION)).choices,
     });
     expect(resultOf(lessonOf(INTRODUCTION, change))).not.toHaveProperty('version');
   });
@@ -306,33 +301,16 @@ it('A result from an earlier version belongs to a built-in lesson, but not to a 
 
 it.each<[string, Partial<LessonResult>, boolean]>([
   ['a built-in lesson', { about: 'leader', version: '2' }, false],
-  ['a changed copy of it', { about: 'leader', version: '2-abcd', answerTexts: [] }, true],
+  ['a changed copy of it', { about: 'leader', version: '2-abcd', title: 'Mine' }, true],
   ['a built-in challenge', { about: 'lost-write' }, false],
   ['a teacher’s challenge', { about: 'Mine', version: 'abcd' }, true],
 ])('The form for handing in is open only for a teacher’s task: %s', (_, fields, isOpen) => {
   const result = {
     about: '',
-    firstAnswers: [],
-    correctAnswers: [],
-    minutes: 1,
+    choices: [],
     run: null,
     ...fields,
   };
   const html = renderInPage(tab.page, createElement(SubmitResultForm, { result }));
   expect(/<details[^>]* open/.test(html)).toBe(isOpen);
-});
-
-const resultWith = (firstAnswers: number[]): LessonResult => ({
-  ...resultOf(lessonOf('lessons/leader')),
-  firstAnswers,
-  correctAnswers: firstAnswers.map(() => 0),
-});
-
-it('Marks with different totals are averaged separately', () => {
-  expect(
-    averageByTotal([resultWith([0, 0]), resultWith([1, 0, 0]), resultWith([1, 1, 0])]),
-  ).toEqual([
-    { questions: 3, average: 1.5, count: 2 },
-    { questions: 2, average: 2, count: 1 },
-  ]);
 });

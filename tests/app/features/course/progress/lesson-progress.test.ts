@@ -14,7 +14,8 @@ import {
   formatResultLine,
   type LessonResult,
 } from '../../../../../src/formats/lesson-result.js';
-import { findResultLines } from '../../../../../src/formats/find-result-lines.js';
+import { assignmentKeyOf } from '../../../../../src/app/features/teacher-tools/marking/mark-result.js';
+import { findResultLines, oldResultOf } from '../../../../support/result-lines.js';
 import { readReleasedLesson } from '../../../../support/released-lessons.js';
 
 /** Data from the first release: a learner's storage after three lessons, and the submitted lines. */
@@ -90,7 +91,7 @@ async function loadPageWith(storage: string) {
   const known: Record<string, string[]> = (
     await import('../../../../../src/teaching/scenarios/question-checksums.json')
   ).default;
-  for (const [name, checksum] of standIns) known[name]!.push(checksum);
+  for (const [name, checksum] of standIns) known[name]!.unshift(checksum);
   const progress =
     await import('../../../../../src/app/features/course/progress/progress-storage.js');
   const loading = await import('../../../../../src/app/features/course/progress/load-progress.js');
@@ -233,10 +234,11 @@ describe('Progress saved by the first release', () => {
       // The first version of the lesson on elections has its own wording.
       const asked =
         before === leader.lesson ? earlierQuestions.leader : listLessonQuestions(before);
-      const answered = asked.flatMap(({ answers }, id) => {
-        const answerId = result.firstAnswers[id];
-        return answerId == null ? [] : [english(answers[answerId]!.say)];
-      });
+      const answered = result.choices.flatMap(({ id, chosen }) =>
+        chosen === null ? [] : [english(asked[id]!.answers[chosen]!.say)],
+      );
+      // The test's tenth question has been replaced since.
+      if (before === test.lesson) answered[9] = 'The election timers have to be longer';
       expect(described.flatMap(({ answer }) => answer ?? [])).toEqual(answered);
     }
     // A challenge may have the name of a lesson.
@@ -302,8 +304,6 @@ describe('A built-in lesson that was rewritten', () => {
       const result = {
         ...buildLessonResult(runDescription, english),
         studentName: 'Ada',
-        word: '',
-        run: null,
       };
       const latest = parseResultLine(formatResultLine(result))!;
       expect(latest.version).toBe('new');
@@ -320,16 +320,17 @@ describe('A class with results of both versions of test B', { tags: 'slow' }, ()
     const test = readLesson('tests/test-b');
     const oldKey = [1, 0, 2, 1, 0, 1, 2, 2, 0, 2, 1, 0, 1, 2];
     for (const [step, answer] of oldKey.entries()) page.saveLessonAnswer(test, step, answer);
-    const student = { studentName: 'Ada', word: '', run: null };
     const results = [
-      { about: 'test-b', firstAnswers: oldKey, correctAnswers: oldKey, minutes: 5 },
-      buildLessonResult(test, english),
-    ].map((result) => parseResultLine(formatResultLine({ ...result, ...student }))!);
+      oldResultOf({ about: 'test-b', firstAnswers: oldKey, correctAnswers: oldKey }),
+      parseResultLine(
+        formatResultLine({ ...buildLessonResult(test, english), studentName: 'Ada' }),
+      )!,
+    ];
     expect(results.map(scoreLessonResult)).toEqual([
       { right: 14, questions: 14 },
       { right: 5, questions: 14 },
     ]);
-    expect(new Set(results.map(page.assignmentKeyOf)).size).toBe(2);
+    expect(new Set(results.map((one) => assignmentKeyOf(one))).size).toBe(2);
     const words = { question: String, answer: String };
     expect(results.map((one) => page.describeAnswers(one, test, english, words)[3])).toMatchObject([
       { answer: 'The first two', isRight: true },
@@ -346,13 +347,13 @@ describe.each([
     const page = await loadPageWith('{}');
     const runDescription = readLesson(`lessons/${name}`);
     const answers = { firstAnswers: [0, 0], correctAnswers: [1, 0] };
-    const results = [{ about: title }, { about: name }, { about: name, version: '2' }].map(
-      (one) => ({ ...one, ...answers, minutes: 5, studentName: 'Ada', word: '', run: null }),
+    const results = [{ about: title }, { about: name }, { about: name, version: '2' }].map((one) =>
+      oldResultOf({ ...one, ...answers }),
     );
     const described = results.map((one) =>
       page.describeAnswers(one, runDescription, english, { question: String, answer: String }),
     );
-    expect(new Set(results.map(page.assignmentKeyOf)).size).toBe(1);
+    expect(new Set(results.map((one) => assignmentKeyOf(one))).size).toBe(1);
     expect(described).toEqual([described[2], described[2], described[2]]);
   });
 });
@@ -411,15 +412,7 @@ describe.each([
   it('shows an earlier result with its original answer and score', async () => {
     const page = await loadPageWith('{}');
     const correctAnswers = Array.from({ length: id + 1 }, (_, i) => (i === id ? key : null));
-    const old = {
-      about: name,
-      firstAnswers: correctAnswers,
-      correctAnswers,
-      minutes: 5,
-      studentName: 'Ada',
-      word: '',
-      run: null,
-    };
+    const old = oldResultOf({ about: name, firstAnswers: correctAnswers, correctAnswers });
     const described = page.describeAnswers(old, runDescription, english, {
       question: String,
       answer: String,
@@ -454,8 +447,6 @@ describe('A learner who starts over', () => {
         formatResultLine({
           ...buildLessonResult(runDescription, english),
           studentName: 'Ada',
-          word: '',
-          run: null,
         }),
       );
     }

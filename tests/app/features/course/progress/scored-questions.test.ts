@@ -24,7 +24,7 @@ const lessonWith = (raftarium: number, choice: Choice): ScenarioDocument =>
 const resultOf = ({ runDescription }: ScenarioDocument) =>
   buildLessonResult(runDescription!, String);
 const countedIn = (document: ScenarioDocument): readonly number[] =>
-  resultOf(document).correctAnswers.flatMap((correct, id) => (correct === null ? [] : id));
+  resultOf(document).choices.map(({ id }) => id);
 
 it.each<[number, Choice, number[], number]>([
   [15, [_, _, _], [0, 1, 2], 2],

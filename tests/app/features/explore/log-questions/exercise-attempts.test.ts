@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   areAttemptsSaved,
-  latestAttempt,
+  findAttempt,
   startOrResumeAttempt,
   finishAttempt,
   saveSelectedOptions,
@@ -26,7 +26,18 @@ describe('an attempt at an exercise', () => {
     finishAttempt(start('Ann'), 5);
     expect(start('Bob').finished).toBeNull();
     expect(start(' ANN ').finished).toBe(5);
-    expect(latestAttempt(CODE)?.who).toBe('Ann');
+    expect(findAttempt({ code: CODE, who: 'ann' })?.who).toBe('Ann');
+  });
+
+  it('keeps the answers of each student who shares the browser', () => {
+    stubStorage();
+    const [ann, bob] = [start('Ann'), start('Bob')];
+    saveSelectedOptions(ann, 0, ['S1']);
+    saveSelectedOptions(bob, 0, ['S2']);
+    expect(['Ann', 'Bob'].map((name) => start(name).exercise.tasks[0]?.ticked)).toEqual([
+      ['S1'],
+      ['S2'],
+    ]);
   });
 
   it('cannot be changed from a tab that was opened before it was finished', () => {
@@ -45,8 +56,8 @@ describe('an attempt at an exercise', () => {
 
   it.each(['{', '7', '[{"code":1}]'])('starts afresh if the storage holds %s', (stored) => {
     stubStorage(stored);
-    expect(latestAttempt(CODE)).toBeNull();
-    expect(start('Ann')).toEqual(latestAttempt(CODE));
+    expect(findAttempt({ code: CODE, who: 'Ann' })).toBeUndefined();
+    expect(start('Ann')).toEqual(findAttempt({ code: CODE, who: 'Ann' }));
   });
 
   it('is kept in memory if the browser refuses to save it', () => {
