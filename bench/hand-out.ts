@@ -4,7 +4,7 @@ import { storedClassOf } from '../src/app/features/presenting/my-classes/stored-
 import { runItemOf, type ClassItem } from '../src/formats/class-document.js';
 import { enPictureExport } from '../src/i18n/en/picture-export.js';
 import { en } from '../src/i18n/en/words.js';
-import { parseScenario } from '../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../src/formats/run-file.js';
 import { waitForConsole, waitForPaint, type BenchBrowser } from './bench-browser.js';
 import { median, type Measurement } from './measurements.js';
 

@@ -1,9 +1,7 @@
 import type { Browser } from '@playwright/test';
 import { encodeRunLink } from '../src/formats/run-link.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../src/formats/run-file.js';
+import type { ScenarioDocument } from '../src/teaching/scenarios/scenario-document.js';
 import type { BenchBrowser } from './bench-browser.js';
 import { serveCompressed, throttle, urlOf, visitInTurn } from './comparison.js';
 import { buildRunWithCommands } from './link-length.js';

@@ -230,6 +230,47 @@ it('the initial bundle does not have the validators of run files', () => {
   expect(listInitialFiles()).not.toContain('src/core/history/json-validators.ts');
 });
 
+/** For each folder of migrations, the only files that may import from it. */
+const MIGRATION_READERS: Readonly<Record<string, readonly string[]>> = {
+  'src/formats/migrations/runs/': ['src/formats/class-file.ts', 'src/formats/run-file.ts'],
+  'src/formats/migrations/records/': [
+    'src/app/features/course/progress/lesson-id.ts',
+    'src/app/features/course/progress/load-progress.ts',
+    'src/app/features/presenting/my-classes/import-old-class.ts',
+    'src/app/features/presenting/my-classes/storage-keys.ts',
+    'src/app/store/runs/saved-browser-tab.ts',
+    'src/app/store/state/preferences.ts',
+    'src/formats/parse-result-line.ts',
+  ],
+};
+
+const isMigration = (file: string): boolean => file.startsWith('src/formats/migrations/');
+
+describe('old formats', () => {
+  it('are imported only by their readers', () => {
+    const readers = imports
+      .filter(({ file, target }) => isMigration(target) && !isMigration(file))
+      .map(({ file, target }) => `${file} reads ${dirname(target)}/`);
+    const allowed = Object.entries(MIGRATION_READERS).flatMap(([folder, readers]) =>
+      readers.map((file) => `${file} reads ${folder}`),
+    );
+    expect(new Set(readers)).toEqual(new Set(allowed));
+  });
+
+  it('of runs stay out of the initial bundle', () => {
+    expect(listInitialFiles().filter((file) => file.includes('/migrations/runs/'))).toEqual([]);
+  });
+
+  it('are the only reason to compare a file’s version', () => {
+    const version = String.raw`(?:\.raftarium|\b(?:raftarium|\w*[fF]ileVersion\w*|\w*FILE_VERSION|version))\b`;
+    const comparison = new RegExp(
+      String.raw`${version}\)* (?:[<>]=? |[!=]== \d)| [<>]=? ${version}| [!=]== \w*FILE_VERSION`,
+    );
+    const comparing = files.filter((file) => !isMigration(file) && comparison.test(codeOf(file)));
+    expect(comparing).toEqual([]);
+  });
+});
+
 it('the initial bundle has only these catalogs, each with both languages', () => {
   expect(
     listInitialFiles()

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { RUN_FILE_VERSION } from '../src/core/history/run-versions.js';
+import { RUN_FILE_VERSION } from '../src/core/history/run-file-json.js';
 
 const pages = [
   'README.md',
@@ -115,11 +115,10 @@ it('The code names only docs that exist', () => {
   expect(missing).toEqual([]);
 });
 
-it('The reference says whether the newest file version is released', () => {
-  const page = readFileSync('docs/reference/run-file.md', 'utf8');
-  const releases = [...page.matchAll(/^\| `[\da-f]{7,}` +\| (\d+)/gm)];
-  const isReleased = releases.some(([, version]) => Number(version) === RUN_FILE_VERSION);
-  expect(page.includes(`Version ${RUN_FILE_VERSION} is not released`)).toBe(!isReleased);
+it('The reference names the current file version', () => {
+  expect(readFileSync('docs/reference/run-file.md', 'utf8')).toContain(
+    `Raftarium writes version ${RUN_FILE_VERSION}`,
+  );
 });
 
 describe.each(pages)('%s', (page) => {

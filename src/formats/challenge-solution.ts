@@ -1,4 +1,5 @@
 import { actionsLeadingTo } from '../core/history/run-commands.js';
+import { toComparableJson } from '../core/history/run-file-json.js';
 import { CHALLENGE_GOALS } from '../teaching/scenarios/challenge-goals.js';
 import {
   judgeChallengeAttempt,
@@ -47,8 +48,8 @@ export async function replayChallengeSolution({
   if (builtIn === null && challenge === undefined) return null;
   if (about !== (builtIn === null ? textInFirstLanguage(title ?? '') : name)) return null;
   const goals = isBuiltInChallenge(name) ? CHALLENGE_GOALS[name] : (runDescription?.expect ?? []);
-  const originJson = JSON.stringify(data.origin);
-  if (builtIn !== null && JSON.stringify(builtIn.run.origin) !== originJson) return null;
+  const originJson = toComparableJson(data.origin);
+  if (builtIn !== null && toComparableJson(builtIn.run.origin) !== originJson) return null;
   const task = builtIn === null ? resultChecksum(`${originJson} ${JSON.stringify(goals)}`) : null;
   const statuses = replayGoals(parsed.value, goals);
   if (statuses === null) return { steps: null, task };

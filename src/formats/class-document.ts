@@ -6,17 +6,14 @@ import {
   type LogAnswerName,
 } from '../teaching/log-questions/log-sheet.js';
 import { LESSON_NAMES, type LessonName } from '../teaching/scenarios/lesson-names.js';
-import {
-  parseScenario,
-  scenarioToJson,
-  type ScenarioDocument,
-} from '../teaching/scenarios/scenario-document.js';
+import { scenarioToJson, type ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
 import {
   SCENARIO_NAMES,
   isBuiltInChallenge,
   type ScenarioName,
 } from '../teaching/scenarios/scenario-names.js';
 import { parseLogSheetHash } from './parse-logs-link.js';
+import { parseScenario } from './run-file.js';
 
 /** A lecturer's class, as plain JSON. Its file, link, stored copy, presentation and hand-out are derived from this value. */
 export interface ClassDocument {

@@ -3,7 +3,6 @@ import {
   boundedStringValidator,
   childJsonPath,
   enumValidator,
-  integerRangeValidator,
   isJsonObject,
   listValidator,
   mergeValidators,
@@ -20,14 +19,11 @@ import {
   type ValidationResult,
   type Validator,
 } from '../core/history/validation.js';
-import { checkRunFileVersion } from '../core/history/run-file-json.js';
-import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
+import { currentVersionValidator, RUN_FILE_VERSION } from '../core/history/run-file-json.js';
 import { CAPABILITY_NAMES } from '../core/raft/capabilities.js';
 import { findLogLimitViolation } from '../teaching/log-questions/reader/log-limits.js';
-import { fileVersionOfScenarioName } from '../teaching/scenarios/file-versions.js';
-import { INTRODUCTION_NAME, LESSON_NAMES } from '../teaching/scenarios/lesson-names.js';
-import type { DoubleTitle, LoadWarnings } from '../teaching/scenarios/load-warnings.js';
-import { parseScenario } from '../teaching/scenarios/scenario-document.js';
+import { LESSON_NAMES } from '../teaching/scenarios/lesson-names.js';
+import type { LoadWarnings } from '../teaching/scenarios/load-warnings.js';
 import { STOP_TEXT_LIMITS } from '../teaching/scenarios/scenario-stops.js';
 import {
   CLASS_ITEM_KINDS,
@@ -40,13 +36,14 @@ import {
   type ClassDocument,
   type ClassItem,
 } from './class-document.js';
-import { MAX_RUN_FILE_BYTES, hasClassFields, parseVersionedJson } from './run-file.js';
-
-const CLASS_FILE_VERSION = 12;
-/** From this version on, a run with `end` or `steps` takes its title from its item. */
-const ONE_TITLE_VERSION = 13;
-/** Earlier releases refuse a class with the introduction among its lessons. */
-const INTRODUCTION_VERSION = 14;
+import { isOlderFile } from './migrations/runs/file-version.js';
+import { migrateClassFile } from './migrations/runs/migrate-class.js';
+import {
+  MAX_RUN_FILE_BYTES,
+  hasClassFields,
+  parseScenario,
+  parseVersionedJson,
+} from './run-file.js';
 
 /** Returns the fields of an item's run, if that can take its title from the item. A challenge needs its own. */
 function runWithPagesOf(item: ClassItem): Record<string, unknown> | null {
@@ -64,24 +61,19 @@ function withTitleInRun(item: ClassItem): ClassItem {
   return run !== null && 'run' in item ? { ...item, run: { title: item.title, ...run } } : item;
 }
 
-/** Lists the items whose run has a title that differs from the item's. */
-const listDoubleTitles = (items: readonly ClassItem[]): readonly DoubleTitle[] =>
-  items.flatMap((item) => {
-    if (!('run' in item) || !isJsonObject(item.run)) return [];
-    const ofRun = ownField(item.run, 'title');
-    return typeof ofRun === 'string' && ofRun !== item.title ? { ofItem: item.title, ofRun } : [];
-  });
-
-function fileVersionOfItem(item: ClassItem): number {
-  if ('lesson' in item && item.lesson === INTRODUCTION_NAME) return INTRODUCTION_VERSION;
-  if ('scenario' in item) return fileVersionOfScenarioName(item.scenario);
-  return 'run' in item ? ONE_TITLE_VERSION : CLASS_FILE_VERSION;
+/** Returns an item with its run in today's format. A stored class keeps each run as it was saved, until it is edited. */
+export function withCurrentRun(item: ClassItem): ClassItem {
+  const parsed = 'run' in item && isOlderFile(item.run) ? parseClassItem(item) : null;
+  return parsed?.ok === true ? parsed.value : item;
 }
 
 /** Formats a class as JSON. It is indented, unless the file would then be too large to open. */
 export function formatClassFile({ name, items }: ClassDocument): string {
-  const raftarium = Math.max(CLASS_FILE_VERSION, ...items.map(fileVersionOfItem));
-  const json = { raftarium, name, items: items.map(withoutSecondTitle) };
+  const json = {
+    raftarium: RUN_FILE_VERSION,
+    name,
+    items: items.map(withCurrentRun).map(withoutSecondTitle),
+  };
   const readable = `${JSON.stringify(json, null, 2)}\n`;
   return new Blob([readable]).size <= MAX_RUN_FILE_BYTES ? readable : JSON.stringify(json);
 }
@@ -94,14 +86,11 @@ export function parseClassFile(
   if (!parsed.ok) return parsed;
   const result = tryValidate((ctx) => {
     if (!hasClassFields(parsed.value)) throwValidationProblems({ kind: 'not-a-class' });
-    checkRunFileVersion(parsed.value);
-    return fileValidator(parsed.value, '', ctx);
+    const { json, doubleTitles } = migrateClassFile(parsed.value as object);
+    return { ...fileValidator(json, '', ctx), doubleTitles };
   });
   if (!result.ok) return result;
-  const { raftarium, name, items } = result.value;
-  if (raftarium >= ONE_TITLE_VERSION)
-    return { ...result, value: { name, items: items.map(withTitleInRun) } };
-  const doubleTitles = listDoubleTitles(items);
+  const { name, items, doubleTitles } = result.value;
   return { ...result, value: { name, items }, ...(doubleTitles.length > 0 && { doubleTitles }) };
 }
 
@@ -113,7 +102,7 @@ const runValidator: Validator<unknown> = (value, path, { ignored }) => {
   if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
   const nested = <T extends object>(one: T): T =>
     'path' in one ? { ...one, path: childJsonPath(path, String(one.path)) } : one;
-  const parsed = parseScenario({ raftarium: CLASS_FILE_VERSION, ...value });
+  const parsed = parseScenario({ raftarium: RUN_FILE_VERSION, ...value });
   if (!parsed.ok) return throwValidationProblems(...parsed.problems.map(nested));
   for (const field of parsed.ignored ?? []) ignored.push(nested(field));
   // Saving omits the start of a run that has not been played that far, such as a handwritten scenario.
@@ -159,8 +148,17 @@ const itemValidator = unionValidator<ClassItem>(
   },
 );
 
-const fileValidator = objectValidator({
-  raftarium: integerRangeValidator(CLASS_FILE_VERSION, RUN_FILE_VERSION),
-  name: validatorWithDefault('', title),
-  items: listValidator(MAX_CLASS_ITEMS, itemValidator),
-});
+/** In a file, a run takes its item's title, unless its own is `null`. */
+const fileItemValidator: Validator<ClassItem> = (value, path, ctx) => {
+  const item = itemValidator(value, path, ctx);
+  const run = ownField(value as object, 'run');
+  return isJsonObject(run) && ownField(run, 'title') === null ? item : withTitleInRun(item);
+};
+
+const fileValidator = mergeValidators(
+  currentVersionValidator,
+  objectValidator({
+    name: validatorWithDefault('', title),
+    items: listValidator(MAX_CLASS_ITEMS, fileItemValidator),
+  }),
+);

@@ -15,7 +15,7 @@ import {
   type ClassItem,
   type LogsItem,
 } from './class-document.js';
-import { parseClassItem } from './class-file.js';
+import { parseClassItem, withCurrentRun } from './class-file.js';
 import { decodeIfEncoded } from './decode-if-encoded.js';
 import { withoutMailDamage } from './mailed-link.js';
 import { packRunJson, unpackRunJson } from './run-link.js';
@@ -31,7 +31,7 @@ export interface LinkedClass {
 
 /** Returns null if the class is too long for a link. */
 export async function encodeClassLink({ name, items }: ClassDocument): Promise<string | null> {
-  const parts = await Promise.all(items.map(encodeItem));
+  const parts = await Promise.all(items.map(withCurrentRun).map(encodeItem));
   const text = name === '' ? parts.join(',') : `,${parts.join(',')}&name=${escapePart(name)}`;
   return parts.includes(null) || text.length > MAX_CLASS_LINK_LENGTH ? null : text;
 }

@@ -1,13 +1,10 @@
 import { ownField, isJsonObject } from '../core/history/json-validators.js';
-import { RUN_FILE_VERSION } from '../core/history/run-versions.js';
-import type { ValidationResult } from '../core/history/validation.js';
+import { RUN_FILE_VERSION } from '../core/history/run-file-json.js';
+import { tryValidate, type ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
-import {
-  parseScenario,
-  scenarioToJson,
-  type ScenarioDocument,
-} from '../teaching/scenarios/scenario-document.js';
+import { scenarioToJson, type ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
 import { parseJsonWithDiagnosis } from './diagnose-json-errors.js';
+import { migrateScenario } from './migrations/runs/migrate-scenario.js';
 
 export const MAX_RUN_FILE_BYTES = 5_000_000;
 
@@ -15,6 +12,10 @@ export const MAX_RUN_FILE_BYTES = 5_000_000;
 export function formatRunFile(document: ScenarioDocument): string {
   return `${JSON.stringify(scenarioToJson(document), null, 2)}\n`;
 }
+
+/** Reads the JSON of a run, scenario or lesson file of any version. Never throws. */
+export const parseScenario = (file: unknown): ValidationResult<ScenarioDocument> =>
+  tryValidate((ctx) => migrateScenario(file, ctx));
 
 /** Reads a file's text; `size` is in bytes. Never throws. */
 export function parseRunFile(text: string, size: number): ValidationResult<ScenarioDocument> {

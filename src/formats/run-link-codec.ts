@@ -136,8 +136,9 @@ function commandCodec(timeFields: readonly string[]): Codec {
   });
   return {
     pack: (readable) => {
-      const kind =
-        isJsonObject(readable) && kinds.find(({ word }) => word === ownField(readable, 'do'));
+      // Any command can have `usesSendOrder`, but few do, so they stay readable.
+      if (!isJsonObject(readable) || 'usesSendOrder' in readable) return readable;
+      const kind = kinds.find(({ word }) => word === ownField(readable, 'do'));
       return kind ? [kind.letter].concat(kind.rest.pack(readable) as string[]) : readable;
     },
     unpack: (packed) => {
@@ -209,6 +210,7 @@ export const runLinkCodec = objectCodec({
     leader: nodeCodec,
     generated: asIs,
     uneditedReplay: asIs,
+    ignoresSendOrder: asIs,
   }),
   agenda: deltaListCodec(commandCodec(['at']), 'at'),
   branches: arrayCodec(
@@ -244,4 +246,5 @@ export const runLinkCodec = objectCodec({
   picture: asIs,
   startPicture: asIs,
   ending: asIs,
+  corrects: asIs,
 });

@@ -1,12 +1,9 @@
 import type { ValidationResult } from '../core/history/validation.js';
 import type { ValidationProblem } from '../core/history/validation-problem.js';
-import {
-  parseScenario,
-  scenarioToJson,
-  type ScenarioDocument,
-} from '../teaching/scenarios/scenario-document.js';
+import { scenarioToJson, type ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
 import { deflateToBase64Url, inflateFromBase64Url } from './deflate-base64url.js';
 import { withoutMailDamage } from './mailed-link.js';
+import { parseScenario } from './run-file.js';
 import { runLinkCodec } from './run-link-codec.js';
 
 /** Maximum number of characters after `#run=`. */

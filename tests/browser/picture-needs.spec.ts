@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRunLink } from '../../src/formats/run-link.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { TEACHERS_RUN, teachersLesson, withNonsenseTexts } from '../support/teachers-lesson.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';

@@ -1,5 +1,5 @@
 import { encodeRunLink } from '../../src/formats/run-link.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { words } from '../support/words.js';
 import { expect, test } from './support/fixtures.js';
 

@@ -16,7 +16,7 @@ import { readPreferences, writePreferences } from '../../src/app/store/state/pre
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { fakeHistory } from '../support/fake-history.js';
 import { MemoryStorage } from '../support/memory-storage.js';
 import { returningVisitorPreferences } from '../support/preferences.js';

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld as createProgramWorld } from '../../src/api/simulation.js';
 import type { ValidationResult } from '../../src/core/history/validation.js';
-import { toRunFileJson } from '../../src/core/history/run-file-json.js';
 import { advanceWorldToTime } from '../../src/core/simulation/advance-world.js';
 import { createWorld } from '../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
@@ -46,35 +45,31 @@ describe.each([
   const ofOthers = change.do === 'edit' ? '12' : '11';
 
   it.each([
-    [2, 2, '11'],
-    [7, 2, '11'],
-    [8, 8, '12'],
-  ])('of version %i is saved as version %i, and plays the same', async (version, saved, ofS2) => {
+    [2, '11'],
+    [7, '11'],
+    [8, '12'],
+  ])('of version %i plays the same after it is saved again', async (version, ofS2) => {
     const first = open(parseScenario(fileWith(version, change)));
-    expect(scenarioToJson(first)).toMatchObject({ raftarium: saved });
     const copies = [
       parseScenario(scenarioToJson(first)),
       await decodeRunLink((await encodeRunLink(first))!),
-      parseScenario(toRunFileJson(first.run, first.view, 8)),
     ].map(open);
     for (const document of [first, ...copies])
       expect(valuesOf(document)).toEqual([ofOthers, ofS2, ofOthers]);
   });
 });
 
-it('saves an earlier run without a field that its version lacks', () => {
-  const saved = scenarioToJson(open(parseScenario(fileWith(7, DUPLICATE_EDIT))));
-  expect(JSON.stringify(saved)).not.toContain('uneditedReplay');
-});
-
 it.each([
-  [8, { do: 'edit', edits: { 'skips-no-op': 'false' } }, ['read-index']],
-  [2, DUPLICATE_EDIT, ['no-op']],
-  [2, { do: 'edit', edits: { vote: 'true' } }, ['sessions']],
-])('saves a new run as version %i if it has %j and %j', (raftarium, change, capabilities) => {
-  const document = open(parseScenario(fileWith(8, change, capabilities)));
-  expect(scenarioToJson(document)).toMatchObject({ raftarium });
-});
+  [true, { do: 'edit', edits: { 'skips-no-op': 'false' } }, ['read-index']],
+  [undefined, DUPLICATE_EDIT, ['no-op']],
+  [undefined, { do: 'edit', edits: { vote: 'true' } }, ['sessions']],
+])(
+  'sets uneditedReplay to %s in a run of version 7 with %j and %j',
+  (flag, change, capabilities) => {
+    const { run } = open(parseScenario(fileWith(7, change, capabilities)));
+    expect(run.origin.uneditedReplay).toBe(flag);
+  },
+);
 
 it('gives programs the replay that follows the edits', () => {
   let world = createProgramWorld({ seed: 1, capabilities: ['sessions'] }).dispatch(DUPLICATE_EDIT);

@@ -1,17 +1,13 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { createWorld } from '../../src/api/simulation.js';
 import { openRunDocument, toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { editsOfRun, mapRunEdits } from '../../src/core/history/run-commands.js';
-import { fileVersionOfRun } from '../../src/core/history/run-versions.js';
-import { Run } from '../../src/core/history/run.js';
-import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
+import { editsOfRun, mapRunEdits } from '../../src/formats/migrations/runs/run-commands.js';
 import type { ValidationResult } from '../../src/core/history/validation.js';
 import { findLeader } from '../../src/core/simulation/world.js';
-import { formatRunFile, parseRunFile } from '../../src/formats/run-file.js';
+import { formatRunFile, parseRunFile, parseScenario } from '../../src/formats/run-file.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
@@ -76,15 +72,9 @@ it(
   },
 );
 
-it('plays no event while it reads a file, and settles the meaning before any replay or saving', async () => {
-  const next = vi.spyOn(Run.prototype, 'next');
+it('settles the meaning when it reads the link', async () => {
   const read = await decodeRunLink(EARLIER_LINK);
-  expect(next).not.toHaveBeenCalled();
-  next.mockRestore();
-  if (!read.ok) throw new Error('the link is invalid');
-  expect(outcomeOf(open(parseRunFile(formatRunFile(read.value), 0)))).toEqual(EARLIER_OUTCOME);
-  const replayed = SavedRunReplayer.of(read.value.run).run.toData();
-  expect(editsOfRun(replayed).at(-1)).toEqual({ 'first-match': '1 * ledBefore' });
+  expect(read.ok && editsOfRun(read.value.run).at(-1)).toEqual({ 'first-match': '1 * ledBefore' });
 });
 
 it.each(['1', '1 * ledBefore'])('recognizes the meaning %s in a file of version 2', (text) => {
@@ -102,14 +92,6 @@ it('uses today’s meaning when neither meaning reproduces the run', () => {
 
 it('always uses today’s meaning in a file of version 6', () => {
   expect(reopenedLine(playWith('1 * ledBefore'), 6)).toBe('1');
-});
-
-it.each([
-  ['oldMatchIndex', 2],
-  ['1', 6],
-  ['1 * ledBefore', 7],
-])('saves the line %s in version %i', (text, version) => {
-  expect(fileVersionOfRun(playWith(text).run)).toBe(version);
 });
 
 it('sets ledBefore when a server is elected again, even if it had replicated nothing', () => {

@@ -6,8 +6,8 @@ import { toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { contentOfItem, runItemOf } from '../../src/formats/class-document.js';
 import { formatClassFile, parseClassFile } from '../../src/formats/class-file.js';
 import { decodeRunLink, encodeRunLink } from '../../src/formats/run-link.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';
@@ -51,10 +51,7 @@ describe.each([
   });
 
   it('when it is saved again', () => {
-    expect(scenarioToJson(lessonOfVersion(version))).toMatchObject({
-      raftarium: version,
-      steps: [{ picture: { marks: ['votes'] } }],
-    });
+    expect(serversWithoutNumbers(savedAgain(lessonOfVersion(version)))).toEqual(hidden);
   });
 
   it('after an edit', () => {
@@ -75,19 +72,4 @@ describe.each([
       hidden,
     );
   });
-});
-
-it('A lesson of version 11 keeps the numbers when its run comes to need a later version', () => {
-  const { runDescription, ...document } = lessonOfVersion(11);
-  const { run } = documentOf(
-    parseScenario({ raftarium: 13, seed: 1, cluster: { settings: { entriesPerRequest: 1 } } }),
-  );
-  const lesson = runDescription!.lesson!;
-  const parts = lesson.parts.map((part) => ({ ...part, run }));
-  const edited = {
-    ...document,
-    runDescription: { ...runDescription!, lesson: { ...lesson, parts } },
-  };
-  expect(scenarioToJson(edited)).toMatchObject({ raftarium: 13 });
-  expect(serversWithoutNumbers(savedAgain(edited))).toEqual([]);
 });

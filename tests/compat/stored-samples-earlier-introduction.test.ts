@@ -17,7 +17,7 @@ import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderInPage } from '../support/render-in-page.js';
 import { countLessonSteps } from '../../src/app/features/course/progress/step-lookup.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { openSampleLink } from './sample-pages.js';
 import { documentOf, marksOfResultsIn, progressIn, stubBrowserStorage } from './stored-samples.js';
 

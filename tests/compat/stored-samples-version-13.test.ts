@@ -11,7 +11,7 @@ import { findLeader } from '../../src/core/simulation/world.js';
 import { presenterWords } from '../../src/i18n/catalogs/presenter.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { renderInPage } from '../support/render-in-page.js';
 import {
   goToItem,

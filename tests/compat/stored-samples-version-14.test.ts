@@ -19,7 +19,7 @@ import { decodeRunLink } from '../../src/formats/run-link.js';
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { renderInPage } from '../support/render-in-page.js';
 import { goToItem, openPage, openSampleLink } from './sample-pages.js';

@@ -5,7 +5,7 @@ import { findResultLines } from '../support/result-lines.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { goToItem, openPage, openSampleLink } from './sample-pages.js';
 import { documentOf, installSamplesOf, marksOfResultsIn, progressIn } from './stored-samples.js';
 

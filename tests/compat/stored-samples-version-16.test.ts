@@ -9,7 +9,7 @@ import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { findResultLines } from '../support/result-lines.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { namesIn, openEditor, openPage, openSampleLink, visitStops } from './sample-pages.js';
 import {

@@ -4,17 +4,14 @@ import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.
 import { findLeader } from '../../src/core/simulation/world.js';
 import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
-import { parseRunFile } from '../../src/formats/run-file.js';
+import { parseRunFile, parseScenario } from '../../src/formats/run-file.js';
 import { decodeRunLink } from '../../src/formats/run-link.js';
 import { parseAssignment } from '../../src/teaching/log-questions/exercises/exercise-assignment.js';
 import { generateExercise } from '../../src/teaching/log-questions/exercises/exercise-generator.js';
 import { COURSE_EXAM_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { endPointOfStep } from '../../src/teaching/scenarios/lesson-steps.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../src/teaching/scenarios/scenario-document.js';
+import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 import { documentOf, installSamplesOf, openWithoutNotes, progressIn } from './stored-samples.js';
 
 /* Files, results and browser storage of release f4cce3b5. Every later release must read them in the same way. */

@@ -29,7 +29,7 @@ import { lessonVersionKey } from '../../src/teaching/scenarios/lesson-versions.j
 import { enLessonUi } from '../../src/i18n/en/lesson-ui.js';
 import { textInFirstLanguage } from '../../src/teaching/scenarios/localized-text.js';
 import { stepsOfLesson } from '../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { readReleasedLesson } from '../support/released-lessons.js';
 import { renderInPage } from '../support/render-in-page.js';

@@ -1,11 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { RUN_FILE_VERSION } from '../../src/core/history/run-file-json.js';
 import { BUILT_IN_ITEMS, type ClassDocument } from '../../src/formats/class-document.js';
 import { formatClassFile, parseClassFile } from '../../src/formats/class-file.js';
 import { decodeClassLink, encodeClassLink } from '../../src/formats/class-link.js';
-import { decodeRunLink, packRunJson } from '../../src/formats/run-link.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { decodeRunLink, packRunJson, unpackRunJson } from '../../src/formats/run-link.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 
-const RUN = { raftarium: 1, seed: 7, agenda: [{ at: 300, do: 'kill', node: 'S1' }], from: 200 };
+const RUN = {
+  raftarium: RUN_FILE_VERSION,
+  seed: 7,
+  agenda: [{ at: 300, do: 'kill', node: 'S1' }],
+  from: 200,
+};
 const CLASS: ClassDocument = {
   name: 'Week 4: 选举?',
   items: [
@@ -27,7 +33,7 @@ const problemsOf = (json: object) =>
 
 const withStops = (title: string) => ({
   title: 'Election',
-  run: { raftarium: 11, seed: 1, title, end: { at: 300, explains: 'result' } },
+  run: { raftarium: RUN_FILE_VERSION, seed: 1, title, end: { at: 300, explains: 'result' } },
 });
 
 describe('The file of a class', () => {
@@ -37,7 +43,7 @@ describe('The file of a class', () => {
 
   it('holds a title once, so that one correction changes the list and the title page', () => {
     const file = formatClassFile({ name: 'A', items: [withStops('Election')] });
-    expect(file.match(/Election|"raftarium": 13/g)).toEqual(['"raftarium": 13', 'Election']);
+    expect(file.match(/Election/g)).toHaveLength(1);
     expect(parseClassFile(file.replace('Election', 'Wahl'))).toMatchObject({
       value: { items: [{ title: 'Wahl', run: { title: 'Wahl' } }] },
     });
@@ -150,13 +156,37 @@ it('The link to a run opens after punctuation or line wraps were added', async (
     expect(await decodeRunLink(damage(link))).toEqual(parseScenario(RUN));
 });
 
-it.each([
-  ['split-vote', 12],
-  ['two-votes-saved', 14],
-  ['split-after-crash', 15],
-] as const)('A class with the scenario %s is saved as version %i', (scenario, raftarium) => {
-  const file = formatClassFile({ name: 'A', items: [{ scenario }] });
-  expect(JSON.parse(file)).toMatchObject({ raftarium });
+it('writes a stored class with an older run in the current version, as a file and as a link', async () => {
+  const timer = { at: 0, do: 'beat', node: 'S1' };
+  const stored = {
+    name: '',
+    items: [{ title: 'A', run: { raftarium: 5, seed: 1, agenda: [timer] } }],
+  };
+  const run = { raftarium: RUN_FILE_VERSION, agenda: [{ ...timer, keepsClock: true }] };
+  expect(JSON.parse(formatClassFile(stored))).toMatchObject({
+    raftarium: RUN_FILE_VERSION,
+    items: [{ run }],
+  });
+  const packed = (await encodeClassLink(stored))!.replace('run/A/', '');
+  expect(await unpackRunJson(packed, 8000)).toMatchObject({ json: run });
+});
+
+function runIn(raftarium: number): unknown {
+  const run = { seed: 1, end: { at: 300, explains: 'result' } };
+  const read = problemsOf({ raftarium, items: [{ title: 'A', run }] });
+  return read.ok && (read.value.items[0] as { run: unknown }).run;
+}
+
+describe('A run in a class file', () => {
+  it('takes its item’s title from version 13 on', () => {
+    expect(runIn(12)).not.toHaveProperty('title');
+    expect(runIn(13)).toHaveProperty('title', 'A');
+  });
+
+  it('is as old as the file if it states no version', () => {
+    expect(runIn(16)).toHaveProperty('cluster.ignoresSendOrder', true);
+    expect(runIn(17)).not.toHaveProperty('cluster');
+  });
 });
 
 const linkOf = (length: number) => Array.from({ length }, () => 'lesson/leader').join();

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario, scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
+import { scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
 import { encodeRunLink } from '../../src/formats/run-link.js';
 import { parseResultLine } from '../../src/formats/parse-result-line.js';

@@ -3,8 +3,11 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { RUN_FILE_VERSION } from '../../src/core/history/run-versions.js';
-import { toRunFileJson, type RunWithSavedView } from '../../src/core/history/run-file-json.js';
+import {
+  RUN_FILE_VERSION,
+  toRunFileJson,
+  type RunWithSavedView,
+} from '../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../src/core/history/run-validators.js';
 import type { JsonSyntaxErrorKind } from '../../src/core/history/validation-problem.js';
 import { Run } from '../../src/core/history/run.js';
@@ -154,15 +157,18 @@ const firstProblemOf = async (text: string) => {
 };
 
 describe('A link of version 1', () => {
-  it('opens the same run as the documented example and its link', async () => {
+  it('opens the documented example, with the earlier rule for late rejections', async () => {
     const page = readFileSync('docs/reference/run-file.md', 'utf8');
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const result = await decodeRunLink(
       'TY6xDsIwDER_JfJ8qnxuQ8LAyBe0m5UBiY2qSJQK-HuUlIHFst9ZT-dEgkcs2zzDo-5LG9ppLAXu8hAMppDxPIV3OAVK4zTW9CZIRKSCBS6boB_AYz3rG63_OXLGQf80VjU5oyKG9Xn5rOF6fy3NTmYkWhfBvQ5L-QI',
     );
-    expect(result.ok).toBe(true);
-    expect(parseRunFile(example, example.length)).toEqual(result);
-    expect(await decodeRunLink(/#run=([\w-]+)/.exec(page)?.[1] ?? '')).toEqual(result);
+    const documented = parseRunFile(example, example.length);
+    expect(await decodeRunLink(/#run=([\w-]+)/.exec(page)?.[1] ?? '')).toEqual(documented);
+    if (!documented.ok) throw new Error('the example is invalid');
+    const { run, view } = documented.value;
+    const origin = { ...run.origin, ignoresSendOrder: true };
+    expect(result).toEqual({ ok: true, value: { run: { ...run, origin }, view } });
   });
 
   it('decodes command letters, and times that are stored as differences', async () => {
@@ -356,7 +362,7 @@ describe('A file', () => {
     const document = runWithCommands(2);
     const text = formatRunFile(document);
     expect(JSON.parse(text)).toEqual(toRunFileJson(document.run, document.view));
-    expect(text).toMatch(/^\{\n {2}"raftarium": 1,\n {2}"seed": 123456,\n[\s\S]*\}\n$/);
+    expect(text).toMatch(/^\{\n {2}"raftarium": \d+,\n {2}"seed": 123456,\n[\s\S]*\}\n$/);
   });
 
   it('is rejected without parsing when it is too large', () => {

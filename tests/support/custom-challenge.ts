@@ -1,7 +1,5 @@
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
+import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
 
 /** A challenge from a file. Letting S2's election timer expire solves it. */
 export function customChallenge(): ScenarioDocument {

@@ -146,7 +146,6 @@ function arbitraryCommand(nodes: number): fc.Arbitrary<SimulationCommand> {
         exchange,
       }),
     },
-    fc.record({ do: constant('deliver' as const), exchange, usesSendOrder: constant(true) }),
     fc.record({ do: constant('delay' as const), exchange, by: fc.nat(200) }),
   );
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { openLessonStep } from '../../src/app/features/course/lesson/lesson-runner.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from './preferences.js';
 
 /**

@@ -1,6 +1,6 @@
 /** A run of five servers. At 425 ms, a client of S3 has long been refused, and a heartbeat is in flight. */
 export const TEACHERS_RUN = {
-  raftarium: 11,
+  raftarium: 17,
   title: 'Week 4',
   seed: 1,
   cluster: { nodes: 5, settings: { latency: [10, 10] } },

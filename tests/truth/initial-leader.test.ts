@@ -5,7 +5,7 @@ import { continueFromLogs } from '../../src/app/features/explore/log-questions/o
 import { toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { withInitialLogs } from '../../src/app/store/state/setup-of.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import { parseRunDocument } from '../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { Run } from '../../src/core/history/run.js';
 import {
   createWorld,
@@ -172,7 +172,7 @@ describe('A run that starts with a leader', () => {
     ['is behind its voter', 'S1', [voter, { ...voter, log: [1, 1] }]],
     ['lacks an entry of its term', 'S1', [voter, voter, { log: [1, 2] }]],
   ])('is refused if the leader %s', (_, leader, disks) => {
-    expect(parseRunDocument({ raftarium: 5, seed: 1, cluster: { leader, disks } })).toMatchObject({
+    expect(parseScenario({ raftarium: 5, seed: 1, cluster: { leader, disks } })).toMatchObject({
       problems: [{ path: 'cluster.leader' }],
     });
   });

@@ -14,7 +14,7 @@ import { loadBuiltInLessons } from '../../src/app/features/course/progress/sylla
 import { createRaftarium } from '../../src/app/store/store.js';
 import { en } from '../../src/i18n/en/words.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 
 beforeEach(() => vi.stubGlobal('localStorage', { getItem: () => null, setItem: () => {} }));

@@ -37,8 +37,8 @@ import {
   type LogDemoGoal,
 } from '../../src/teaching/log-questions/witness/witness-scenario.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
+import { parseScenario } from '../../src/formats/run-file.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../src/teaching/scenarios/scenario-document.js';

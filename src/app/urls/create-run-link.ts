@@ -1,9 +1,10 @@
+import { toComparableJson } from '../../core/history/run-file-json.js';
 import { encodeRunLink } from '../../formats/run-link.js';
 import { LESSON_LOADERS } from '../../teaching/scenarios/lesson-loaders.js';
 import { INTRODUCTION_NAME } from '../../teaching/scenarios/lesson-names.js';
 import {
   documentForLesson,
-  parseScenario,
+  readBuiltInFile,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../teaching/scenarios/scenario-document.js';
@@ -33,13 +34,13 @@ async function findLessonAddress(document: ScenarioDocument): Promise<string | n
 /** Compares the whole content, because a teacher's copy may keep the lesson's ID. */
 async function isUnchangedIntroduction(document: ScenarioDocument): Promise<boolean> {
   if (document.runDescription?.lesson?.name !== INTRODUCTION_NAME) return false;
-  const builtIn = parseScenario((await LESSON_LOADERS[INTRODUCTION_NAME]()).default);
-  return builtIn.ok && lessonFileOf(builtIn.value) === lessonFileOf(document);
+  const builtIn = readBuiltInFile((await LESSON_LOADERS[INTRODUCTION_NAME]()).default);
+  return lessonFileOf(builtIn) === lessonFileOf(document);
 }
 
 /** Serializes a lesson, whichever of its runs is open. */
 const lessonFileOf = ({ runDescription }: ScenarioDocument): string | undefined =>
   runDescription?.lesson &&
-  JSON.stringify(
+  toComparableJson(
     scenarioToJson(documentForLesson(runDescription, { ...runDescription.lesson, part: 0 })),
   );

@@ -104,10 +104,6 @@ export type BugName = keyof typeof BUG_EDITS;
 /** The bugs that need no capability. */
 export const FIGURE_2_BUG_NAMES = Object.keys(FIGURE_2_BUG_EDITS) as readonly BugName[];
 
-/** True for the bugs that files and links of version 1 can name. */
-export const isBugInFileVersion1 = (name: BugName): boolean =>
-  Object.hasOwn(FIGURE_2_BUG_EDITS, name);
-
 /** The most likely bugs in a first Raft. */
 export const BEGINNER_BUG_NAMES: readonly BugName[] = [
   'one-timer',

@@ -23,7 +23,7 @@ export const CAPABILITY_EDITABLE_LINES = {
   /** The term of the empty entry with which a leader begins. */
   'first-entry': noOpLine('the first entry’s term ←', 'number', 'currentTerm', {
     handler: 'elected',
-    since: { currentTerm: 2, lastLogTerm: 2 },
+    usual: ['currentTerm', 'lastLogTerm'],
   }),
   'skips-no-op': noOpLine('the state machine skips the empty entry if', 'boolean', 'true'),
 
@@ -31,7 +31,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'reply with the log’s length if',
     'boolean',
     'prevLogIndex > lastLogIndex',
-    { handler: 'append-entries', since: { prevLogIndex: 2, lastLogIndex: 2 } },
+    { handler: 'append-entries', usual: ['prevLogIndex', 'lastLogIndex'] },
   ),
   'tells-conflict': fastBackupLine('tell the leader where its term begins if', 'boolean', 'true', {
     handler: 'append-entries',
@@ -46,12 +46,12 @@ export const CAPABILITY_EDITABLE_LINES = {
     'ignore the rejection if',
     'boolean',
     'sentAt < since or prevLogIndex ≠ nextIndex - 1',
-    { handler: 'append-reply', since: { prevLogIndex: 2, sentAt: 2, nextIndex: 2, since: 2 } },
+    { handler: 'append-reply', usual: ['prevLogIndex', 'sentAt', 'nextIndex', 'since'] },
   ),
 
   'pre-vote-answer': preVoteLine('count the answer if', 'boolean', 'isPreVote = isAsking', {
     handler: 'vote-reply',
-    since: { isPreVote: 2, isAsking: 2 },
+    usual: ['isPreVote', 'isAsking'],
   }),
   'pre-vote-resets-timer': preVoteLine('reset election timer if', 'boolean', 'false', {
     handler: 'request-vote',
@@ -60,7 +60,7 @@ export const CAPABILITY_EDITABLE_LINES = {
     'on an answer to a pre-vote, adopt its term if',
     'boolean',
     'term > currentTerm',
-    { handler: 'vote-reply', since: { term: 2, currentTerm: 2 } },
+    { handler: 'vote-reply', usual: ['term', 'currentTerm'] },
   ),
 
   'hears-leader': {
@@ -101,7 +101,6 @@ export const CAPABILITY_EDITABLE_LINES = {
     'heardRound ≥ readRound',
     {
       own: { heardRound: 'number', readRound: 'number', heardAt: 'number', askedAt: 'number' },
-      since: { heardRound: 6, readRound: 6 },
     },
   ),
 
@@ -120,36 +119,34 @@ export const CAPABILITY_EDITABLE_LINES = {
     'ignore the snapshot if',
     'boolean',
     'lastIncludedIndex ≤ commitIndex',
-    { handler: 'install-snapshot', since: { lastIncludedIndex: 2, commitIndex: 2 } },
+    { handler: 'install-snapshot', usual: ['lastIncludedIndex', 'commitIndex'] },
   ),
   'keeps-entries': snapshotLine(
     'keep the entries after the snapshot if',
     'boolean',
     'hasLastEntry',
-    { handler: 'install-snapshot', since: { hasLastEntry: 2 } },
+    { handler: 'install-snapshot', usual: ['hasLastEntry'] },
   ),
   'loads-snapshot': snapshotLine('after a crash: load the snapshot’s state if', 'boolean', 'true'),
 
   duplicate: sessionLine('skip the command if', 'boolean', 'sequence ≤ lastSequence', {
     own: sessionScope,
-    since: { isLeader: 7 },
   }),
   'records-session': sessionLine('remember the number and the result if', 'boolean', 'true', {
     own: sessionScope,
-    since: { sequence: 7, lastSequence: 7 },
   }),
   'snapshot-sessions': createEditableLineFactory('sessions', 'snapshots')(
     'put the sessions into snapshots if',
     'boolean',
     'true',
-    { own: compactionScope, since: { lastIncludedIndex: 7, lastApplied: 7 } },
+    { own: compactionScope },
   ),
 
   'counts-learners': learnerLine('count learners in majorities if', 'boolean', 'false'),
   'learner-election': learnerLine('a learner starts elections if', 'boolean', 'false'),
   'considers-vote': learnerLine('consider a RequestVote if', 'boolean', 'true', {
     handler: 'request-vote',
-    since: { isVoter: 2, isCandidateVoter: 2 },
+    usual: ['isVoter', 'isCandidateVoter'],
   }),
 
   /** `changed` is the number of voters that are added or removed. */
@@ -169,16 +166,16 @@ export const CAPABILITY_EDITABLE_LINES = {
   ),
   'change-open': singleServerLine('refuse another change if', 'boolean', 'isChanging', {
     handler: 'change-members',
-    since: { isChanging: 2 },
+    usual: ['isChanging'],
   }),
   'small-change': singleServerLine('allow the change only if', 'boolean', 'changed ≤ 1', {
     handler: 'change-members',
-    since: { changed: 2 },
+    usual: ['changed'],
   }),
   'ready-to-change': singleServerLine(
     'start a change only if',
     'boolean',
     'committedTerm = currentTerm',
-    { handler: 'change-members', since: { committedTerm: 2, currentTerm: 2 } },
+    { handler: 'change-members', usual: ['committedTerm', 'currentTerm'] },
   ),
 } as const;

@@ -9,11 +9,8 @@ interface LineOptions<Own> {
   readonly own?: Own;
   /** The handler whose variables the line can use. */
   readonly handler?: HandlerName;
-  /**
-   * The first file version in which the line has a variable. By default, that is 2 for its own variables, and the
-   * version in `handler-variables.ts` for those of its handler.
-   */
-  readonly since?: Readonly<Record<string, number>>;
+  /** The handler's variables that matter most to this line. The page offers them before the others. */
+  readonly usual?: readonly string[];
 }
 
 /** A line that can be edited: an expression, and the names that it can use. */

@@ -32,7 +32,7 @@ export const EDITABLE_LINES = {
     'grant the vote if',
     'boolean',
     'votedFor = null or votedFor = candidateId',
-    { handler: 'request-vote', since: { votedFor: 2, candidateId: 2 } },
+    { handler: 'request-vote', usual: ['votedFor', 'candidateId'] },
   ),
   'up-to-date': defineFigure2Line(
     'grant the vote only if',
@@ -40,26 +40,26 @@ export const EDITABLE_LINES = {
     '(lastLogTerm, lastLogIndex) ≥ (myLastTerm, myLastIndex)',
     {
       handler: 'request-vote',
-      since: {
-        lastLogTerm: 2,
-        lastLogIndex: 2,
-        myLastTerm: 2,
-        myLastIndex: 2,
-        term: 6,
-        currentTerm: 6,
-        commitIndex: 6,
-      },
+      usual: [
+        'lastLogTerm',
+        'lastLogIndex',
+        'myLastTerm',
+        'myLastIndex',
+        'term',
+        'currentTerm',
+        'commitIndex',
+      ],
     },
   ),
   'count-vote': defineFigure2Line('count the vote if', 'boolean', 'voter ∉ votes', {
     handler: 'vote-reply',
-    since: { voter: 2, votes: 2 },
+    usual: ['voter', 'votes'],
   }),
   'vote-reply': defineFigure2Line(
     'use a reply to RequestVote if',
     'boolean',
     'requestTerm = currentTerm',
-    { handler: 'vote-reply', since: { requestTerm: 2, currentTerm: 2, term: 6 } },
+    { handler: 'vote-reply', usual: ['requestTerm', 'currentTerm', 'term'] },
   ),
   /** The vote of a candidate after it has recognised the leader of its term. */
   'vote-after-yielding': defineFigure2Line(
@@ -97,7 +97,7 @@ export const EDITABLE_LINES = {
     'after adopting a higher term, reset election timer if',
     'boolean',
     'term ≥ currentTerm',
-    { handler: 'append-entries', since: { term: 2, currentTerm: 2, entries: 2 } },
+    { handler: 'append-entries', usual: ['term', 'currentTerm', 'entries'] },
   ),
   'election-timeout': defineFigure2Line('election timeout ←', 'number', 'random', {
     own: { random: 'number', heartbeatInterval: 'number' },
@@ -115,7 +115,7 @@ export const EDITABLE_LINES = {
   /** True if a request must pass the consistency check. */
   checked: defineFigure2Line('check the previous entry if', 'boolean', 'true', {
     handler: 'append-entries',
-    since: { entries: 2 },
+    usual: ['entries'],
   }),
   'log-matches': defineFigure2Line(
     'accept the entries if',
@@ -137,13 +137,11 @@ export const EDITABLE_LINES = {
   'delete-to': defineFigure2Line('delete from i to', 'number', 'lastLogIndex', {
     own: storeScope,
     handler: 'append-entries',
-    since: { lastNewIndex: 7, new: 7, log: 7 },
   }),
   /** Decides whether to append the request's entry at index `i`. */
   append: defineFigure2Line('append new entry i if', 'boolean', 'i > lastLogIndex', {
     own: storeScope,
     handler: 'append-entries',
-    since: { lastNewIndex: 7, new: 7, log: 7 },
   }),
   'follower-commit': defineFigure2Line(
     'commitIndex ←',
@@ -151,7 +149,7 @@ export const EDITABLE_LINES = {
     'max(commitIndex, min(leaderCommit, prevLogIndex + |entries|))',
     {
       handler: 'append-entries',
-      since: { commitIndex: 2, leaderCommit: 2, prevLogIndex: 2, entries: 2, lastLogIndex: 2 },
+      usual: ['commitIndex', 'leaderCommit', 'prevLogIndex', 'entries', 'lastLogIndex'],
     },
   ),
 
@@ -159,23 +157,23 @@ export const EDITABLE_LINES = {
 
   'match-index': defineFigure2Line('raise matchIndex to', 'number', 'prevLogIndex + |entries|', {
     handler: 'append-reply',
-    since: { prevLogIndex: 2, entries: 2, lastLogIndex: 2, nextIndex: 6, matchIndex: 6 },
+    usual: ['prevLogIndex', 'entries', 'lastLogIndex', 'nextIndex', 'matchIndex'],
   }),
   success: defineFigure2Line('treat as success if', 'boolean', 'success', {
     handler: 'append-reply',
-    since: { success: 2, term: 6, currentTerm: 6 },
+    usual: ['success', 'term', 'currentTerm'],
   }),
   'append-reply': defineFigure2Line(
     'use a reply to AppendEntries if',
     'boolean',
     'requestTerm = currentTerm',
-    { handler: 'append-reply', since: { requestTerm: 2, currentTerm: 2, term: 6 } },
+    { handler: 'append-reply', usual: ['requestTerm', 'currentTerm', 'term'] },
   ),
   'next-index': defineFigure2Line(
     'after a rejection without a hint: nextIndex ←',
     'number',
     'nextIndex - 1',
-    { own: { nextIndex: 'number' }, handler: 'append-reply', since: { lastLogIndex: 2 } },
+    { own: { nextIndex: 'number' }, handler: 'append-reply', usual: ['lastLogIndex'] },
   ),
   'tells-length': defineFigure2Line(
     'when the log is too short, report its length if',
@@ -214,7 +212,6 @@ export const EDITABLE_LINES = {
       ledBefore: 'number',
     },
     handler: 'elected',
-    since: { ledBefore: 7 },
   }),
   /** The last entry that a leader keeps after it steps down. */
   'log-after-leading': defineFigure2Line(
@@ -228,16 +225,13 @@ export const EDITABLE_LINES = {
 
   'disk-term': defineFigure2Line('after a crash: currentTerm ←', 'number', 'currentTerm', {
     own: crashScope,
-    since: { votedFor: 7, lastLogIndex: 7, commitIndex: 7 },
   }),
   'disk-vote': defineFigure2Line('after a crash: votedFor ←', 'node', 'votedFor', {
     own: crashScope,
-    since: { currentTerm: 7, lastLogIndex: 7, commitIndex: 7 },
   }),
   /** The last entry on disk. */
   'disk-log': defineFigure2Line('after a crash: keep the log up to', 'number', 'lastLogIndex', {
     own: crashScope,
-    since: { currentTerm: 7, votedFor: 7 },
   }),
 
   ...CAPABILITY_EDITABLE_LINES,
@@ -245,35 +239,27 @@ export const EDITABLE_LINES = {
 
 export type EditableLineName = keyof typeof EDITABLE_LINES;
 
-/** The file version that introduced editable lines. */
-const FIRST_VERSION = 2;
-
 const CLUSTER_SIZE: LineVariable = {
   name: 'n',
   type: 'number',
-  since: FIRST_VERSION,
   read: ({ clusterSize }) => clusterSize,
 };
 
 /** Returns a line's own variables, those of its handler, and `n`, unless the line has its own `n` to count voters. */
 export function lineVariablesOf(line: EditableLineName): readonly LineVariable[] {
-  const { own = {}, handler, since = {} }: EditableLine<ExpressionType> = EDITABLE_LINES[line];
+  const { own = {}, handler, usual = [] }: EditableLine<ExpressionType> = EDITABLE_LINES[line];
   const all = [
     ...Object.entries(own).map(([name, type]): LineVariable => ({
       name,
       type,
-      since: FIRST_VERSION,
       read: (call) => call.own[name],
     })),
     ...(handler === undefined ? [] : HANDLER_VARIABLES[handler]),
     CLUSTER_SIZE,
   ];
   // The page offers the variables in this order.
-  const names = new Set([...Object.keys({ ...own, ...since }), ...all.map(({ name }) => name)]);
-  return [...names].map((name) => {
-    const variable = all.find((one) => one.name === name)!;
-    return { ...variable, since: since[name] ?? variable.since };
-  });
+  const names = new Set([...Object.keys(own), ...usual, ...all.map(({ name }) => name)]);
+  return [...names].map((name) => all.find((one) => one.name === name)!);
 }
 
 export const variablesOfEditableLine = (line: EditableLineName): ExpressionScope =>

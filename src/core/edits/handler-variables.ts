@@ -38,8 +38,6 @@ export interface LineCall {
 export interface LineVariable {
   readonly name: string;
   readonly type: ExpressionType;
-  /** The first file version that has the variable. */
-  readonly since: number;
   readonly read: (call: LineCall) => unknown;
   readonly needsStep?: true;
 }
@@ -48,26 +46,19 @@ type Definition<Message> = {
   [T in ExpressionType]: readonly [
     type: T,
     read: (node: RaftNode, message: Message) => ExpressionValueByType[T],
-    since?: number,
   ];
 }[ExpressionType];
-
-/** The file version that introduced shared variables. A variable that is added later must name its own version. */
-const SHARED_VARIABLES_VERSION = 7;
 
 function defineHandler<Message>(
   messageOf: (step: StepInProgress) => Message,
   definitions: Readonly<Record<string, Definition<Message>>>,
 ): readonly LineVariable[] {
-  return Object.entries(definitions).map(
-    ([name, [type, read, since = SHARED_VARIABLES_VERSION]]) => ({
-      name,
-      type,
-      read: ({ step }) => read(step!.node, messageOf(step!)),
-      since,
-      needsStep: true,
-    }),
-  );
+  return Object.entries(definitions).map(([name, [type, read]]) => ({
+    name,
+    type,
+    read: ({ step }) => read(step!.node, messageOf(step!)),
+    needsStep: true,
+  }));
 }
 
 const bodyOf = ({ input }: StepInProgress): unknown =>

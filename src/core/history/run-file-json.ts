@@ -5,19 +5,10 @@ import type { InitialDisk, Origin } from '../simulation/world.js';
 import {
   commandsAndViewValidatorFor,
   checkEventLimit,
-  originValidatorFor,
+  originValidator,
   RUN_FILE_DEFAULTS,
 } from './run-validators.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
-import {
-  FIRST_RUN_FILE_VERSION,
-  fileVersionOfRun,
-  readRunOfVersion,
-  RUN_FILE_VERSION,
-  writeRunInVersion,
-} from './run-versions.js';
-import { settleFirstMatch } from './saved-run-replayer.js';
-import { runGeneratorToEnd } from '../util/progress-generators.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
 import {
   ownField,
@@ -28,19 +19,15 @@ import {
   integerRangeValidator,
   checkInRange,
 } from './json-validators.js';
-import {
-  tryValidate,
-  throwValidationProblems,
-  throwUnexpectedValue,
-  type ValidationResult,
-  type Validator,
-} from './validation.js';
+import { throwValidationProblems, throwUnexpectedValue, type Validator } from './validation.js';
 import type { BranchData, RunData } from './run.js';
 import { isForeignCommand } from '../kv/command.js';
 import type { Entry } from '../raft/node.js';
-import { withGeneratedMark } from './generated-mark.js';
 
 export type { SavedPlaybackPosition };
+
+/** The version of every run, scenario, lesson and class file that is written. `src/formats/migrations/runs` reads older ones. */
+export const RUN_FILE_VERSION = 17;
 
 /** A saved run with its view. */
 export interface RunWithSavedView {
@@ -60,18 +47,11 @@ function withoutDefaults<T extends object>(
 
 /**
  * Serializes a run as human-readable JSON (docs/reference/run-file.md). Defaults are omitted, and the view's time has a
- * precision of 0.001 ms. `minVersion` is the version that the file's other fields need.
+ * precision of 0.001 ms.
  */
-export function toRunFileJson(
-  data: RunData,
-  view: SavedPlaybackPosition,
-  minVersion: number = FIRST_RUN_FILE_VERSION,
-): object {
-  const run = runGeneratorToEnd(settleFirstMatch(data));
-  const version = Math.max(minVersion, fileVersionOfRun(run));
-  const saved = writeRunInVersion(run, version);
-  const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(saved.origin);
-  const branches = saved.branches.map(({ actions, ...branch }) =>
+export function toRunFileJson(run: RunData, view: SavedPlaybackPosition): object {
+  const { seed, agenda = [], edits = {}, ...cluster } = canonicalOrigin(run.origin);
+  const branches = run.branches.map(({ actions, ...branch }) =>
     withoutDefaults(RUN_FILE_DEFAULTS.branch, {
       ...branch,
       actions: actions.map(({ after, timed }) => ({ after, ...flattenTimedCommand(timed) })),
@@ -89,7 +69,7 @@ export function toRunFileJson(
       view: withoutDefaults(RUN_FILE_DEFAULTS.view, { ...view, time }),
     },
   );
-  return { raftarium: version, seed, ...rest };
+  return { raftarium: RUN_FILE_VERSION, seed, ...rest };
 }
 
 const entryToJson = (entry: Entry) =>
@@ -97,10 +77,14 @@ const entryToJson = (entry: Entry) =>
 
 const diskToJson = (disk: InitialDisk) => ({ ...disk, log: disk.log.map(entryToJson) });
 
-const flattenTimedCommand = ({ at, command }: TimedCommand) => ({ at, ...command });
+const flattenTimedCommand = ({ at, command, usesSendOrder }: TimedCommand) => ({
+  at,
+  ...command,
+  ...(usesSendOrder && { usesSendOrder }),
+});
 
-/** The starting point without default values. */
-function canonicalOrigin({
+/** Returns the starting point without default values, and with its fields in a fixed order. */
+export function canonicalOrigin({
   seed,
   nodes = 3,
   preset = 'figure-2',
@@ -112,6 +96,7 @@ function canonicalOrigin({
   leader,
   generated,
   uneditedReplay,
+  ignoresSendOrder,
   agenda = [],
 }: Origin): Origin {
   const changed = withoutDefaults(DEFAULTS_WITH_BATCH_SIZE, {
@@ -129,6 +114,7 @@ function canonicalOrigin({
     ...(leader !== undefined && { leader }),
     ...(generated !== undefined && { generated }),
     ...(uneditedReplay === true && { uneditedReplay }),
+    ...(ignoresSendOrder === true && { ignoresSendOrder }),
     agenda,
   };
   return {
@@ -138,47 +124,33 @@ function canonicalOrigin({
 }
 
 /**
- * Reads a run that `toRunFileJson` or a person wrote. Checks every field, and that the branches fit together. Never
- * throws.
+ * Serializes a value that contains starting points, in order to compare it with another. `ignoresSendOrder` is left
+ * out, because a scenario from an older link is still that scenario.
  */
-export function parseRunDocument(value: unknown): ValidationResult<RunWithSavedView> {
-  return tryValidate((ctx) => runDocumentValidator(value, '', ctx));
-}
+export const toComparableJson = (value: unknown): string =>
+  JSON.stringify(value, (key, field: unknown) => (key === 'ignoresSendOrder' ? undefined : field));
 
-const versionValidator = objectValidator({ raftarium: integerRangeValidator(1, RUN_FILE_VERSION) });
+export const currentVersionValidator = objectValidator({
+  raftarium: integerRangeValidator(RUN_FILE_VERSION, RUN_FILE_VERSION),
+});
 
-/** Validates a run document. Unlike `parseRunDocument`, it throws, and can be combined with other validators. */
+/** Validates a run that `toRunFileJson` or a person wrote. Checks every field, and that the branches fit together. */
 export const runDocumentValidator: Validator<RunWithSavedView> = (value, path, ctx) => {
-  checkRunFileVersion(value);
   const validate = mergeValidators(
-    versionValidator,
-    mergeValidators(
-      originValidatorFor(value.raftarium),
-      commandsAndViewValidatorFor(maxClusterSizeIn(value)),
-    ),
+    currentVersionValidator,
+    mergeValidators(originValidator, commandsAndViewValidatorFor(maxClusterSizeIn(value))),
   );
   const { seed, edits, cluster, agenda, branches, view } = validate(value, path, ctx);
   checkBranches(branches);
   checkView(view, branches);
-  const origin = canonicalOrigin(withGeneratedMark({ seed, edits, ...cluster, agenda }));
-  return { run: readRunOfVersion({ origin, branches }, value.raftarium, view), view };
+  return { run: { origin: canonicalOrigin({ seed, edits, ...cluster, agenda }), branches }, view };
 };
-
-/** Rejects anything that is not a run, or has a newer version. */
-export function checkRunFileVersion(
-  value: unknown,
-): asserts value is { readonly raftarium: number } {
-  const version = isJsonObject(value) ? ownField(value, 'raftarium') : null;
-  if (!Number.isSafeInteger(version) || (version as number) < 1)
-    throwValidationProblems({ kind: 'not-a-run' });
-  if ((version as number) > RUN_FILE_VERSION)
-    throwValidationProblems({ kind: 'newer', version: version as number });
-}
 
 /**
  * Returns the largest cluster size in a run, at its start or after a command. Falls back to the maximum allowed size.
  */
-export function maxClusterSizeIn(value: object): number {
+export function maxClusterSizeIn(run: unknown): number {
+  const value = isJsonObject(run) ? run : {};
   const cluster = ownField(value, 'cluster') ?? {};
   const first = isJsonObject(cluster)
     ? (ownField(cluster, 'nodes') ?? RUN_FILE_DEFAULTS.cluster.nodes)

@@ -5,7 +5,7 @@ import {
   MAX_TYPED_COMMAND_LENGTH,
   isForeignCommand,
   parseKvCommand,
-  toBackwardCompatibleKvText,
+  expandKvShorthand,
   type KvCommand,
 } from '../kv/command.js';
 import { BUG_EDITS, type BugName } from '../edits/bugs.js';
@@ -91,10 +91,10 @@ export const kvCommandValidator: Validator<KvCommand> = (value, path, ctx) => {
   return throwValidationProblems({ kind: 'too-many', path, of: 'characters', count, most });
 };
 
-/** Validates a key-value command and returns its text in a form that every release can parse. */
+/** Validates a key-value command and returns its text with a verb, as a log shows it. */
 const commandTextValidator: Validator<string> = (value, path, ctx) => {
   kvCommandValidator(value, path, ctx);
-  return toBackwardCompatibleKvText(value as string);
+  return expandKvShorthand(value as string);
 };
 
 const foreignCommandValidator = objectValidator({
@@ -254,32 +254,31 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
   return Object.fromEntries(parsed.filter(([name, line]) => line !== EDITABLE_LINES[name].text));
 };
 
-/** Creates a validator for a run's starting point. */
-export const originValidatorFor = (fileVersion: number) =>
-  objectValidator({
-    seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-    edits: validatorWithDefault({}, editsValidator),
-    cluster: validatorWithDefault<Omit<Origin, 'seed'>>(
-      RUN_FILE_DEFAULTS.cluster,
-      withOptionalLeaderField(
-        fileVersion,
-        withOptionalMembersField(
-          objectValidator({
-            generated: validatorWithDefault(undefined, booleanValidator),
-            uneditedReplay: validatorWithDefault(undefined, booleanValidator),
-            nodes: validatorWithDefault(
-              RUN_FILE_DEFAULTS.cluster.nodes,
-              integerRangeValidator(...SETTING_LIMITS.nodes),
-            ),
-            preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetValidator),
-            capabilities: validatorWithDefault([], capabilitiesValidator),
-            settings: validatorWithDefault({}, settingsValidator),
-            disks: validatorWithDefault([], disksValidator),
-          }),
-        ),
+/** Validates a run's starting point. */
+export const originValidator = objectValidator({
+  seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  edits: validatorWithDefault({}, editsValidator),
+  cluster: validatorWithDefault<Omit<Origin, 'seed'>>(
+    RUN_FILE_DEFAULTS.cluster,
+    withOptionalLeaderField(
+      withOptionalMembersField(
+        objectValidator({
+          generated: validatorWithDefault(undefined, booleanValidator),
+          uneditedReplay: validatorWithDefault(undefined, booleanValidator),
+          ignoresSendOrder: validatorWithDefault(undefined, booleanValidator),
+          nodes: validatorWithDefault(
+            RUN_FILE_DEFAULTS.cluster.nodes,
+            integerRangeValidator(...SETTING_LIMITS.nodes),
+          ),
+          preset: validatorWithDefault(RUN_FILE_DEFAULTS.cluster.preset, presetValidator),
+          capabilities: validatorWithDefault([], capabilitiesValidator),
+          settings: validatorWithDefault({}, settingsValidator),
+          disks: validatorWithDefault([], disksValidator),
+        }),
       ),
     ),
-  });
+  ),
+});
 
 /** A validator for the fields of each command. */
 type CommandValidators = {
@@ -287,6 +286,12 @@ type CommandValidators = {
     Omit<Extract<SimulationCommand, { do: Do }>, 'do'>
   >;
 };
+
+/** Reads `usesSendOrder` only where it is present, so that it is never suggested for an unknown field. */
+const sendOrderFieldValidator: Validator<{ usesSendOrder?: boolean }> = (value, path, ctx) =>
+  isJsonObject(value) && 'usesSendOrder' in value
+    ? optionalFieldsValidator({ usesSendOrder: booleanValidator })(value, path, ctx)
+    : {};
 
 export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
@@ -368,10 +373,7 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
     drop: objectValidator({ exchange }),
     delay: objectValidator({ exchange, by: timeValidator }),
     duplicate: objectValidator({ exchange }),
-    deliver: mergeValidators(
-      objectValidator({ exchange }),
-      optionalFieldsValidator({ usesSendOrder: booleanValidator }),
-    ),
+    deliver: mergeValidators(objectValidator({ exchange }), sendOrderFieldValidator),
     cluster: withOptionalMembersField(
       mergeValidators(
         objectValidator({
@@ -403,10 +405,13 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
 export function commandsAndViewValidatorFor(nodes: number) {
   const command = commandValidatorFor(nodes);
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
-  const commandWithTime = mergeValidators(objectValidator({ at: timeValidator }), command);
+  const commandWithTime = mergeValidators(
+    mergeValidators(objectValidator({ at: timeValidator }), sendOrderFieldValidator),
+    command,
+  );
   const timed: Validator<TimedCommand> = (value, path, ctx) => {
-    const { at, ...rest } = commandWithTime(value, path, ctx);
-    return { at, command: rest };
+    const { at, usesSendOrder, ...rest } = commandWithTime(value, path, ctx);
+    return { at, command: rest, ...(usesSendOrder && { usesSendOrder }) };
   };
   const timedWithEvent = mergeValidators(objectValidator({ after: eventNumberValidator }), timed);
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {

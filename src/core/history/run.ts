@@ -8,7 +8,6 @@
  */
 import type { TimedCommand } from '../simulation/command.js';
 import { nextEventAt, type Origin } from '../simulation/world.js';
-import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import type { UserCommandAtEvent, Branch, RunSource } from './run-source.js';
 import {
   findActionAfter,
@@ -39,11 +38,6 @@ export interface RunData {
   readonly origin: Origin;
   /** The branches, with parents before their children. Only the first has no parent. */
   readonly branches: readonly BranchData[];
-  /**
-   * The saved view of an older file whose line `first-match` has two possible meanings. `settleFirstMatch` needs it to
-   * choose one.
-   */
-  readonly ambiguousAt?: SavedPlaybackPosition;
 }
 
 export interface BranchData {
@@ -188,17 +182,19 @@ export class Run implements RunSource {
 
   /**
    * Executes a user's command and returns the branch that contains it. A command in the past starts a new branch.
-   * Scripted commands that are due at this moment, such as an initial bug, run first.
+   * Scripted commands that are due at this moment, such as an initial bug, run first. From this command on, leaders
+   * use the order of sending, even if the run has ignored it so far.
    */
   addAction(id: number, moment: Moment, timed: TimedCommand): Branch {
     this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
     while (isScriptedCommandDue(branch.tip)) appendMoment(branch, this.#recent.after(branch.tip));
-    this.#appendAction(branch, timed);
+    const { ignoresSendOrder } = branch.tip.world;
+    this.#appendAction(branch, ignoresSendOrder ? { ...timed, usesSendOrder: true } : timed);
     return toReadonlyBranch(branch);
   }
 
-  /** Like `addAction`, but does not first run the scripted commands that are due. */
+  /** Like `addAction`, but adds exactly this action, and does not first run the scripted commands that are due. */
   addActionInsteadOfScript(id: number, moment: Moment, timed: TimedCommand): Branch {
     this.onBeforeEdit?.();
     const branch = this.#branchToContinue(id, moment);
@@ -384,7 +380,7 @@ export class Run implements RunSource {
       this.#resumeAt(branch, Math.floor(timed.at));
     const tip = momentAfterCommand(branch.tip, timed);
     // Saves the actual time, because a command's time is clamped to the interval between two events.
-    branch.actions.push({ after, timed: { at: tip.world.time, command: timed.command } });
+    branch.actions.push({ after, timed: { ...timed, at: tip.world.time } });
     appendMoment(branch, tip);
   }
 

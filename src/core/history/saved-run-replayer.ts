@@ -2,7 +2,6 @@ import { runGeneratorToEnd } from '../util/progress-generators.js';
 import type { UserCommandAtEvent } from './run-source.js';
 import type { SavedPlaybackPosition } from './saved-playback-position.js';
 import { RUN_FILE_LIMITS } from './run-file-limits.js';
-import { withEarlierFirstMatch } from './first-match-meanings.js';
 import type { Moment } from './moment.js';
 import { Run, type BranchData, type RunData } from './run.js';
 
@@ -43,8 +42,7 @@ export class SavedRunReplayer {
   }
 
   /** Replays everything at once. Throws a RangeError if there is no branch or the run is too long. */
-  static of(data: RunData): SavedRunReplayer {
-    const { origin, branches } = runGeneratorToEnd(settleFirstMatch(data));
+  static of({ origin, branches }: RunData): SavedRunReplayer {
     const replay = new SavedRunReplayer(new Run(origin));
     runGeneratorToEnd(replay.play(branches));
     return replay;
@@ -200,43 +198,6 @@ export class SavedRunReplayer {
     if (replayed === undefined) throw new RangeError(`no branch ${position} before this one`);
     return replayed;
   }
-}
-
-/** Only the beginning of a very long run is compared. */
-const MAX_COMPARED_EVENTS = 20_000;
-
-/** A lesson opens and saves each of its runs many times, so the result is remembered. */
-const settledRuns = new WeakMap<RunData, RunData>();
-
-/**
- * Returns the run that a file describes, and yields the progress from 0 to 1. An ambiguous line `first-match` gets its
- * earlier meaning if only that meaning reproduces the saved run.
- */
-export function* settleFirstMatch(data: RunData): Generator<number, RunData> {
-  const { ambiguousAt: view, ...run } = data;
-  if (view === undefined) return data;
-  let settled = settledRuns.get(data);
-  if (settled === undefined) {
-    const earlier = withEarlierFirstMatch(run);
-    const isEarlier = !(yield* playsAsSaved(run, view)) && (yield* playsAsSaved(earlier, view));
-    settled = isEarlier ? earlier : run;
-    settledRuns.set(data, settled);
-  }
-  return settled;
-}
-
-function* playsAsSaved(
-  { origin, branches }: RunData,
-  view: SavedPlaybackPosition,
-): Generator<number, boolean> {
-  const replay = new SavedRunReplayer(new Run(origin), MAX_COMPARED_EVENTS);
-  try {
-    yield* replay.play(branches);
-    yield* replay.findViewMoment(view);
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
-  }
-  return replay.difference === null;
 }
 
 const positionOf = ({ after, timed }: UserCommandAtEvent): SavedPosition => ({

@@ -15,12 +15,10 @@ export interface ValidationContext {
 /** Turns the value at a path into a `T`, or throws a `ValidationError`. */
 export type Validator<T> = (value: unknown, path: string, ctx: ValidationContext) => T;
 
-/** A field that is unknown in the file's format version. `nearest` is the name that was probably meant. */
+/** An unknown field. `nearest` is the name that was probably meant. */
 export interface IgnoredField {
   readonly path: string;
   readonly nearest: string | null;
-  /** Set if a later file version has the field. `isUsed` says whether this release has used it anyway. */
-  readonly newer?: { readonly version: number; readonly isUsed: boolean };
 }
 
 /** The result of a validation. A success has the value and any ignored fields. A failure has at least one problem. */

@@ -47,8 +47,8 @@ export function parseKvCommand(text: string): KvParseResult {
 /** True for a command of another state machine, such as `jmp`. The key-value store ignores it. */
 export const isForeignCommand = (text: string): boolean => !parseKvCommand(text).ok;
 
-/** Returns a command as typed, or in its canonical form if the first releases could not parse the typed text. */
-export function toBackwardCompatibleKvText(text: string): string {
+/** Writes out a command that lacks its verb or has full-width characters. Any other text stays as typed. */
+export function expandKvShorthand(text: string): string {
   const parsed = parseKvCommand(text);
   return !parsed.ok || parseStrictly(text).ok ? text : formatKvCommand(parsed.command);
 }

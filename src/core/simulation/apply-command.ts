@@ -76,10 +76,11 @@ export function applyUserCommand(world: World, timed: TimedCommand): World {
 
 /** Applies a command from the user, the script or the random faults. */
 export function applyCommand(
-  world: World,
-  { at, command }: TimedCommand,
+  before: World,
+  { at, command, usesSendOrder }: TimedCommand,
   by: CommandSource,
 ): World {
+  const world = usesSendOrder ? { ...before, ignoresSendOrder: undefined } : before;
   const now = Math.max(world.time, Math.min(Math.floor(at), nextEventAt(world)));
   if (command.do === 'cluster') return replaceCluster(world, now, command, by);
   const draft = new WorldDraft(world, now, by);

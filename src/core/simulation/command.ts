@@ -80,10 +80,7 @@ export type SimulationCommand =
   | { readonly do: 'drop'; readonly exchange: number }
   | { readonly do: 'delay'; readonly exchange: number; readonly by: number }
   | { readonly do: 'duplicate'; readonly exchange: number }
-  /**
-   * Delivers the message now, before anything else happens. With `usesSendOrder`, leaders from then on recognize a late
-   * rejection by the order of sending if the times are equal.
-   */
+  /** Delivers the message now, before anything else happens. A program may add `usesSendOrder`, which names the default. */
   | { readonly do: 'deliver'; readonly exchange: number; readonly usesSendOrder?: boolean }
   // The run
   /** Replaces the cluster by new nodes with empty disks. Settings stay. */
@@ -109,7 +106,7 @@ export type SimulationCommand =
 /** A timer that fires early. Its server's clock skips to the timer's deadline. */
 export interface ForcedTimer {
   readonly node: NodeId;
-  /** Set if the clock does not skip, as in runs that were saved before file version 6. */
+  /** Set if the clock does not skip. */
   readonly keepsClock?: boolean;
 }
 
@@ -128,6 +125,8 @@ export interface NetworkLink {
 export interface TimedCommand {
   readonly at: number;
   readonly command: SimulationCommand;
+  /** Set if `Origin.ignoresSendOrder` stops applying with this command. */
+  readonly usesSendOrder?: true;
 }
 
 /** The source of a command: the user, the run's script, or the random faults. */

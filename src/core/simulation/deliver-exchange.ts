@@ -82,7 +82,7 @@ function deliverReply(draft: WorldDraft, exchange: Exchange, caller: number): vo
     path,
     request,
     sentAt: sentAtByCallerClock(exchange),
-    precedesAttempt: draft.usesSendOrder && exchange.precedesAttempt,
+    precedesAttempt: draft.usesSendOrder ? exchange.precedesAttempt : undefined,
     body: reply.body,
   } as ServerInput);
 }

@@ -173,7 +173,6 @@ export function tamperWithMessage(
       break;
     }
     case 'deliver': {
-      if (command.usesSendOrder === true) draft.change({ usesSendOrder: true });
       const arriving = withArrivalTime({ ...exchange, lost: null }, draft.now);
       draft.replaceExchange(exchange, arriving);
       draft.emit({ kind: 'message-delivered', ...common });

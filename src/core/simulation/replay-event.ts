@@ -1,6 +1,7 @@
 import { NO_EDITS } from '../edits/with-edits.js';
 import { advanceWorldOneEvent } from './advance-world.js';
 import { applyCommand, applyUserCommand } from './apply-command.js';
+import type { TimedCommand } from './command.js';
 import type { World } from './world.js';
 
 /** The same world without edited lines and known bugs. */
@@ -14,7 +15,11 @@ export const withoutEdits = (world: World): World => ({
 export function replayEvent(before: World, after: World): World {
   const { event, time, agenda, stream, weather } = after;
   if (event.kind !== 'command') return advanceWorldOneEvent(before);
-  const timed = { at: time, command: event.command };
+  const timed: TimedCommand = {
+    at: time,
+    command: event.command,
+    ...(!after.ignoresSendOrder && { usesSendOrder: true }),
+  };
   if (event.by === 'you') return applyUserCommand(before, timed);
   return { ...applyCommand(before, timed, event.by), agenda, stream, weather };
 }

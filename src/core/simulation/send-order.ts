@@ -27,9 +27,3 @@ export function markEarlierRequests(
       : exchange,
   );
 }
-
-/** True for a rejection that the times alone do not show to be late. */
-export const isRejectionLateByOrder = (exchange: Exchange): boolean =>
-  exchange.precedesAttempt === true &&
-  exchange.path === '/append_entries' &&
-  exchange.reply?.body?.success === false;

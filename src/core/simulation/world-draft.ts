@@ -37,7 +37,7 @@ import {
 
 /** The parts of a world that only commands change. */
 type CommandWorldChanges = Partial<
-  Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather' | 'usesSendOrder'>
+  Pick<World, 'edits' | 'settings' | 'cuts' | 'oddities' | 'stream' | 'weather'>
 >;
 
 /**
@@ -72,7 +72,7 @@ export class WorldDraft {
       capabilities: base.capabilities,
       edits: changes?.edits ?? base.edits,
       uneditedReplay: base.uneditedReplay,
-      usesSendOrder: this.usesSendOrder,
+      ignoresSendOrder: base.ignoresSendOrder,
       settings: changes?.settings ?? base.settings,
       time: this.now,
       events: base.events + 1,
@@ -88,9 +88,9 @@ export class WorldDraft {
     };
   }
 
-  /** See `World.usesSendOrder`. Unlike other changes, it already applies to the event that switches it on. */
-  get usesSendOrder(): true | undefined {
-    return this.#changes?.usesSendOrder ?? this.#base.usesSendOrder;
+  /** See `Origin.ignoresSendOrder`. */
+  get usesSendOrder(): boolean {
+    return this.#base.ignoresSendOrder !== true;
   }
 
   emit(fact: Fact): void {

@@ -57,8 +57,8 @@ export interface World {
   readonly edits: LineEdits;
   /** See `Origin.uneditedReplay`. */
   readonly uneditedReplay?: boolean | undefined;
-  /** Set once a `deliver` command has had `usesSendOrder`. */
-  readonly usesSendOrder?: true | undefined;
+  /** See `Origin.ignoresSendOrder`. */
+  readonly ignoresSendOrder?: boolean | undefined;
   readonly settings: SimulationSettings;
   readonly time: number;
   /** Number of events since the start. */
@@ -136,8 +136,13 @@ export interface Origin {
   readonly leader?: NodeId;
   /** True if a program wrote the agenda, and chose the timeouts only to keep other elections from starting. */
   readonly generated?: boolean | undefined;
-  /** True if servers ignore edited lines when they replay their logs, as in runs saved before file version 8. */
+  /** True if servers ignore edited lines when they replay their logs. Only an older file needs it. */
   readonly uneditedReplay?: boolean | undefined;
+  /**
+   * True if leaders recognize a late rejection by its time alone (see `send-order.ts`), until a command has
+   * `usesSendOrder`. Only an older file needs it.
+   */
+  readonly ignoresSendOrder?: boolean | undefined;
   readonly agenda?: readonly TimedCommand[];
 }
 
@@ -158,6 +163,7 @@ export function createWorld(origin: Origin): World {
   const world: World = {
     seed,
     uneditedReplay: origin.uneditedReplay,
+    ignoresSendOrder: origin.ignoresSendOrder,
     settings,
     time: 0,
     events: 0,

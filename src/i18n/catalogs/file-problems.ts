@@ -99,16 +99,10 @@ export function formatFileWarnings(
   words: FileProblemWords,
 ): readonly string[] {
   const { ignored, difference, garbled = null, faults = [], disks = [], doubleTitles = [] } = notes;
-  const unknown = ignored.filter(({ newer }) => newer === undefined);
   return [
     ...(garbled === null ? [] : [words.garbled(garbled.line, garbled.column)]),
     ...doubleTitles.map(({ ofItem, ofRun }) => words.doubleTitle(ofItem, ofRun)),
-    ...(unknown.length === 0 ? [] : [formatIgnoredFields(unknown, words)]),
-    ...ignored.flatMap(({ path, newer }) =>
-      newer === undefined
-        ? []
-        : words.newerField[newer.isUsed ? 'used' : 'ignored'](path, newer.version),
-    ),
+    ...(ignored.length === 0 ? [] : [formatIgnoredFields(ignored, words)]),
     ...(difference === null ? [] : [formatReplayDifference(difference, words)]),
     ...(disks.length === 0 ? [] : [words.disks.impossible]),
     ...disks.slice(0, MAX_DISK_PROBLEMS).map((problem) => formatDiskProblem(problem, words)),

@@ -115,12 +115,6 @@ export const enFileProblems = {
     `Raftarium does not recognise these fields and ignores them: ${names.join(', ')}.`,
   ignoredName: (path: string, nearest: string | null) =>
     nearest === null ? path : `${path} (did you mean "${nearest}"?)`,
-  newerField: {
-    used: (path: string, version: number) =>
-      `${path} belongs to file version ${version}. It is used here, but older releases ignore it and play a different run. Set "raftarium": ${version}.`,
-    ignored: (path: string, version: number) =>
-      `${path} is ignored, because it belongs to file version ${version} and its value cannot be used. Set "raftarium": ${version} to see why.`,
-  },
   cannotLead: (path: string, cause: string) =>
     `${path}: this server cannot start as the leader. ${cause}`,
   leaderProblems: {

@@ -91,12 +91,6 @@ export const zhFileProblems: FileProblemWords = {
     `${run === null ? '' : `第 ${run} 段运行，`}第 ${step} 步：${fault}`,
   ignored: (names) => `Raftarium 不认识以下字段，已忽略：${names.join('、')}。`,
   ignoredName: (path, nearest) => (nearest === null ? path : `${path}（是否应为 "${nearest}"？）`),
-  newerField: {
-    used: (path, version) =>
-      `${path} 是文件版本 ${version} 的字段。这里已采用它，但旧版 Raftarium 会忽略它，运行过程也会不同。请设置 "raftarium": ${version}。`,
-    ignored: (path, version) =>
-      `${path} 是文件版本 ${version} 的字段，而且它的值无法使用，已忽略。设置 "raftarium": ${version} 可查看原因。`,
-  },
   cannotLead: (path, cause) => `${path}：这台服务器不能作为初始领导者。${cause}`,
   leaderProblems: {
     'unknown-server': '集群中没有这个名称的服务器。请填写 "S1" 这样的名称。',

@@ -4,10 +4,7 @@ import type { ValidationProblem } from '../../core/history/validation-problem.js
 import type { ClassDocument } from '../../formats/class-document.js';
 import { parseClassFile } from '../../formats/class-file.js';
 import { formatFileProblem, fileProblemWords } from '../../i18n/catalogs/file-problems.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../teaching/scenarios/scenario-document.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../teaching/scenarios/load-scenario.js';
 import {
   LESSON_LOADERS,
@@ -21,6 +18,7 @@ import {
   looksLikeRunFile,
   looksLikeClassFile,
   MAX_RUN_FILE_BYTES,
+  parseScenario,
 } from '../../formats/run-file.js';
 import { findRepeatedField, findUndecodableCharacter } from '../../formats/diagnose-json-errors.js';
 import { readInputFile, STDIN_FILE_NAME } from './read-input-file.js';

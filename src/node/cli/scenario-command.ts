@@ -87,7 +87,7 @@ async function playOne(
   const { ignored = [], garbled = null, doubleTitles } = found;
   printNotes(name, { ignored, garbled, doubleTitles, difference: null }, err);
   // The page can open such a file, but a misspelt field may be the very thing that was to be checked.
-  if (garbled !== null || ignored.some(({ newer }) => newer?.isUsed !== true)) {
+  if (garbled !== null || ignored.length > 0) {
     err(words.notPlayed(name));
     return EXIT_UNUSABLE;
   }

@@ -1,6 +1,6 @@
 import type { ScenarioName } from './scenario-names.js';
 import type { RunDescription } from './run-description.js';
-import { parseScenario, type ScenarioDocument } from './scenario-document.js';
+import { readBuiltInFile, type ScenarioDocument } from './scenario-document.js';
 import type { Expectation } from './expectation.js';
 import { CAPABILITY_SCENARIO_FILES } from './capability-scenario-files.js';
 import changeTheMembers from './challenges/change-the-members.json';
@@ -135,11 +135,8 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'majority-not-enough': majorityNotEnough,
 };
 
-export function loadScenario(name: ScenarioName): ScenarioDocument {
-  const parsed = parseScenario(SCENARIO_FILES[name]);
-  if (!parsed.ok) throw new Error(`${name}: ${JSON.stringify(parsed.problems)}`);
-  return parsed.value;
-}
+export const loadScenario = (name: ScenarioName): ScenarioDocument =>
+  readBuiltInFile(SCENARIO_FILES[name]);
 
 /** The run's own expectations, or those of its scenario in the library. */
 export function expectationsFromMetadata({ name, expect }: RunDescription): readonly Expectation[] {

@@ -75,8 +75,6 @@ export interface Lesson {
   /** True for a test, which gives no feedback. */
   readonly test: boolean;
   readonly ending?: LessonEnding;
-  /** True if timers keep their numbers in steps whose marks omit countdowns, as in files before version 12. */
-  readonly keepsCountdowns?: boolean;
 }
 
 /** A run of a lesson, before anyone has acted in it. */

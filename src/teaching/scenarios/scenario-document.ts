@@ -1,12 +1,11 @@
 import {
-  checkRunFileVersion,
   maxClusterSizeIn,
+  RUN_FILE_VERSION,
   runDocumentValidator,
   toRunFileJson,
   type RunWithSavedView,
 } from '../../core/history/run-file-json.js';
 import { abbreviateRunPoint, toRunPoint, type RunPoint } from '../../core/history/run-point.js';
-import { fileVersionOfRun } from '../../core/history/run-versions.js';
 import { timeOrRunPointValidator } from './run-point-validators.js';
 import {
   booleanValidator,
@@ -25,7 +24,6 @@ import {
 import {
   tryValidate,
   throwUnexpectedValue,
-  type ValidationResult,
   type Validator,
 } from '../../core/history/validation.js';
 import type { Expectation } from './expectation.js';
@@ -33,7 +31,7 @@ import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
 import { SCENARIO_NAMES } from './scenario-names.js';
 import { lessonEndingValidator } from './lesson-ending.js';
-import { lessonStepsValidator, localizedTextValidator, type LessonStep } from './lesson-steps.js';
+import { lessonStepsValidator, localizedTextValidator } from './lesson-steps.js';
 import type {
   CustomChallenge,
   Lesson,
@@ -41,14 +39,7 @@ import type {
   LetteredStopTimes,
   RunDescription,
 } from './run-description.js';
-import {
-  fileVersionOfDescription,
-  hasScoredValue,
-  HIDDEN_COUNTDOWNS_VERSION,
-  partOmitsCountdowns,
-  SCORED_BY_DEFAULT_VERSION,
-} from './file-versions.js';
-import { marksOmitCountdowns, type PictureStyle } from './picture-needs.js';
+import type { PictureStyle } from './picture-needs.js';
 import { pictureStyleValidator } from './picture-validators.js';
 
 /** A run with its optional description. */
@@ -64,98 +55,92 @@ export interface ScenarioDocument extends RunWithSavedView {
   readonly fromEvents?: number | undefined;
 }
 
-/** Reads a scenario file (docs/reference/scenarios.md, docs/reference/lessons.md) or a plain run file. Never throws. */
-export function parseScenario(value: unknown): ValidationResult<ScenarioDocument> {
-  return tryValidate((ctx) => {
-    checkRunFileVersion(value);
-    const nodes = maxClusterSizeIn(value);
-    const validate = mergeValidators(
-      mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
-      mergeValidators(descriptionValidator(value.raftarium), scenarioStopFieldsValidator(nodes)),
-    );
-    const fields = validate(value, '', ctx);
-    const {
-      scenario: name,
-      lesson,
-      corrects,
-      title,
-      watch,
-      test,
-      ending,
-      next,
-      part,
-      says,
-      picture,
-      ...rest
-    } = fields;
-    const {
-      challenge: challengeFields,
-      version,
-      headline,
-      startPicture,
-      stops,
-      end,
-      ...first
-    } = rest;
-    const versionField = version === null ? {} : { version };
-    const { run, view, steps, expect, marks } = first;
-    if (steps.length > 0 || next.length > 0) {
-      const all = [toPart(first), ...next];
-      checkInRange(part, 'part', 0, all.length - 1);
-      const about = { name, title, watch, expect: null, ...versionField };
-      const keepsCountdowns =
-        value.raftarium < HIDDEN_COUNTDOWNS_VERSION && all.some(partOmitsCountdowns);
-      const countsOnlyMarked =
-        value.raftarium < SCORED_BY_DEFAULT_VERSION && hasScoredValue(all, true);
-      return documentForLesson(about, {
-        name: lesson,
-        ...(corrects !== null && { corrects }),
-        parts: countsOnlyMarked ? all.map(withUnscoredDefault) : all,
-        part,
-        test,
-        ...(ending && { ending }),
-        ...(keepsCountdowns && { keepsCountdowns }),
-      });
-    }
-    const { from, ...startEvent } = startFieldsOf(first.from);
-    checkStopTimes(fields, toRunPoint(first.from), value.raftarium);
-    const hasRunDescription =
-      (name ?? title ?? headline ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
-    const challenge = challengeFields && { ...challengeFields, from };
-    if (challenge !== null) {
-      if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
-      if (typeof first.from !== 'number') time(first.from, 'from', ctx);
-      if (title === null) throwUnexpectedValue('title', 'text');
-    }
-    const optionalFields = {
-      ...(marks && { marks }),
-      ...(headline !== null && { headline }),
-      ...(startPicture && { startPicture }),
-      ...(stops && { stops }),
-      ...(end && { end }),
-      ...(challenge && { challenge }),
-      ...versionField,
-    };
-    const runDescription = { name, title, watch, expect, ...optionalFields };
-    return {
-      run,
-      view,
-      ...(from > 0 && { from }),
-      ...startEvent,
-      ...(says !== null && { says }),
-      ...(picture && { picture }),
-      ...(hasRunDescription && { runDescription }),
-    };
-  });
+/** Reads a file that comes with the page, and so has the current version. Throws if it is invalid. */
+export function readBuiltInFile(file: unknown): ScenarioDocument {
+  const parsed = tryValidate((ctx) => scenarioValidator(file, '', ctx));
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return parsed.value;
 }
 
-/** Gives `scored: false` to each question that has no value of its own. */
-const withUnscoredDefault = (part: LessonPart): LessonPart => ({
-  ...part,
-  steps: part.steps.map((step) =>
-    step.answers ? { ...step, scored: step.scored ?? false } : step,
-  ),
-});
+/**
+ * Validates a run, scenario or lesson file of the current version (docs/reference/scenarios.md,
+ * docs/reference/lessons.md). For a user's file, call `parseScenario`, which reads every version.
+ */
+export const scenarioValidator: Validator<ScenarioDocument> = (value, path, ctx) => {
+  const nodes = maxClusterSizeIn(value);
+  const validate = mergeValidators(
+    mergeValidators(runDocumentValidator, runFieldsValidator(nodes)),
+    mergeValidators(descriptionValidator, scenarioStopFieldsValidator(nodes)),
+  );
+  const fields = validate(value, path, ctx);
+  const {
+    scenario: name,
+    lesson,
+    corrects,
+    title,
+    watch,
+    test,
+    ending,
+    next,
+    part,
+    says,
+    picture,
+    ...rest
+  } = fields;
+  const {
+    challenge: challengeFields,
+    version,
+    headline,
+    startPicture,
+    stops,
+    end,
+    ...first
+  } = rest;
+  const versionField = version === null ? {} : { version };
+  const { run, view, steps, expect, marks } = first;
+  if (steps.length > 0 || next.length > 0) {
+    const all = [toPart(first), ...next];
+    checkInRange(part, 'part', 0, all.length - 1);
+    const about = { name, title, watch, expect: null, ...versionField };
+    return documentForLesson(about, {
+      name: lesson,
+      ...(corrects !== null && { corrects }),
+      parts: all,
+      part,
+      test,
+      ...(ending && { ending }),
+    });
+  }
+  const { from, ...startEvent } = startFieldsOf(first.from);
+  checkStopTimes(fields, toRunPoint(first.from));
+  const hasRunDescription =
+    (name ?? title ?? headline ?? watch ?? expect ?? marks ?? stops ?? end) !== undefined;
+  const challenge = challengeFields && { ...challengeFields, from };
+  if (challenge !== null) {
+    if ((expect ?? []).length === 0) throwUnexpectedValue('expect', 'goal');
+    if (typeof first.from !== 'number') time(first.from, 'from', ctx);
+    if (title === null) throwUnexpectedValue('title', 'text');
+  }
+  const optionalFields = {
+    ...(marks && { marks }),
+    ...(headline !== null && { headline }),
+    ...(startPicture && { startPicture }),
+    ...(stops && { stops }),
+    ...(end && { end }),
+    ...(challenge && { challenge }),
+    ...versionField,
+  };
+  const runDescription = { name, title, watch, expect, ...optionalFields };
+  return {
+    run,
+    view,
+    ...(from > 0 && { from }),
+    ...startEvent,
+    ...(says !== null && { says }),
+    ...(picture && { picture }),
+    ...(hasRunDescription && { runDescription }),
+  };
+};
 
 /** A lesson, opened at its current run. */
 export function documentForLesson(description: RunDescription, lesson: Lesson): ScenarioDocument {
@@ -216,21 +201,13 @@ const toPart = (fields: PartFields): LessonPart => ({
   expect: fields.expect ?? [],
 });
 
-/**
- * Creates a validator for a lesson's second and later runs. They have no name of their own, and inherit the first run's
- * file version.
- */
-const laterPartValidator =
-  (fileVersion: number): Validator<LessonPart> =>
-  (value, path, ctx) => {
-    if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
-    const run = { raftarium: fileVersion, ...value };
-    const validate = mergeValidators(
-      runDocumentValidator,
-      runFieldsValidator(maxClusterSizeIn(run)),
-    );
-    return toPart(validate(run, path, ctx));
-  };
+/** Validates a lesson's second or later run. It has no name of its own, and may leave out the file version. */
+const laterPartValidator: Validator<LessonPart> = (value, path, ctx) => {
+  if (!isJsonObject(value)) return throwUnexpectedValue(path, 'object');
+  const run = { raftarium: RUN_FILE_VERSION, ...value };
+  const validate = mergeValidators(runDocumentValidator, runFieldsValidator(maxClusterSizeIn(run)));
+  return toPart(validate(run, path, ctx));
+};
 
 const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
   goal: localizedTextValidator(SCENARIO_LIMITS.watch),
@@ -239,28 +216,24 @@ const challengeValidator = objectValidator<Omit<CustomChallenge, 'from'>>({
 });
 
 /** The descriptive fields of a scenario. */
-const descriptionValidator = (fileVersion: number) =>
-  objectValidator({
-    scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
-    lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
-    corrects: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
-    title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
-    headline: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
-    watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
-    says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
-    picture: orNull(pictureStyleValidator),
-    version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
-    challenge: orNull(challengeValidator),
-    test: validatorWithDefault(false, booleanValidator),
-    ending: orNull(lessonEndingValidator),
-    next: validatorWithDefault(
-      [],
-      listValidator(MAX_EXTRA_LESSON_PARTS, laterPartValidator(fileVersion)),
-    ),
-    part: validatorWithDefault(0, time),
-  });
+const descriptionValidator = objectValidator({
+  scenario: orNull(enumValidator(SCENARIO_NAMES, 'scenario')),
+  lesson: orNull(boundedStringValidator(SCENARIO_LIMITS.title)),
+  corrects: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
+  title: orNull(localizedTextValidator(SCENARIO_LIMITS.title)),
+  headline: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
+  says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
+  picture: orNull(pictureStyleValidator),
+  version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
+  challenge: orNull(challengeValidator),
+  test: validatorWithDefault(false, booleanValidator),
+  ending: orNull(lessonEndingValidator),
+  next: validatorWithDefault([], listValidator(MAX_EXTRA_LESSON_PARTS, laterPartValidator)),
+  part: validatorWithDefault(0, time),
+});
 
-/** The inverse of `parseScenario`: JSON that people can read and write. */
+/** The inverse of `scenarioValidator`: JSON that people can read and write. */
 export function scenarioToJson(saved: ScenarioDocument): unknown {
   const { run, view, runDescription, says, picture } = saved;
   const {
@@ -274,7 +247,6 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
   } = runDescription ?? {};
   const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
-  const descriptionVersion = fileVersionOfDescription({ ...runDescription, picture });
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.
   const from = scenario === null ? (outline?.stops[0]?.at ?? saved.from ?? 0) : 0;
@@ -282,7 +254,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     const fromEvents = scenario === null ? (outline ?? saved).fromEvents : undefined;
     const hasStarted = view.time >= from && view.events >= (fromEvents ?? 0);
     return {
-      ...toRunFileJson(run, view, descriptionVersion),
+      ...toRunFileJson(run, view),
       ...presentFields,
       ...(hasStarted && startToJson({ from, fromEvents })),
       ...(marks && { marks }),
@@ -290,9 +262,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     };
   }
   const { name, corrects, part, test, ending } = lesson;
-  const [first, ...next] = partsToSave(lesson, descriptionVersion).map((one) =>
-    partToJson(one, descriptionVersion),
-  );
+  const [first, ...next] = lesson.parts.map(partToJson);
   return {
     ...first,
     ...(name !== null && { lesson: name }),
@@ -305,39 +275,14 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
   };
 }
 
-/**
- * Returns a lesson's parts as its file must state them. If an edit has raised an older lesson to a version that hides
- * countdowns, its steps have to list them.
- */
-function partsToSave(
-  { parts, keepsCountdowns }: Lesson,
-  minVersion: number,
-): readonly LessonPart[] {
-  if (!keepsCountdowns) return parts;
-  // The first run states the version of the whole file.
-  const version = Math.max(minVersion, fileVersionOfRun((parts[0] as LessonPart).run));
-  return version < HIDDEN_COUNTDOWNS_VERSION
-    ? parts
-    : parts.map((one) => ({ ...one, steps: one.steps.map(withCountdowns) }));
-}
-
-function withCountdowns(step: LessonStep): LessonStep {
-  if (!marksOmitCountdowns(step.picture)) return step;
-  const marks = new Set(step.picture?.marks).add('countdowns');
-  return { ...step, picture: { ...step.picture, marks: [...marks] } };
-}
-
 const challengeToJson = ({ goal, hint, fewest, from }: CustomChallenge) => ({
   challenge: { goal, ...(hint !== null && { hint }), ...(fewest !== null && { fewest }) },
   ...(from > 0 && { from }),
 });
 
-function partToJson(
-  { run, view, steps, expect, marks, ...start }: LessonPart,
-  minVersion: number,
-): object {
+function partToJson({ run, view, steps, expect, marks, ...start }: LessonPart): object {
   return {
-    ...toRunFileJson(run, view, minVersion),
+    ...toRunFileJson(run, view),
     ...startToJson(start),
     ...(expect.length > 0 && { expect }),
     ...(steps.length > 0 && { steps }),

@@ -1,8 +1,7 @@
 import { axisOf } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
-import type { RunPoint } from '../../core/history/run-point.js';
+import { toRunPoint, type RunPoint } from '../../core/history/run-point.js';
 import type { ScenarioDocument } from './scenario-document.js';
-import { listStopsAtEvents } from './scenario-stops.js';
 
 /**
  * Returns the point at which a document's run starts. By default, the commands at 0 ms set the scene, and the run
@@ -14,11 +13,12 @@ export function scenarioStartOf(
 ): RunPoint {
   if (fromEvents !== undefined) return { at: from, events: fromEvents };
   if (from > 0) return { at: from };
-  if (listStopsAtEvents(runDescription ?? {}).some(({ at }) => at === 0))
+  const { lesson, challenge, stops, end, marks = {} } = runDescription ?? {};
+  const points = [...(stops ?? []), ...(end ? [end] : []), ...Object.values(marks).map(toRunPoint)];
+  if (points.some(({ at, events }) => at === 0 && events !== undefined))
     return { at: 0, events: 0 };
   const [first] = actions;
   if (first?.timed.at !== 0) return { at: 0 };
-  const { lesson, challenge, stops, end } = runDescription ?? {};
   const hasAuthorsText = (lesson ?? challenge ?? stops ?? end) !== undefined;
   const showsActions =
     runDescription === undefined ||

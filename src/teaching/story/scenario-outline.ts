@@ -1,4 +1,4 @@
-import { deepEqual } from 'fast-equals';
+import { toComparableJson } from '../../core/history/run-file-json.js';
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { recentFacts } from '../explain/recent-facts.js';
@@ -63,7 +63,7 @@ function libraryScenarioOf({ runDescription, run }: ScenarioDocument): ScenarioD
   if (runDescription?.name == null || (runDescription.stops ?? runDescription.end) !== undefined)
     return null;
   const scenario = loadScenario(runDescription.name);
-  return deepEqual(scenario.run.origin, run.origin) ? scenario : null;
+  return toComparableJson(scenario.run.origin) === toComparableJson(run.origin) ? scenario : null;
 }
 
 function outlineOf(

@@ -14,7 +14,6 @@ import {
 import { showsTermsAlone } from '../../../src/app/store/modes/authored-picture.js';
 import { Log } from '../../../src/core/raft/log.js';
 import { shortCommand } from '../../../src/i18n/short-command-formats.js';
-import { fileVersionOfDescription } from '../../../src/teaching/scenarios/file-versions.js';
 import { serverWithLog, writesOfTerm } from '../../support/drawn-logs.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { heal, isolate, playWithLeader, timeOut, write } from '../../support/short-runs.js';
@@ -190,9 +189,4 @@ it.each([
     return range(slots).map(columns.x).join();
   });
   expect(new Set(layouts).size).toBe(1);
-});
-
-it('needs file version 12 only if a picture chooses what entries show', () => {
-  expect(fileVersionOfDescription({ end: { at: 1, picture: { entries: 'terms' } } })).toBe(12);
-  expect(fileVersionOfDescription({ end: { at: 1, picture: { diagram: 'logs' } } })).toBe(11);
 });

@@ -16,10 +16,8 @@ import type { AppState } from '../../../src/app/store/state/app-state.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { LESSON_NAMES } from '../../../src/teaching/scenarios/lesson-names.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { descriptionWithOutline } from '../../../src/teaching/story/scenario-outline.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { TEACHERS_RUN, teachersLesson, withNonsenseTexts } from '../../support/teachers-lesson.js';
@@ -145,11 +143,9 @@ describe.each([
   ['step', teachersLesson],
   ['stop', scenarioWith],
 ])('The picture of a %s', (_, fileWith) => {
-  it('is saved in version 11, which the same file without it does not need', () => {
+  it('is kept in a saved file', () => {
     const document = read(fileWith({ picture: { diagram: 'logs', messages: [{ to: 'S2' }] } }));
-    expect(scenarioToJson(document)).toMatchObject({ raftarium: 11 });
     expect(read(scenarioToJson(document)).runDescription).toEqual(document.runDescription);
-    expect(scenarioToJson(read(fileWith({})))).toMatchObject({ raftarium: 6 });
   });
 
   it.each([

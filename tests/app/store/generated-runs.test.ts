@@ -47,6 +47,7 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', { tags: 'slow' }, (_, 
       'a crash',
       (page) => page.dispatch({ do: 'kill', node: findLeader(worldOf(page))?.id ?? 'S1' }),
     ],
+    ['a program’s command', (page) => createConsoleApi(page).dispatch({ do: 'heal-all' })],
     ['Make leader', (page) => page.makeLeader('S2')],
     ['Start over', (page) => page.startOver()],
   ])('%s continues with short timers and a leader', async (_action, act) => {
@@ -61,7 +62,11 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', { tags: 'slow' }, (_, 
 
   it.each([
     ['with the mark', (text: string) => text],
-    ['by a release without the mark', (text: string) => text.replace(/,\s*"generated": true/, '')],
+    [
+      'by a release without the mark',
+      (text: string) =>
+        text.replace(/,\s*"generated": true/, '').replace(/"raftarium": \d+/, '"raftarium": 7'),
+    ],
   ])('a file that was saved %s gets short timers too', async (_how, convert) => {
     const page = await pageWith(makeRun);
     open(page, convert(formatRunFile(toRunDocument(page))));
@@ -76,12 +81,9 @@ describe.each(Object.entries(GENERATED_RUNS))('After %s', { tags: 'slow' }, (_, 
     expect(worldOf(page).settings.electionTimeout).toEqual([60_000, 60_000]);
   });
 
-  it('a command from a program is the only new event, also in the saved run', async () => {
-    const page = await pageWith(makeRun);
-    const { events, settings } = worldOf(page);
-    createConsoleApi(page).dispatch({ do: 'kill', node: 'S2' });
-    openRunDocument(page, toRunDocument(page));
-    expect(worldOf(page)).toMatchObject({ events: events + 1, settings });
+  it('a program’s command returns its own event', async () => {
+    const command = { do: 'kill', node: 'S2' } as const;
+    expect(createConsoleApi(await pageWith(makeRun)).dispatch(command)).toMatchObject({ command });
   });
 });
 

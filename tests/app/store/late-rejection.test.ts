@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
-import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
+import { documentOf, openWithoutNotes } from '../../compat/stored-samples.js';
 import { continuedOrigin, logsFromDigits } from '../../support/continued-logs.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 
@@ -26,7 +29,7 @@ function recordsOf({ servers }: World): readonly (number | undefined)[] {
 function repairByHand(
   dispatch: Dispatcher,
   origin: Partial<Origin> = {},
-): { page: Raftarium; deliverLate: () => void } {
+): { page: Raftarium; deliverLate: SimulationCommand } {
   const logs = continuedOrigin({ logs: logsFromDigits('1122|1|1122'), leader: 0 });
   const page = createRaftarium(
     { ...logs, capabilities: ['fast-backup'], ...origin },
@@ -44,48 +47,88 @@ function repairByHand(
   const entries = newestToS2();
   for (const exchange of [entries, entries]) deliver(exchange);
   expect(recordsOf(worldOf(page))).toEqual([5, 4]);
-  return { page, deliverLate: () => deliver(second) };
+  return { page, deliverLate: { do: 'deliver', exchange: second } };
 }
+
+/** Saves a page's run as a file that states this version, and opens it on a new page. */
+const reopen = (page: Raftarium, version: object = {}): Raftarium =>
+  openWithoutNotes(
+    documentOf(parseScenario({ ...(scenarioToJson(toRunDocument(page)) as object), ...version })),
+  );
+
+const reopenAsLink = async (page: Raftarium): Promise<Raftarium> =>
+  openWithoutNotes(documentOf(await decodeRunLink((await encodeRunLink(toRunDocument(page)))!)));
+
+const IGNORED = [5, 4];
+const BELIEVED = [2, 4];
+
+const countLoweredNextIndex = (page: Raftarium): number =>
+  [...page.playhead().moment.feed].filter(({ fact }) => fact.kind === 'next-index-lowered').length;
 
 describe('A rejection that was overtaken by a repair in the same millisecond', () => {
   it.each([
-    ['is ignored when a person delivers it', asPerson, {}, 5, 13],
-    ['lowers nextIndex when a program delivers it', asProgram, {}, 2, 9],
-    ['is ignored when a program asks for the order of sending', asProgramWithOrder, {}, 5, 13],
+    ['a person delivers it', asPerson, {}],
+    ['a program delivers it', asProgram, {}],
+    ['a program names the order of sending', asProgramWithOrder, {}],
     [
-      'is ignored when an edited line swaps the two conditions',
-      asPerson,
-      { edits: { 'late-rejection': 'prevLogIndex ≠ nextIndex - 1 or sentAt < since' } },
-      5,
-      13,
-    ],
-    [
-      'lowers nextIndex when a program delivers it to that line',
+      'an edited line swaps the two conditions',
       asProgram,
       { edits: { 'late-rejection': 'prevLogIndex ≠ nextIndex - 1 or sentAt < since' } },
-      2,
-      9,
     ],
-  ])('%s, also after saving', (_, dispatch, origin, nextIndex, version) => {
+  ])('is ignored when %s, also after saving', (_, dispatch, origin) => {
     const { page, deliverLate } = repairByHand(dispatch, origin);
-    deliverLate();
-    const saved = page.run().toData();
-    expect(recordsOf(worldOf(page))).toEqual([nextIndex, 4]);
-    expect(recordsOf(SavedRunReplayer.of(saved).run.branch(0).tip.world)).toEqual([nextIndex, 4]);
-    expect(fileVersionOfRun(saved)).toBe(version);
+    dispatch(page, deliverLate);
+    expect([page, reopen(page)].map(worldOf).map(recordsOf)).toEqual([IGNORED, IGNORED]);
   });
 
   it('is ignored when it arrives after the person has let the clock run', () => {
     const { page } = repairByHand(asPerson);
     page.seekBy(60);
-    const facts = [...page.playhead().moment.feed].map(({ fact }) => fact);
-    expect(facts.filter(({ kind }) => kind === 'next-index-lowered')).toHaveLength(1);
+    expect(countLoweredNextIndex(page)).toBe(1);
   });
 });
 
-it('saves a delivery by hand for earlier releases when no rejection is late', () => {
-  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
-  page.dispatch({ do: 'time-out', node: 'S1' });
-  page.dispatch({ do: 'deliver', exchange: 1 });
-  expect(fileVersionOfRun(page.run().toData())).toBe(6);
+describe('In a file of version 16, such a rejection', () => {
+  function openWithRejection(isDelivered: boolean): ReturnType<typeof repairByHand> {
+    const { page, deliverLate } = repairByHand(asProgram);
+    if (isDelivered) asProgram(page, deliverLate);
+    return { page: reopen(page, { raftarium: 16 }), deliverLate };
+  }
+
+  it('lowers nextIndex in a saved event, also after saving again', async () => {
+    const { page } = openWithRejection(true);
+    for (const one of [page, reopen(page), await reopenAsLink(page)])
+      expect(recordsOf(worldOf(one))).toEqual(BELIEVED);
+  });
+
+  it('lowers nextIndex if the run only plays on', () => {
+    const { page } = openWithRejection(false);
+    page.seekBy(60);
+    expect(countLoweredNextIndex(page)).toBe(2);
+  });
+
+  it.each([
+    ['person', asPerson],
+    ['program', asProgram],
+  ])('is ignored when a %s delivers it as the next action, also after saving', async (_, act) => {
+    const { page, deliverLate } = openWithRejection(false);
+    act(page, deliverLate);
+    for (const one of [page, reopen(page), await reopenAsLink(page)])
+      expect(recordsOf(worldOf(one))).toEqual(IGNORED);
+  });
+
+  it('is ignored when it arrives after any other action, also after saving', async () => {
+    const { page } = openWithRejection(false);
+    page.dispatch({ do: 'kill', node: 'S3' });
+    page.seekBy(60);
+    expect([page, reopen(page), await reopenAsLink(page)].map(countLoweredNextIndex)).toEqual([
+      1, 1, 1,
+    ]);
+  });
+
+  it('stays in the saved events when an action follows them', () => {
+    const { page } = openWithRejection(true);
+    page.dispatch({ do: 'kill', node: 'S3' });
+    expect(recordsOf(worldOf(reopen(page)))).toEqual(BELIEVED);
+  });
 });

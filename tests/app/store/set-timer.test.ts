@@ -2,7 +2,6 @@ import { buildEventCausalChain } from '../../../src/teaching/explain/causes/caus
 import { describe, expect, it } from 'vitest';
 import { createConsoleApi } from '../../../src/app/store/console-api.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import { Run } from '../../../src/core/history/run.js';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
@@ -59,10 +58,9 @@ describe('A set timer', () => {
     expect(leaderOf(page)).toBe('S1');
   });
 
-  it('needs version 11, and is kept in a link', async () => {
+  it('is kept in a link', async () => {
     const run = new TestRun({ seed: 1 });
     run.do(setTimer('S2', 600_000));
-    expect(fileVersionOfRun(run.document.run)).toBe(11);
     expect(await decodeRunLink((await encodeRunLink(run.document))!)).toMatchObject({
       value: { run: { branches: run.document.run.branches } },
     });

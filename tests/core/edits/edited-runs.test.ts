@@ -2,7 +2,8 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EDITABLE_LINES, type LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { momentAfterCommand, createFirstMoment } from '../../../src/core/history/moment.js';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { RUN_FILE_VERSION, toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../src/teaching/bug-lab/repros.js';
@@ -92,10 +93,10 @@ it('applies valid edits from the edit command on, and keeps them in a new cluste
   expect(moment.world.edits).toEqual({});
 });
 
-const runFileWith = (edits: unknown) => ({ raftarium: 2, seed: 1, edits });
+const runFileWith = (edits: unknown) => ({ raftarium: RUN_FILE_VERSION, seed: 1, edits });
 
 it('saves edited lines with the run, in the paper’s notation', () => {
-  const read = parseRunDocument(
+  const read = parseScenario(
     runFileWith({ majority: 'floor(n/2)', vote: EDITABLE_LINES.vote.text }),
   );
   if (!read.ok) throw new Error('not read');
@@ -113,5 +114,5 @@ it.each([
   [['n'], { kind: 'wrong', path: 'edits', expected: 'object' }],
   [{ constructor: 'n' }, { kind: 'unknown', path: 'edits.constructor' }],
 ])('rejects a run file with the invalid edits %j', (edits, problem) => {
-  expect(parseRunDocument(runFileWith(edits))).toMatchObject({ ok: false, problems: [problem] });
+  expect(parseScenario(runFileWith(edits))).toMatchObject({ ok: false, problems: [problem] });
 });

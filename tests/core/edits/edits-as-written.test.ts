@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LineEdits } from '../../../src/core/edits/editable-lines.js';
 import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
-import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import { enExpressionErrors } from '../../../src/i18n/en/expression-errors.js';
 import { diskWithTerms } from '../../../src/teaching/bug-lab/repro-builders.js';
 import { StillRun } from '../../support/still-run.js';
@@ -176,21 +175,6 @@ describe('the variables for well-known mistakes', () => {
     const run = new StillRun([], { edits });
     run.request('S1', 'SET x = 1');
     expect(run.node('S1').commitIndex).toBe(commitIndex);
-  });
-
-  it.each<[LineEdits, number]>([
-    [{ 'up-to-date': 'term > 0' }, 6],
-    [{ 'up-to-date': 'lastLogTerm > 0' }, 2],
-    [{ 'match-index': 'matchIndex + 1' }, 6],
-    [{ 'first-match': 'oldMatchIndex' }, 2],
-    [{ vote: 'votedFor = null and term = currentTerm' }, 7],
-    [{ 'log-matches': 'log[prevLogIndex].term = prevLogTerm' }, 2],
-    [{ 'confirms-read': 'heardRound > readRound' }, 6],
-  ])('decide the file version: %j needs %i', (edits, version) => {
-    const later = new TestRun({ seed: 1 });
-    later.do({ do: 'edit', edits });
-    for (const run of [new TestRun({ seed: 1, edits }), later])
-      expect(fileVersionOfRun(run.document.run)).toBe(version);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileProblemWords, formatFileWarnings } from '../../../src/i18n/catalogs/file-problems.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 
 const voter = { currentTerm: 2, votedFor: 'S1', log: [1] };
 
@@ -38,23 +38,20 @@ describe.each([
     for (const raftarium of [1, 2, 3, 4])
       expect(open({ raftarium, cluster })).toEqual({
         origin: open({ raftarium, cluster: rest }).origin,
-        notes: [expect.stringContaining('cluster.leader is ignored')],
+        notes: [expect.stringContaining('ignores them: cluster.leader.')],
       });
   });
 
   it('is ignored in a later run of a version 4 lesson', () => {
     expect(open({ raftarium: 4, next: [{ seed: 1, cluster }] }).notes).toEqual([
-      expect.stringContaining('next[0].cluster.leader is ignored'),
+      expect.stringContaining('ignores them: next[0].cluster.leader.'),
     ]);
   });
 });
 
-it('uses a valid leader in every version, with a note below version 5', () => {
+it('uses a valid leader in every version', () => {
   const cluster = { leader: 'S1', disks: [voter, voter] };
   const origin = { leader: 'S1' };
-  expect(open({ raftarium: 5, cluster })).toMatchObject({ origin, notes: [] });
-  expect(open({ raftarium: 1, cluster })).toMatchObject({
-    origin,
-    notes: [expect.stringContaining('version 5. It is used')],
-  });
+  for (const raftarium of [1, 5])
+    expect(open({ raftarium, cluster })).toMatchObject({ origin, notes: [] });
 });

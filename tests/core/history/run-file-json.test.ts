@@ -3,15 +3,12 @@ import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  parseRunDocument,
+  RUN_FILE_VERSION,
   toRunFileJson,
   type RunWithSavedView,
   type SavedPlaybackPosition,
 } from '../../../src/core/history/run-file-json.js';
-import {
-  FIRST_RUN_FILE_VERSION,
-  RUN_FILE_VERSION,
-} from '../../../src/core/history/run-versions.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../../src/core/history/run-file-limits.js';
 import type { ValidationProblem } from '../../../src/core/history/validation-problem.js';
@@ -39,13 +36,13 @@ const DEFAULT_VIEW: SavedPlaybackPosition = RUN_FILE_DEFAULTS.view;
 
 /** Reads a value as a run; throws if it is not one. */
 function read(value: unknown): RunWithSavedView {
-  const result = parseRunDocument(value);
+  const result = parseScenario(value);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value;
 }
 
 function problemsIn(value: unknown): readonly ValidationProblem[] {
-  const result = parseRunDocument(value);
+  const result = parseScenario(value);
   if (result.ok) throw new Error('nothing is wrong with it');
   return result.problems;
 }
@@ -83,8 +80,8 @@ describe('A run file', () => {
 
   it('contains only the version and the seed when everything else is a default', () => {
     const { run, view } = { run: new Run({ seed: 5 }).toData(), view: DEFAULT_VIEW };
-    expect(toRunFileJson(run, view)).toEqual({ raftarium: 1, seed: 5 });
-    expect(read({ raftarium: 1, seed: 5 })).toEqual({ run, view });
+    expect(toRunFileJson(run, view)).toEqual({ raftarium: RUN_FILE_VERSION, seed: 5 });
+    expect(read({ raftarium: RUN_FILE_VERSION, seed: 5 })).toEqual({ run, view });
   });
 
   it('leaves out values that equal the defaults, and still starts the same world', () => {
@@ -96,7 +93,7 @@ describe('A run file', () => {
       agenda: [],
     } as const;
     const document = toRunFileJson(new Run(origin).toData(), DEFAULT_VIEW);
-    expect(document).toEqual({ raftarium: 1, seed: 5 });
+    expect(document).toEqual({ raftarium: RUN_FILE_VERSION, seed: 5 });
     expect(createWorld(read(document).run.origin)).toEqual(createWorld(origin));
   });
 
@@ -114,7 +111,7 @@ describe('A run file', () => {
       ],
     };
     expect(toRunFileJson(run, { ...DEFAULT_VIEW, events: 30 })).toEqual({
-      raftarium: 1,
+      raftarium: RUN_FILE_VERSION,
       seed: 1,
       cluster: { nodes: 5 },
       branches: [
@@ -125,7 +122,7 @@ describe('A run file', () => {
   });
 
   it('rounds the time of the view down to 0.001 ms, and not again when it is saved twice', async () => {
-    const { run } = read({ raftarium: 1, seed: 1 });
+    const { run } = read({ raftarium: RUN_FILE_VERSION, seed: 1 });
     const savedTime = (time: number) =>
       read(toRunFileJson(run, { ...DEFAULT_VIEW, time })).view.time;
     await fc.assert(
@@ -142,7 +139,6 @@ describe('A run file', () => {
   });
 
   it('has the same defaults as in version 1', () => {
-    expect(FIRST_RUN_FILE_VERSION).toBe(1);
     expect(DEFAULT_SETTINGS).toEqual({
       heartbeatInterval: 100,
       electionTimeout: [150, 300],
@@ -189,13 +185,22 @@ describe('docs/reference/run-file.md', () => {
 
 /** A document with one action. */
 const withAction = (action: object) => ({
-  raftarium: 1,
+  raftarium: RUN_FILE_VERSION,
   seed: 1,
   branches: [{ events: 9, actions: [{ after: 1, at: 1, ...action }] }],
 });
-const withBranches = (...branches: object[]) => ({ raftarium: 1, seed: 1, branches });
-const withView = (view: object) => ({ raftarium: 1, seed: 1, branches: [{ events: 9 }], view });
-const withCluster = (cluster: unknown) => ({ raftarium: 1, seed: 1, cluster });
+const withBranches = (...branches: object[]) => ({
+  raftarium: RUN_FILE_VERSION,
+  seed: 1,
+  branches,
+});
+const withView = (view: object) => ({
+  raftarium: RUN_FILE_VERSION,
+  seed: 1,
+  branches: [{ events: 9 }],
+  view,
+});
+const withCluster = (cluster: unknown) => ({ raftarium: RUN_FILE_VERSION, seed: 1, cluster });
 const withRequest = (command: string) => withAction({ do: 'request', to: 'leader', command });
 const withBranchCount = (count: number) =>
   withBranches({}, ...Array.from({ length: count - 1 }, () => ({ parent: 0 })));
@@ -234,8 +239,8 @@ describe('An invalid run file', () => {
   });
 
   it.each<readonly [unknown, object]>([
-    [{ raftarium: 1 }, wrongType('seed', 'whole-number')],
-    [{ raftarium: 1, seed: 1.5 }, wrongType('seed', 'whole-number')],
+    [{ raftarium: RUN_FILE_VERSION }, wrongType('seed', 'whole-number')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1.5 }, wrongType('seed', 'whole-number')],
     [withCluster([]), wrongType('cluster', 'object')],
     [withCluster({ preset: 'toString' }), wrongType('cluster.preset', 'preset')],
     [withCluster({ settings: 1 }), wrongType('cluster.settings', 'object')],
@@ -245,9 +250,12 @@ describe('An invalid run file', () => {
       withCluster({ settings: { latency: [1, '2'] } }),
       wrongType('cluster.settings.latency[1]', 'number'),
     ],
-    [{ raftarium: 1, seed: 1, agenda: {} }, wrongType('agenda', 'list')],
-    [{ raftarium: 1, seed: 1, agenda: [1] }, wrongType('agenda[0]', 'object')],
-    [{ raftarium: 1, seed: 1, agenda: [{ at: 1 }] }, wrongType('agenda[0].do', 'action')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1, agenda: {} }, wrongType('agenda', 'list')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1, agenda: [1] }, wrongType('agenda[0]', 'object')],
+    [
+      { raftarium: RUN_FILE_VERSION, seed: 1, agenda: [{ at: 1 }] },
+      wrongType('agenda[0].do', 'action'),
+    ],
     [withAction({ do: 'constructor' }), wrongType(actionPath('do'), 'action')],
     [
       withAction({ do: 'healall' }),
@@ -279,14 +287,14 @@ describe('An invalid run file', () => {
       withAction({ do: 'kill', node: 'S1', after: null }),
       wrongType(actionPath('after'), 'whole-number'),
     ],
-    [{ raftarium: 1, seed: 1, branches: {} }, wrongType('branches', 'list')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1, branches: {} }, wrongType('branches', 'list')],
     [withBranches(), wrongType('branches', 'branch')],
     [withBranches({ name: 1 }), wrongType('branches[0].name', 'text')],
     [withBranches({ events: '1' }), wrongType('branches[0].events', 'whole-number')],
     [withBranches({ parent: 0 }), wrongType('branches[0].parent', 'nothing')],
     [withView({ time: '1' }), wrongType('view.time', 'number')],
     [withView({ selected: 'S7' }), wrongType('view.selected', 'node')],
-    [{ raftarium: 1, seed: 1, view: null }, wrongType('view', 'object')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1, view: null }, wrongType('view', 'object')],
   ])('is reported with the path of a value of the wrong type: %j', (value, problem) => {
     expect(problemIn(value)).toEqual(problem);
   });
@@ -357,7 +365,7 @@ const unknownField = (path: string, nearest: string | null) => ({ path, nearest 
 
 describe('An unknown field', () => {
   it.each<readonly [unknown, object]>([
-    [{ raftarium: 1, seed: 1, agendas: [] }, unknownField('agendas', 'agenda')],
+    [{ raftarium: RUN_FILE_VERSION, seed: 1, agendas: [] }, unknownField('agendas', 'agenda')],
     [withCluster({ node: 5 }), unknownField('cluster.node', 'nodes')],
     [
       withCluster({ settings: { heartbeat: 50 } }),
@@ -383,9 +391,12 @@ describe('An unknown field', () => {
       withAction({ do: 'configure', settings: { Loss: 0.5 } }),
       unknownField(actionPath('settings.Loss'), 'loss'),
     ],
-    [{ raftarium: 1, seed: 1, ['__proto__']: { a: 1 } }, unknownField('__proto__', null)],
+    [
+      { raftarium: RUN_FILE_VERSION, seed: 1, ['__proto__']: { a: 1 } },
+      unknownField('__proto__', null),
+    ],
   ])('is ignored and reported with a suggestion: %j', (value, ignored) => {
-    expect(parseRunDocument(value)).toMatchObject({ ok: true, ignored: [ignored] });
+    expect(parseScenario(value)).toMatchObject({ ok: true, ignored: [ignored] });
   });
 
   it('is reported together with the other problems', () => {
@@ -403,7 +414,7 @@ describe('An unknown field', () => {
 
   it('is reported with a shortened name without control characters', () => {
     const paths = ['a\nb\u009b1m', 'x'.repeat(1_000_000), ''].map((name) => {
-      const result = parseRunDocument({ raftarium: 1, seed: 1, [name]: 1 });
+      const result = parseScenario({ raftarium: RUN_FILE_VERSION, seed: 1, [name]: 1 });
       return result.ok && result.ignored?.[0]?.path;
     });
     expect(paths).toEqual(['"a b 1m"', `"${'x'.repeat(40)}…"`, '""']);
@@ -434,7 +445,7 @@ describe('A client’s command', () => {
     (command) => {
       const request = { at: 1, do: 'request', command };
       expect(problemIn(withRequest(command))).toEqual(wrongType(actionPath('command'), 'command'));
-      expect(problemIn({ raftarium: 1, seed: 1, agenda: [request] })).toEqual(
+      expect(problemIn({ raftarium: RUN_FILE_VERSION, seed: 1, agenda: [request] })).toEqual(
         wrongType('agenda[0].command', 'command'),
       );
       expect(problemIn(withCluster({ disks: [{ log: [{ term: 1, command }] }] }))).toEqual(
@@ -481,7 +492,7 @@ describe('The initial disks', () => {
       { term: 1, command: 'SET c = 3' },
     ];
     const problem = (committed: number) =>
-      parseRunDocument(
+      parseScenario(
         withCluster({
           disks: [
             { log, committed: 2 },
@@ -503,7 +514,7 @@ describe('Several problems', () => {
   it('are reported together, in the order of the file', () => {
     const agenda = [{ do: 'kill', node: 'S9' }, { at: 5, do: 'fly' }, 7];
     const value = {
-      raftarium: 1,
+      raftarium: RUN_FILE_VERSION,
       cluster: { nodes: 3, preset: 'x', settings: { loss: 2 } },
       agenda,
     };
@@ -520,7 +531,7 @@ describe('Several problems', () => {
 
   it('are limited to the first 20', () => {
     const agenda = Array.from({ length: 10_000 }, () => 1);
-    expect(problemsIn({ raftarium: 1, seed: 1, agenda })).toHaveLength(20);
+    expect(problemsIn({ raftarium: RUN_FILE_VERSION, seed: 1, agenda })).toHaveLength(20);
   });
 });
 
@@ -529,7 +540,7 @@ describe('A run file is rejected', () => {
     const most = RUN_FILE_LIMITS.characters;
     const line = 'a'.repeat(most);
     const tooLong = { kind: 'too-many', of: 'characters', count: most + 1, most };
-    expect(parseRunDocument(withBranches({ name: line })).ok).toBe(true);
+    expect(parseScenario(withBranches({ name: line })).ok).toBe(true);
     expect(problemIn(withBranches({ name: `${line}a` }))).toEqual({
       ...tooLong,
       path: 'branches[0].name',
@@ -538,7 +549,7 @@ describe('A run file is rejected', () => {
 
   it('if a command has more than 40 characters', () => {
     const key = 'k'.repeat(MAX_KV_COMMAND_LENGTH - 'GET '.length);
-    expect(parseRunDocument(withRequest(`GET ${key}`)).ok).toBe(true);
+    expect(parseScenario(withRequest(`GET ${key}`)).ok).toBe(true);
     expect(problemIn(withRequest(`GET ${key}k`))).toEqual({
       kind: 'too-many',
       of: 'characters',
@@ -550,7 +561,7 @@ describe('A run file is rejected', () => {
 
   it('if it has more than 200 branches', () => {
     const most = RUN_FILE_LIMITS.branches;
-    expect(parseRunDocument(withBranchCount(most)).ok).toBe(true);
+    expect(parseScenario(withBranchCount(most)).ok).toBe(true);
     const problem = { kind: 'too-many', path: 'branches', of: 'items', count: most + 1, most };
     expect(problemIn(withBranchCount(most + 1))).toEqual(problem);
   });
@@ -559,7 +570,7 @@ describe('A run file is rejected', () => {
     const most = RUN_FILE_LIMITS.actions;
     const problem = { kind: 'too-many', count: most + 1, most };
     const full = { events: most, actions: killActions(most) };
-    expect(parseRunDocument(withBranches(full)).ok).toBe(true);
+    expect(parseScenario(withBranches(full)).ok).toBe(true);
     expect(problemIn(withBranches({ actions: killActions(most + 1) }))).toEqual({
       ...problem,
       path: 'branches[0].actions',
@@ -572,7 +583,9 @@ describe('A run file is rejected', () => {
       path: 'branches',
       of: 'actions',
     });
-    expect(problemIn({ raftarium: 1, seed: 1, agenda: killActions(most + 1) })).toEqual({
+    expect(
+      problemIn({ raftarium: RUN_FILE_VERSION, seed: 1, agenda: killActions(most + 1) }),
+    ).toEqual({
       ...problem,
       path: 'agenda',
       of: 'items',
@@ -581,7 +594,7 @@ describe('A run file is rejected', () => {
 
   it('if it has more than 10,000,000 events, with shared events counted once', () => {
     const most = RUN_FILE_LIMITS.events;
-    expect(parseRunDocument(withBranches({ events: most })).ok).toBe(true);
+    expect(parseScenario(withBranches({ events: most })).ok).toBe(true);
     expect(problemIn(withBranches({ events: most + 1 }))).toEqual({
       kind: 'too-long',
       events: most + 1,
@@ -590,7 +603,7 @@ describe('A run file is rejected', () => {
     const half = most / 2;
     const second = (events: number) =>
       withBranches({ events: half }, { parent: 0, fork: 9, events });
-    expect(parseRunDocument(second(half + 9)).ok).toBe(true);
+    expect(parseScenario(second(half + 9)).ok).toBe(true);
     expect(problemIn(second(half + 10))).toEqual({ kind: 'too-long', events: most + 1, most });
   });
 });
@@ -614,7 +627,7 @@ function replaceAt(value: unknown, [key, ...rest]: readonly string[], by: unknow
 
 /** The result of reading a value. If it is a run, it must survive another round. */
 function outcomeOf(value: unknown): string {
-  const result = parseRunDocument(value);
+  const result = parseScenario(value);
   if (!result.ok) return readOutcome(result);
   const { run, view } = result.value;
   const again = read(viaJson(toRunFileJson(run, view)));
@@ -634,7 +647,7 @@ describe('Reading a run file', () => {
       fc.property(
         fc.dictionary(fc.constantFrom<string[]>('seed', 'branches', 'view'), fc.jsonValue()),
         (rest) => {
-          expect(OUTCOMES).toContain(outcomeOf({ raftarium: 1, seed: 1, ...rest }));
+          expect(OUTCOMES).toContain(outcomeOf({ raftarium: RUN_FILE_VERSION, seed: 1, ...rest }));
         },
       ),
     );
@@ -659,7 +672,7 @@ describe('Reading a run file', () => {
   it('does not overflow the stack on deeply nested JSON', () => {
     let deep: unknown = 1;
     for (let i = 0; i < 100_000; i++) deep = [deep];
-    expect(problemIn({ raftarium: 1, seed: 1, agenda: deep })).toEqual(
+    expect(problemIn({ raftarium: RUN_FILE_VERSION, seed: 1, agenda: deep })).toEqual(
       wrongType('agenda[0]', 'object'),
     );
   });

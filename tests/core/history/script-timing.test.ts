@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Run } from '../../../src/core/history/run.js';
 import { commandsToRestoreTimers } from '../../../src/core/history/script-timing.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
-import { withGeneratedMark } from '../../../src/core/history/generated-mark.js';
+import { withGeneratedMark } from '../../../src/formats/migrations/runs/generated-mark.js';
 
 /** The settings with which released generators suppressed elections. */
 const SUPPRESSED = {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import type { CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';
 import { ledByS1 } from '../../support/led-cluster.js';
@@ -55,10 +54,6 @@ describe('a leadership transfer to a crashed server', () => {
     expect(givenUp?.stepsDown).toBe(true);
     expect(givenUp?.waited).toBeGreaterThanOrEqual(150);
     expect(run.factsOfKind('stepped-down')).toMatchObject([{ node: 'S1', at: givenUp?.at }]);
-  });
-
-  it('is saved as version 3, because earlier releases let the change go on', () => {
-    expect(fileVersionOfRun(afterChange('joint-consensus', members).document.run)).toBe(3);
   });
 });
 

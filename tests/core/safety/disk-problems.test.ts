@@ -95,10 +95,9 @@ describe('disks that correct Raft cannot produce', () => {
   });
 });
 
-it('A log that is given by its terms is saved with whole entries, in the first file version', () => {
+it('A log that is given by its terms is saved with whole entries', () => {
   const saved: unknown = JSON.parse(formatRunFile(documentWith([{ log: [1, 2] }, { log: [1] }])));
   expect(saved).toMatchObject({
-    raftarium: 1,
     cluster: {
       disks: [
         { currentTerm: 2, log: [entry(1, 'SET k1 = 1'), entry(2, 'SET k2 = 2')] },

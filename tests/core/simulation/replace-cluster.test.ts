@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Run as History } from '../../../src/core/history/run.js';
-import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { TestRun } from '../../support/test-run.js';
 
@@ -74,7 +74,7 @@ describe('a cluster that replaces another', () => {
   });
 });
 
-const read = (agenda: object[]) => parseRunDocument({ raftarium: 1, seed: 1, agenda }).ok;
+const read = (agenda: object[]) => parseScenario({ raftarium: 1, seed: 1, agenda }).ok;
 
 describe('a run file', () => {
   const begin = { at: 0, do: 'cluster', nodes: 5, preset: 'figure-2' };

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { fileVersionOfRun } from '../../../src/core/history/run-versions.js';
 import { playMoves } from '../../support/short-runs.js';
 
 const command = { do: 'set-latency', from: 'S1', to: 'S2', ms: 60 } as const;
@@ -18,9 +17,3 @@ it.each([{ ms: 0 }, { ms: 501 }, { ms: 1.5 }, { to: 'S1' }, { to: 'S9' }])(
     expect(playMoves([{ ...command, ...invalid }]).world.oddities.links).toEqual({});
   },
 );
-
-it('needs file version 11', () => {
-  expect(
-    fileVersionOfRun({ origin: { seed: 1, agenda: [{ at: 0, command }] }, branches: [] }),
-  ).toBe(11);
-});

@@ -9,10 +9,8 @@ import { playsOf, type Case } from '../../../src/node/check/cases/case.js';
 import { buildFailedCaseScenario, simulatePlay } from '../../../src/node/check/failure-story.js';
 import type { StartNode } from '../../../src/node/check/node-under-test.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { simulatedNodes } from './simulated-node.js';
 
 type Request = RequestVote | AppendEntries;

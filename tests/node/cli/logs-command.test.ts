@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runLogsCommand } from '../../../src/node/cli/logs-command.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 
 async function run(...args: string[]) {
   const out: string[] = [];

@@ -1,6 +1,5 @@
 import type { RunWithSavedView } from '../../../src/core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
-import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Origin, World } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
 import { driveRandomly } from '../../../src/teaching/model-check/driver/drive-randomly.js';
@@ -25,20 +24,13 @@ export interface ByHandResult {
   shrink(): RunWithSavedView;
 }
 
-/** A run whose leaders recognize late rejections by the order of sending, as they do for a person. */
-class SendOrderRun extends DrivenRun<string> {
-  override do(command: SimulationCommand): void {
-    super.do(command.do === 'deliver' ? { ...command, usesSendOrder: true } : command);
-  }
-}
-
 /** Drives a cluster at random with the origin's seed, checks every event, and then checks that it can recover by hand. */
 export function checkByHand(origin: Origin): ByHandResult {
   const clients = new ClientOracle();
   const limits = new Set<ByHandLimit>();
   // A forced election timer excuses a stale lease read, so half of the runs with leases do without one.
   const forcesElections = !origin.capabilities?.includes('lease-reads') || origin.seed % 4 < 2;
-  const run = new SendOrderRun(origin, () => createOracle(clients));
+  const run = new DrivenRun<string>(origin, () => createOracle(clients));
   const { steps } = driveRandomly(run, origin.seed, { forcesElections });
   const problem = finishRun(run);
   if (clients.excusedLeaseReads > 0) limits.add('broken-lease');

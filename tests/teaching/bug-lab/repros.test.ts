@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
 import { commandToAddCapabilities } from '../../../src/teaching/bug-lab/add-required-capabilities.js';
 import {
@@ -84,7 +85,7 @@ describe('Every bug', () => {
     const origin = runSetupOfRepro(bug, run);
     const branch = { name: null, parent: null, fork: 0, actions: [], events: 0 };
     const view = { branch: 0, events: 0, time: 0, speed: 1 / 50, selected: null };
-    const read = parseRunDocument(toRunFileJson({ origin, branches: [branch] }, view));
+    const read = parseScenario(toRunFileJson({ origin, branches: [branch] }, view));
     expect(read.ok && toRunFileJson(read.value.run, read.value.view)).toEqual(
       toRunFileJson({ origin, branches: [branch] }, view),
     );

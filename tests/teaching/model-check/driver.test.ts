@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
-import { parseRunDocument, toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { toRunFileJson } from '../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
 import { Run } from '../../../src/core/history/run.js';
 import {
@@ -38,7 +39,7 @@ const commandsOf = ({ origin }: DrivenRun): string[] =>
 
 /** Saves a run as a file, opens the file, and plays as many events as the run had. */
 function playSavedFile({ origin, world: { events } }: DrivenRun): World {
-  const file = parseRunDocument(toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view));
+  const file = parseScenario(toRunFileJson(new Run(origin).toData(), RUN_FILE_DEFAULTS.view));
   if (!file.ok) throw new Error(JSON.stringify(file));
   let world = createWorld(file.value.run.origin);
   while (world.events < events) world = advanceWorldOneEvent(world);

@@ -7,6 +7,7 @@ import {
 import { formatExpression } from '../../../src/core/edits/format-expression.js';
 import { parseExpression, type ExpressionTree } from '../../../src/core/edits/parse-expression.js';
 import { validateEditedLine } from '../../../src/core/edits/validate-line.js';
+import { OLDEST_LINE_VARIABLES } from '../../support/oldest-line-variables.js';
 
 export interface MechanicalEdit {
   readonly line: EditableLineName;
@@ -128,9 +129,10 @@ function mutantsByNode(
 export function mechanicalEditsOfLine(line: EditableLineName): readonly string[] {
   const { text: original, own = {}, needs } = EDITABLE_LINES[line];
   // Leave out the newer variables, so that the edits stay those that the guide has measured.
+  const oldest = OLDEST_LINE_VARIABLES[line]?.split(' ') ?? [];
   const variables = lineVariablesOf(line)
-    .filter(({ name, since }) => since < 7 && (name !== 'n' || 'n' in own))
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    .filter((name) => (name === 'n' ? 'n' in own : oldest.includes(name)));
   const isValid = (text: string): boolean => text !== original && validateEditedLine(line, text).ok;
   const byMutation = (needs.length === 0 ? MUTATIONS : CAPABILITY_MUTATIONS).map((mutation) =>
     mutantsByNode(parseExpression(original), null, (tree, parent) =>

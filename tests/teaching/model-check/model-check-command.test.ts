@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { runModelCheckCommand } from '../../../src/node/cli/model-check-command.js';
-import { parseRunDocument } from '../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 
 function run(...args: readonly string[]) {
   const out: string[] = [];
@@ -17,7 +17,7 @@ it('exits with 1 and prints a valid run when an edit breaks Raft', { tags: 'slow
   const output = JSON.parse(out) as { readonly run: unknown };
   expect(code).toBe(1);
   expect(output).toMatchObject({ survives: false, property: 'election-safety', steps: 2 });
-  expect(parseRunDocument(output.run)).toMatchObject({ ok: true });
+  expect(parseScenario(output.run)).toMatchObject({ ok: true });
 });
 
 it(

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunClaim } from '../../../src/teaching/scenarios/claim.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import type { ScenarioName } from '../../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
@@ -43,24 +41,21 @@ describe('A claim about capabilities', () => {
 });
 
 it.each([
-  [
-    {
-      expect: [
-        { at: 1, stored: 'SET x = 1' },
-        { at: 1, violation: 'log-matching' },
-      ],
-    },
-    1,
-  ],
-  [{ expect: [{ never: 1, answered: 'GET x', value: null }] }, 2],
-  [{ expect: [{ at: 1, members: ['S1'] }] }, 2],
-  [{ expect: [{ at: 1, log: [1, 'ADD x 1'] }] }, 2],
-  [{ expect: [{ at: 1, violation: 'fresh-reads' }] }, 2],
-  [{ steps: [{ until: { snapshot: 1 } }] }, 2],
-  [{ steps: [{ bet: true }] }, 2],
-  [{ scenario: 'retry' }, 1],
-  [{ scenario: 'without-no-op' }, 2],
-])('A scenario with %j is saved as version %i', (fields, raftarium) => {
+  {
+    expect: [
+      { at: 1, stored: 'SET x = 1' },
+      { at: 1, violation: 'log-matching' },
+    ],
+  },
+  { expect: [{ never: 1, answered: 'GET x', value: null }] },
+  { expect: [{ at: 1, members: ['S1'] }] },
+  { expect: [{ at: 1, log: [1, 'ADD x 1'] }] },
+  { expect: [{ at: 1, violation: 'fresh-reads' }] },
+  { steps: [{ until: { snapshot: 1 } }] },
+  { steps: [{ bet: true }] },
+  { scenario: 'retry' },
+  { scenario: 'without-no-op' },
+])('A scenario with %j is saved with these fields', (fields) => {
   const read = parseScenario({ raftarium: 2, seed: 1, ...fields });
-  expect(read.ok && scenarioToJson(read.value)).toMatchObject({ raftarium, ...fields });
+  expect(read.ok && scenarioToJson(read.value)).toMatchObject(fields);
 });

@@ -7,7 +7,7 @@ import { leaderQuorumContact } from '../../../src/teaching/explain/members/leade
 import { LESSON_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { type LessonName } from '../../../src/teaching/scenarios/lesson-names.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 
 /* Statements of lessons that their `expect` fields cannot express. */
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';
 
 const settings = { electionTimeout: [5000, 5000], latency: [10, 10] };

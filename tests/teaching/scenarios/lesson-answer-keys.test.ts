@@ -17,7 +17,7 @@ import {
 } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { createFollowers, ManualCluster } from '../../support/manual-cluster.js';
 import {
   appendEntries,

@@ -3,10 +3,8 @@ import { formatClassFile, parseClassFile } from '../../../src/formats/class-file
 import { runItemOf } from '../../../src/formats/class-document.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
 import { lessonNumberOf } from '../../../src/teaching/scenarios/lesson-names.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../compat/stored-samples.js';
 
 const ending = {
@@ -29,8 +27,8 @@ describe.each([
 ])('A lesson with %s', (_, fields, step) => {
   const read = () => documentOf(parseLesson(fields, step));
 
-  it('is saved with it, as version 14', () => {
-    expect(scenarioToJson(read())).toMatchObject({ raftarium: 14, ...fields, steps: [step] });
+  it('is saved with it', () => {
+    expect(scenarioToJson(read())).toMatchObject({ ...fields, steps: [step] });
   });
 
   it('keeps it in a link and in a class', async () => {
@@ -42,25 +40,12 @@ describe.each([
   });
 });
 
-it('A lesson without these fields is saved as version 1', () => {
-  expect(scenarioToJson(documentOf(parseLesson({})))).toMatchObject({ raftarium: 1 });
-});
-
 it.each([{ lesson: 'https://example.org/a.json' }, { scenario: 'unknown' }, {}])(
   'An ending refuses the link %o, which names no built-in content',
   (link) => {
     expect(parseLesson({ ending: { links: [{ say: 'Go', ...link }] } }).ok).toBe(false);
   },
 );
-
-it.each([
-  ['30-minutes', 14],
-  ['leader', 12],
-] as const)('A class with the lesson %s is saved as version %i', (lesson, raftarium) => {
-  const file = formatClassFile({ name: '', items: [{ lesson }] });
-  expect(JSON.parse(file)).toMatchObject({ raftarium });
-  expect(parseClassFile(file).ok).toBe(true);
-});
 
 it('The introduction has no number, and moves no other lesson', () => {
   expect(['30-minutes', 'one-two', 'joint-consensus'].map(lessonNumberOf)).toEqual([

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { fileVersionOfDescription } from '../../../src/teaching/scenarios/file-versions.js';
 import { whyMoveIsImpossible } from '../../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS } from '../../../src/teaching/scenarios/lesson-goals.js';
 import {
@@ -82,12 +81,6 @@ it('A write to a follower is impossible because it is not a leader', () => {
     why: 'notLeader',
     server: 'S2',
   });
-});
-
-it('A goal needs the file version that introduced its name', () => {
-  expect(GOAL_NAMES.map((name) => fileVersionOfDescription({ name }))).toEqual([
-    10, 10, 10, 10, 11, 10, 11, 11,
-  ]);
 });
 
 it('A goal stays reached for a student who reached the goal that it replaced', () => {

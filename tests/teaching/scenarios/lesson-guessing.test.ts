@@ -14,7 +14,7 @@ import {
 } from '../../../src/teaching/scenarios/lesson-questions.js';
 import { textInFirstLanguage } from '../../../src/teaching/scenarios/localized-text.js';
 import { stepsOfLesson, type Lesson } from '../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 
 type Questions = readonly MultipleChoiceQuestion[];
 

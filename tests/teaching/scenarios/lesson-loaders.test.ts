@@ -3,10 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { Lesson, LessonPart } from '../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import {
   PAGE_PARTS_IN_COURSE_ORDER,
   hiddenPagePartsAt,

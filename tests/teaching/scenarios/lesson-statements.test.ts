@@ -6,7 +6,7 @@ import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.j
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import { findPartitionGroups } from '../../../src/core/simulation/partition-groups.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { termsOf } from '../../support/nodes.js';
 
 /** The moment at which each step ends. Tests count the steps from 0. */

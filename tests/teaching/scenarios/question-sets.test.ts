@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { QUESTION_SET_LOADERS } from '../../../src/teaching/scenarios/lesson-loaders.js';
 import { playScenario } from '../../../src/teaching/scenarios/play-scenario.js';

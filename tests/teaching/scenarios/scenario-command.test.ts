@@ -148,7 +148,7 @@ describe('npm run scenario', () => {
     ],
     [{ expects: [{ by: 5, leader: 'any' }] }, 'expects (did you mean "expect"?)'],
     [{ expect: [{ by: 900, leader: 'any', trem: 9 }] }, 'expect[0].trem (did you mean "term"?)'],
-    [{ cluster: { leader: 'S9' } }, 'cluster.leader is ignored'],
+    [{ cluster: { leader: 'S9' } }, 'ignores them: cluster.leader'],
     [{ title: 'A \uFFFD B' }, 'Save the file as UTF-8'],
   ])('plays nothing and exits with 2 if it cannot use all of %j', async (fields, sentence) => {
     expect(await run(file({ raftarium: 1, seed: 1, ...fields }))).toMatchObject({

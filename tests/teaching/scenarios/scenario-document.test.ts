@@ -2,13 +2,10 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Expectation } from '../../../src/teaching/scenarios/expectation.js';
 import type { RunDescription } from '../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../src/teaching/scenarios/scenario-document.js';
+import { scenarioToJson } from '../../../src/teaching/scenarios/scenario-document.js';
 import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import { SCENARIO_NAMES } from '../../../src/teaching/scenarios/scenario-names.js';
-import { parseRunFile, formatRunFile } from '../../../src/formats/run-file.js';
+import { parseRunFile, formatRunFile, parseScenario } from '../../../src/formats/run-file.js';
 import { decodeRunLink, encodeRunLink } from '../../../src/formats/run-link.js';
 import {
   readOutcome,
@@ -51,13 +48,6 @@ const runDescriptions: fc.Arbitrary<RunDescription> = fc.record({
   expect: fc.constantFrom(null, [], everyKind),
 });
 
-/** The saved JSON of a lesson with this step. */
-const lesson = (step: object) => {
-  const read = parseScenario({ raftarium: 2, seed: 1, steps: [step] });
-  if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  return scenarioToJson(read.value);
-};
-
 describe('A scenario as a file', () => {
   it('is a run with an optional title, hint and expectations', () => {
     const value = { ...run, title: 'Mine', watch: 'Look.', from: 300, expect: everyKind };
@@ -71,11 +61,6 @@ describe('A scenario as a file', () => {
     });
     expect(parseScenario(run)).toMatchObject({ ok: true });
     expect(parseScenario(run)).not.toHaveProperty('value.subject');
-  });
-
-  it('is saved as version 2 only when it uses something that version 1 lacks', () => {
-    expect(lesson({ say: 'Look.' })).toMatchObject({ raftarium: 1 });
-    expect(lesson({ id: 3, say: 'Look.' })).toMatchObject({ raftarium: 2 });
   });
 
   it('gives its version to the later runs of a lesson', () => {

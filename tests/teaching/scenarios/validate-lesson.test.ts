@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { validateLesson } from '../../../src/teaching/scenarios/validate-lesson.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 

@@ -5,7 +5,7 @@ import type { World } from '../../../src/core/simulation/world.js';
 import { computeStepRanges } from '../../../src/teaching/scenarios/lesson-step-ranges.js';
 import type { LessonStep } from '../../../src/teaching/scenarios/lesson-steps.js';
 import file from '../../../src/teaching/scenarios/lessons/30-minutes.json' with { type: 'json' };
-import { parseScenario } from '../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../src/formats/run-file.js';
 import { receivedMessage } from '../received-message.js';
 
 /** What a text can say about one server. */

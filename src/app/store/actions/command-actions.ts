@@ -2,7 +2,6 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { Branch } from '../../../core/history/run-source.js';
 import type { Run } from '../../../core/history/run.js';
 import { commandsToRestoreTimers } from '../../../core/history/script-timing.js';
-import { withSendOrderIfNeeded } from '../../../core/history/with-send-order.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../../core/simulation/command.js';
 import { pausesForAnimations } from '../playback/visible-highlight.js';
@@ -49,38 +48,25 @@ const BY_HAND_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'deliver
 /** The commands that adjust a server while the user keeps looking at it. */
 const ADJUSTMENT_COMMANDS = new Set<SimulationCommand['do']>(['set-timer', 'clock']);
 
-/** What the page does for a person in addition to a command. A program gets none of it. */
-interface Conveniences {
-  /** True if a generated run first gets ordinary timers. */
-  readonly restoresTimers?: boolean;
-  /** True if a delivery lets leaders recognize late rejections by the order of sending. */
-  readonly usesSendOrder?: boolean;
+interface PublishOptions {
   /** True if the result is published later, after an animation. */
   readonly defersResult?: boolean;
 }
 
-const FOR_PEOPLE: Conveniences = { restoresTimers: true, usesSendOrder: true };
-
-/** Adds a command at the playhead, and returns its branch and the moment before it. */
+/** Adds a command at the playhead, and returns its branch and the moment before it. A generated run first gets ordinary timers. */
 function addCommand(
   run: Run,
   start: Branch,
   playhead: Playhead,
   command: SimulationCommand,
-  { restoresTimers = false, usesSendOrder = false }: Conveniences,
 ): { readonly branch: Branch; readonly before: Moment } {
   const at = Math.floor(playhead.time);
   let [branch, moment] = [start, playhead.moment];
-  const preparation = restoresTimers
-    ? commandsToRestoreTimers(run.origin, branch, moment.world)
-    : [];
-  for (const next of preparation) {
+  for (const next of commandsToRestoreTimers(run.origin, branch, moment.world)) {
     branch = run.addAction(branch.id, moment, { at, command: next });
     moment = branch.tip;
   }
-  const timed = { at, command };
-  const action = usesSendOrder ? withSendOrderIfNeeded(moment.world, timed) : timed;
-  return { branch: run.addAction(branch.id, moment, action), before: moment };
+  return { branch: run.addAction(branch.id, moment, { at, command }), before: moment };
 }
 
 export function createCommandActions(
@@ -97,7 +83,7 @@ export function createCommandActions(
    * run always branches, so that the script can continue unchanged afterwards. `spanLength` is the number of commands
    * that the user's action has had so far.
    */
-  function carryOut(command: SimulationCommand, conveniences: Conveniences, spanLength = 1): void {
+  function carryOut(command: SimulationCommand, options: PublishOptions, spanLength = 1): void {
     const { liveSource, tool, presenting } = get();
     // Collapse the panel, because on a phone it would cover the command's effect. In presenter mode it stays open,
     // because it is beside the cluster.
@@ -113,13 +99,7 @@ export function createCommandActions(
     const state = { ...get(), branch };
     const startsDetour = isScriptedRun(state) && !isOnDetour(state);
     const targetBranch = startsDetour ? run.fork(branch.id, playhead.moment.world.events) : branch;
-    const { branch: nextBranch, before } = addCommand(
-      run,
-      targetBranch,
-      playhead,
-      command,
-      conveniences,
-    );
+    const { branch: nextBranch, before } = addCommand(run, targetBranch, playhead, command);
     const moment = nextBranch.tip;
     const forked = nextBranch.id !== branch.id;
     if (startsDetour || (forked && !isScriptedRun(state)))
@@ -139,7 +119,7 @@ export function createCommandActions(
       set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
     }
     controller.recordMoment(moment, before);
-    if (conveniences.defersResult !== true) controller.publish();
+    if (options.defersResult !== true) controller.publish();
     if (forked) controller.publishBranches();
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
@@ -148,11 +128,11 @@ export function createCommandActions(
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
    * where possible.
    */
-  function carryOutAll(commands: readonly SimulationCommand[], conveniences: Conveniences): void {
+  function carryOutAll(commands: readonly SimulationCommand[], options: PublishOptions): void {
     if (get().isAnimatingStep) controller.publish();
     recorder.asOneAction(commands, () => {
       const attempt = cancelMakeLeaderAttempt(controller);
-      for (const [i, command] of commands.entries()) carryOut(command, conveniences, i + 1);
+      for (const [i, command] of commands.entries()) carryOut(command, options, i + 1);
       if (attempt === null) return;
       const isOverruled = commands.some((command) => ELECTION_COMMANDS.has(command.do));
       const plan = isOverruled
@@ -170,7 +150,7 @@ export function createCommandActions(
     if (!commands.some((command) => BY_HAND_COMMANDS.has(command.do))) resumeForAction();
     const origin = controller.playhead;
     const travels = !get().playing && commands.some((command) => command.do === 'deliver');
-    carryOutAll(commands, { ...FOR_PEOPLE, defersResult: travels });
+    carryOutAll(commands, { defersResult: travels });
     if (travels && !tryAnimateFrom(origin)) controller.publish();
     if (!commands.some((command) => ADJUSTMENT_COMMANDS.has(command.do))) endLookAtServer(commands);
   }
@@ -192,10 +172,10 @@ export function createCommandActions(
     const plan = planToElectServer(
       moment.world,
       node,
-      (command) => addCommand(run.copy(), branch, playhead, command, FOR_PEOPLE).branch.tip.world,
+      (command) => addCommand(run.copy(), branch, playhead, command).branch.tip.world,
     );
     const first = plan?.first ?? commandToCampaign(moment.world, node);
-    carryOut(first, FOR_PEOPLE);
+    carryOut(first, {});
     const isTakenByLesson = controller.latestBranch.actions.at(-1)?.timed.command !== first;
     if (isTakenByLesson) return;
     scheduleMakeLeaderAttempt(
@@ -211,8 +191,8 @@ export function createCommandActions(
   return {
     dispatchAll,
 
-    /** Carries out exactly this command, and publishes its result at once. */
-    dispatchExactly: (command: SimulationCommand): void => carryOutAll([command], {}),
+    /** Carries out a command without an animation, and publishes its result at once. */
+    dispatchAtOnce: (command: SimulationCommand): void => carryOutAll([command], {}),
 
     /**
      * Tries to make a simulated server the leader. If the server cannot win, it runs for election once and loses. A

@@ -6,7 +6,7 @@ import type { WaitingTap } from './waiting-tap.js';
 
 /**
  * The only way into the store for the console, frames and the element. Programs have no version, so these functions
- * must keep their behaviour: they animate nothing, add no command, and return with the result published.
+ * must keep their behaviour: they animate nothing, and return with the result published.
  */
 export interface ProgramAccess {
   readonly play: () => void;
@@ -21,7 +21,7 @@ export interface ProgramAccess {
 
 interface Actions extends Pick<ProgramAccess, 'play' | 'seekTime'> {
   readonly advanceTowards: (time: number) => void;
-  readonly dispatchExactly: ProgramAccess['dispatch'];
+  readonly dispatchAtOnce: ProgramAccess['dispatch'];
   readonly finishStepAnimation: () => void;
 }
 
@@ -55,7 +55,7 @@ export function createProgramAccess(
       controller.stopPolicy.isPlayedByProgram = true;
     }),
     pause: afterTap(() => controller.pause()),
-    dispatch: afterTap(actions.dispatchExactly),
+    dispatch: afterTap(actions.dispatchAtOnce),
     seekTime: afterTap(actions.seekTime),
     advanceTowards: afterTap((time) => {
       actions.advanceTowards(time);

@@ -5,7 +5,6 @@ import type { ValidationProblem } from '../../../core/history/validation-problem
 import type { Moment } from '../../../core/history/moment.js';
 import {
   SavedRunReplayer,
-  settleFirstMatch,
   type ReplayEventCountMismatch,
 } from '../../../core/history/saved-run-replayer.js';
 import { Run } from '../../../core/history/run.js';
@@ -150,11 +149,7 @@ function* replayDocument(
   document: ScenarioDocument,
   maxEvents: number = RUN_FILE_LIMITS.events,
 ): Generator<number, ReplayedRun | ValidationProblem> {
-  const { view, from = 0, fromEvents } = document;
-  // A lesson opens its later runs without time slices, so do their slow part now.
-  for (const part of document.runDescription?.lesson?.parts ?? [])
-    yield* settleFirstMatch(part.run);
-  const data = yield* settleFirstMatch(document.run);
+  const { run: data, view, from = 0, fromEvents } = document;
   const run = new Run(data.origin);
   const replay = new SavedRunReplayer(run, maxEvents);
   let moment: Moment;

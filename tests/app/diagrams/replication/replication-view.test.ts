@@ -24,10 +24,7 @@ import { enReplication as words } from '../../../../src/i18n/en/replication.js';
 import { enVerdicts } from '../../../../src/i18n/en/verdicts.js';
 import { loadLanguage } from '../../../../src/i18n/languages.js';
 import { repairTrailOf } from '../../../../src/teaching/replication/repair-trail.js';
-import {
-  scenarioToJson,
-  type ScenarioDocument,
-} from '../../../../src/teaching/scenarios/scenario-document.js';
+import type { ScenarioDocument } from '../../../../src/teaching/scenarios/scenario-document.js';
 import { openMovesAsItem, statesAtStops } from '../../../support/drafted-class.js';
 import { scenarioAt } from '../../../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
@@ -233,12 +230,10 @@ async function throughLink(document: ScenarioDocument): Promise<Raftarium> {
 }
 
 describe('The view', () => {
-  it('travels in a link with its switch, which then needs version 12', async () => {
+  it('travels in a link with its switch', async () => {
     const page = newPage();
-    expect(scenarioToJson(toRunDocument(page))).toMatchObject({ raftarium: 1 });
     page.showView('replication');
     page.chooseEntries('terms');
-    expect(scenarioToJson(toRunDocument(page))).toMatchObject({ raftarium: 12 });
     const opened = await throughLink(toRunDocument(page));
     expect([viewOf(opened), showsTermsAlone(opened.store.getState())]).toEqual([
       'replication',

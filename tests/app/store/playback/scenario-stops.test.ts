@@ -14,10 +14,8 @@ import {
 } from '../../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium, type Raftarium } from '../../../../src/app/store/store.js';
 import { loadScenario } from '../../../../src/teaching/scenarios/load-scenario.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../src/teaching/scenarios/scenario-document.js';
 import type { ScenarioName } from '../../../../src/teaching/scenarios/scenario-names.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 

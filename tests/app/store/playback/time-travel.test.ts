@@ -1,6 +1,7 @@
 import { words } from '../../../support/words.js';
 import { describe, expect, it } from 'vitest';
-import { parseRunDocument, toRunFileJson } from '../../../../src/core/history/run-file-json.js';
+import { toRunFileJson } from '../../../../src/core/history/run-file-json.js';
+import { parseScenario } from '../../../../src/formats/run-file.js';
 import type { SimulationCommand } from '../../../../src/core/simulation/command.js';
 import { createConsoleApi } from '../../../../src/app/store/console-api.js';
 import { toRunDocument, openRunDocument } from '../../../../src/app/store/runs/run-document.js';
@@ -221,7 +222,7 @@ describe('A saved run', () => {
     raftarium.setSpeed(1 / 10);
     raftarium.select({ kind: 'node', id: 'S3' });
     const { run, view } = toRunDocument(raftarium);
-    const read = parseRunDocument(JSON.parse(JSON.stringify(toRunFileJson(run, view))));
+    const read = parseScenario(JSON.parse(JSON.stringify(toRunFileJson(run, view))));
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
     const other = createStore();
     expect(openRunDocument(other, read.value)).toEqual([]);

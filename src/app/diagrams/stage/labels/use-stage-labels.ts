@@ -132,9 +132,7 @@ export function shownCompetingTimers(state: AppState): readonly NodeId[] {
  * step whose marks omit them, they would distract from its subject.
  */
 export function omittedCountdowns(state: AppState): readonly NodeId[] {
-  const isHiddenByStep =
-    !state.runDescription?.lesson?.keepsCountdowns &&
-    marksOmitCountdowns(currentLessonStep(state)?.picture);
+  const isHiddenByStep = marksOmitCountdowns(currentLessonStep(state)?.picture);
   if (state.tool?.name === 'by-hand' || isHiddenByStep)
     return state.moment.world.servers.map(({ id }) => id);
   const end = state.runDescription?.outline?.stops.at(-1)?.at;

@@ -1,6 +1,6 @@
 import type { ClassItem } from '../../../../formats/class-document.js';
-import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../../teaching/scenarios/scenario-document.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import { readBuiltInFile } from '../../../../teaching/scenarios/scenario-document.js';
 import {
   LESSON_LOADERS,
   COURSE_EXAM_LOADERS,
@@ -18,15 +18,11 @@ import { lessonIdOf } from './lesson-id.js';
 import { loadLessonProgress } from './load-progress.js';
 import { loadProgressRecords } from './record-storage.js';
 
-/** Loads a built-in lesson. Its pictures follow the current rules, whichever version its file states. */
+/** Loads a built-in lesson. */
 export async function loadLessonFile(
   load: () => Promise<{ readonly default: unknown }>,
 ): Promise<RunDescription> {
-  const parsed = parseScenario((await load()).default);
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
-  const description = parsed.value.runDescription as RunDescription;
-  const { keepsCountdowns: _, ...lesson } = description.lesson as Lesson;
-  return { ...description, lesson };
+  return readBuiltInFile((await load()).default).runDescription as RunDescription;
 }
 
 let coursePromise: Promise<readonly RunDescription[]> | null = null;

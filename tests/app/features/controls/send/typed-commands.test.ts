@@ -9,7 +9,6 @@ import {
   shownEntryOf,
   shownValuesOf,
 } from '../../../../../src/core/history/placeholder-command.js';
-import { fileVersionOfRun } from '../../../../../src/core/history/run-versions.js';
 import { EMPTY_KV_STATE } from '../../../../../src/core/kv/machine.js';
 import { parseLogSheetHash } from '../../../../../src/formats/parse-logs-link.js';
 import {
@@ -23,13 +22,12 @@ import { logDemoScenarioWords } from '../../../../../src/i18n/catalogs/witness.j
 const WORDS = 'S2: 1(add)\nS1: 1(add) 2(jmp)\nS3: 1(add)';
 
 it.each([
-  [WORDS, ['add', 'jmp'], 9],
-  ['S1: 1 x←3, 2 y=1\nS2: 1 x=3\nS3: 1 x=3', ['SET x = 3', 'SET y = 1'], 1],
-  ['1 2 | 1 | 1', ['#1', '#2'], 9],
-])('simulates %j with only the typed commands', (text, commands, version) => {
+  [WORDS, ['add', 'jmp']],
+  ['S1: 1 x←3, 2 y=1\nS2: 1 x=3\nS3: 1 x=3', ['SET x = 3', 'SET y = 1']],
+  ['1 2 | 1 | 1', ['#1', '#2']],
+])('simulates %j with only the typed commands', (text, commands) => {
   const { run } = freePlayFromTenures(questionOf(text), possibleAnswer(text).tenures);
   expect(run.origin.disks?.[0]?.log.map(({ command }) => command)).toEqual(commands);
-  expect(fileVersionOfRun(run)).toBe(version);
 });
 
 it('keeps commands such as jmp in the links of both simulations', async () => {

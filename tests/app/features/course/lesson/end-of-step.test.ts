@@ -10,7 +10,7 @@ import {
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import { enLessonUi } from '../../../../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';

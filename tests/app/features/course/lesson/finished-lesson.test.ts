@@ -19,7 +19,7 @@ import { createRaftarium, type Raftarium } from '../../../../../src/app/store/st
 import { enLessonUi } from '../../../../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { documentOf, stubBrowserStorage } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';

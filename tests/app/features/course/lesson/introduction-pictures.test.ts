@@ -20,9 +20,8 @@ import type { NodeViewpoint } from '../../../../../src/app/store/state/app-state
 import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { loadLanguage } from '../../../../../src/i18n/languages.js';
 import { findMajorityOverlap } from '../../../../../src/teaching/annotations/majority-overlap.js';
-import { fileVersionOfDescription } from '../../../../../src/teaching/scenarios/file-versions.js';
 import file from '../../../../../src/teaching/scenarios/lessons/30-minutes.json' with { type: 'json' };
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';
@@ -163,9 +162,5 @@ describe('The introduction', () => {
     const { play, step } = openStep(10);
     expect(play()).toBe(0);
     expect(step().phase).toBe('awaiting-action');
-  });
-
-  it('needs version 15 for its marks', () => {
-    expect(fileVersionOfDescription(story)).toBe(15);
   });
 });

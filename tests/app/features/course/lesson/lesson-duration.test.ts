@@ -5,7 +5,7 @@ import {
   isOptionalLesson,
   loadCourseLessons,
 } from '../../../../../src/app/features/course/progress/syllabus.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 
 it('estimates the course at 70 to 90 minutes, as the manual says', async () => {
   const course = (await loadCourseLessons()).filter((one) => !isOptionalLesson(one));

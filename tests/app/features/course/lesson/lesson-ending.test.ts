@@ -26,10 +26,8 @@ import { enLessonUi } from '../../../../../src/i18n/en/lesson-ui.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import { LESSON_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';

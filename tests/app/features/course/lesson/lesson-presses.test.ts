@@ -14,7 +14,7 @@ import {
 } from '../../../../../src/app/features/course/lesson/lesson-runner.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { createRaftarium } from '../../../../../src/app/store/store.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 
 it('a press on an entry answers only if an answer names it, and only once', () => {

@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  type ScenarioDocument,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import type { ScenarioDocument } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { visibleClientRequests } from '../../../../../src/core/history/tracked-client-requests.js';
 import { localizeText } from '../../../../../src/i18n/localized-text.js';
 import { splitSentences } from '../../../../../src/app/diagrams/headline/headline-text.js';
@@ -12,7 +9,7 @@ import { validateLessonStep } from '../../../../../src/teaching/scenarios/valida
 import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import { isNarratedByLesson } from '../../../../../src/app/store/modes/lesson-view.js';
 import { toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
-import { parseRunFile, formatRunFile } from '../../../../../src/formats/run-file.js';
+import { parseRunFile, formatRunFile, parseScenario } from '../../../../../src/formats/run-file.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../../../src/app/store/runs/default-run.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
 import {

@@ -16,7 +16,7 @@ import { togglePredictionMode } from '../../../../../src/app/features/controls/p
 import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
 import { activeStops } from '../../../../../src/app/store/playback/scenario-stops.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { toLetteredStops } from '../../../../../src/teaching/scenarios/story-items.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';

@@ -7,7 +7,7 @@ import { WrongAnswersReview } from '../../../../../src/app/features/course/lesso
 import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { AppProvider, type AppContextValue } from '../../../../../src/app/ui/app-context.js';
 import { scoreLessonResult } from '../../../../../src/formats/lesson-result.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 
 it.each([

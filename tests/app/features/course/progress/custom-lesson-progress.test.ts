@@ -25,7 +25,7 @@ import { findLeader } from '../../../../../src/core/simulation/world.js';
 import { scoreLessonResult } from '../../../../../src/formats/lesson-result.js';
 import { decodeRunLink } from '../../../../../src/formats/run-link.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { sampleSize } from '../../../../support/sample-size.js';
 import samples from '../../teacher-tools/marking/homework-samples.json';

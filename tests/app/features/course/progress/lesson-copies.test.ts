@@ -37,9 +37,9 @@ import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../../src/teaching/scenarios/run-description.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import {
   documentForLesson,
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { questionChecksumOf } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { COURSE_EXAM_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
 import earlierQuestions from '../../../../../src/teaching/scenarios/earlier-questions.json';

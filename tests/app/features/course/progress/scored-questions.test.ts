@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { findLessonFileNotes } from '../../../../../src/app/features/course/lesson/open-lesson.js';
 import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { resultChecksum } from '../../../../../src/formats/lesson-result.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
@@ -26,21 +26,20 @@ const resultOf = ({ runDescription }: ScenarioDocument) =>
 const countedIn = (document: ScenarioDocument): readonly number[] =>
   resultOf(document).choices.map(({ id }) => id);
 
-it.each<[number, Choice, number[], number]>([
-  [15, [_, _, _], [0, 1, 2], 2],
-  [15, [false, _, _], [1, 2], 15],
-  [15, [false, true, _], [1, 2], 15],
-  [15, [true, _, _], [0, 1, 2], 15],
-  [15, [false, true, true], [1, 2], 14],
-  [15, [false, false, false], [], 15],
-  [14, [false, _, _], [1, 2], 15],
-  [14, [_, true, false], [1], 14],
+it.each<[number, Choice, number[]]>([
+  [15, [_, _, _], [0, 1, 2]],
+  [15, [false, _, _], [1, 2]],
+  [15, [false, true, _], [1, 2]],
+  [15, [true, _, _], [0, 1, 2]],
+  [15, [false, true, true], [1, 2]],
+  [15, [false, false, false], []],
+  [14, [false, _, _], [1, 2]],
+  [14, [_, true, false], [1]],
 ])(
-  'In version %i, scored = %j counts the questions %j, also when it is saved, in version %i',
-  (version, choice, counted, raftarium) => {
+  'In version %i, scored = %j counts the questions %j, also when it is saved',
+  (version, choice, counted) => {
     const lesson = lessonWith(version, choice);
     const saved = scenarioToJson(lesson) as object;
-    expect(saved).toMatchObject({ raftarium });
     expect([countedIn(lesson), countedIn(read(saved))]).toEqual([counted, counted]);
   },
 );
@@ -51,16 +50,6 @@ it('In version 14, a written question with scored = true leaves the other questi
     { ask: 'Why?', points: ['So.'], scored: true },
   ];
   expect(countedIn(read({ raftarium: 14, steps }))).toEqual([0]);
-});
-
-it.each([
-  ['votes', 12],
-  ['check', 15],
-  ['majorities', 15],
-  ['crown', 15],
-])('A lesson with the mark %s is saved in version %i', (mark, raftarium) => {
-  const steps = [{ ask: 'Is it?', answers, picture: { marks: [mark] } }];
-  expect(scenarioToJson(read({ raftarium: 15, steps }))).toMatchObject({ raftarium });
 });
 
 it('The result of a lesson without questions states no participation', () => {

@@ -11,10 +11,8 @@ import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { enScenarios } from '../../../../../src/i18n/en/scenarios.js';
 import { en } from '../../../../../src/i18n/en/words.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { BrowserTab } from '../../../../support/browser-tab.js';
 

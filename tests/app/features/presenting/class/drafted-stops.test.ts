@@ -8,10 +8,8 @@ import { subjectOf } from '../../../../../src/app/diagrams/subject/subject.js';
 import { documentWithStops } from '../../../../../src/app/features/course/scenarios/document-with-stops.js';
 import { activeStops, currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import {
   isBuiltInChallenge,
   SCENARIO_NAMES,
@@ -283,14 +281,9 @@ describe('A run that is saved with its stops', () => {
     expect(textsOf(copy)).toEqual(textsOf(page).slice(2));
   });
 
-  it('needs version 16 for its steps, and may leave out a title only with `explains`', async () => {
+  it('may leave out a title only with `explains`', async () => {
     const page = await openMovesAsItem(ELECT);
     const json = scenarioToJson(documentWithStops(page, 'Mine', stopsOf(page))) as object;
-    expect(json).toMatchObject({ raftarium: 16 });
-    const earlier = await openAsSavedEarlier(page);
-    expect(scenarioToJson(documentWithStops(earlier, 'Mine', stopsOf(earlier)))).toMatchObject({
-      raftarium: 11,
-    });
     const ends = [{ at: 900, explains: 'result' }, { at: 900, explains: 'all' }, { at: 900 }];
     expect(ends.map((end) => parseScenario({ ...json, end }).ok)).toEqual([true, false, false]);
   });

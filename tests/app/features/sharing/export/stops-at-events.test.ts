@@ -20,8 +20,8 @@ import { createRaftarium, type Raftarium } from '../../../../../src/app/store/st
 import { axisOf } from '../../../../../src/core/history/run-axis.js';
 import { listNextEventChoices } from '../../../../../src/core/simulation/next-event-choices.js';
 import { playScenario } from '../../../../../src/teaching/scenarios/play-scenario.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import {
-  parseScenario,
   scenarioToJson,
   type ScenarioDocument,
 } from '../../../../../src/teaching/scenarios/scenario-document.js';
@@ -135,10 +135,11 @@ describe('A lesson from a mixed run', () => {
   it.each([
     [3, true],
     [8, false],
-  ])('with a question at event %i of 8 needs version 7: %s', (event, isNew) => {
+  ])('with a question at event %i of 8 names an event: %s', (event, namesEvent) => {
     const author = twoElectionsByHand();
     askAt(author, [event]);
-    expect((fileOf(author) as { raftarium: number }).raftarium === 7).toBe(isNew);
+    const { from, steps } = fileOf(author) as { from?: unknown; steps: unknown };
+    expect(JSON.stringify([from, steps]).includes('"events"')).toBe(namesEvent);
   });
 
   it('starts after all actions at 0 ms if its file names no event', () => {
@@ -234,7 +235,6 @@ describe('A scenario from a mixed run', () => {
     const saved = fileOf(
       open(scenario({ from: { at: 0, events: 2 }, end: { at: 0, events: 6, title: 'Done.' } })),
     );
-    expect(saved).toMatchObject({ raftarium: 7 });
     const page = open({ ...saved, view: {} });
     expect(shownAt(page)).toEqual([2, 2]);
     page.play();
@@ -264,18 +264,17 @@ describe('A scenario from a mixed run', () => {
   });
 
   it('is refused if its stops are out of order', () => {
-    expect(parseScenario(scenario({ stops: [stopAt(3), stopAt(3)] }))).toMatchObject({
+    expect(parseScenario(scenario({ stops: [stopAt(3), stopAt(2)] }))).toMatchObject({
       problems: [{ path: 'stops[1].events' }],
     });
   });
 });
 
-it('keeps the forced timers of an old run when a lesson or a mark raises its version', () => {
+it('keeps the forced timers of an old run when it is saved with a lesson or a mark', () => {
   const old = { ...fileOf(twoElectionsByHand()), raftarium: 5 };
   const author = open(old);
   askAt(author, [3]);
   for (const page of [author, open({ ...old, marks: { a: { at: 0, events: 3 } } })]) {
-    expect(fileOf(page)).toMatchObject({ raftarium: 7 });
     expect(read(fileOf(page)).run.branches[0]?.actions).toEqual(read(old).run.branches[0]?.actions);
   }
 });

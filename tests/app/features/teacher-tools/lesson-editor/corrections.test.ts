@@ -37,10 +37,8 @@ import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf, stubBrowserStorage } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { runCount } from '../../../../support/sample-size.js';

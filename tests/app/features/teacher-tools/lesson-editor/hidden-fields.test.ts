@@ -18,10 +18,8 @@ import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import type { LessonStep } from '../../../../../src/teaching/scenarios/lesson-steps.js';
 import { textInFirstLanguage } from '../../../../../src/teaching/scenarios/localized-text.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { renderInPage } from '../../../../support/render-in-page.js';

@@ -7,10 +7,8 @@ import type {
   LessonPart,
   RunDescription,
 } from '../../../../../src/teaching/scenarios/run-description.js';
-import {
-  parseScenario,
-  scenarioToJson,
-} from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
+import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
 import { openRunDocument, toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { lessonIdOf } from '../../../../../src/app/features/course/progress/lesson-id.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
@@ -127,7 +125,7 @@ it(
   },
 );
 
-it('Removing a lesson step keeps the commands of the other buttons, in file version 4', () => {
+it('Removing a lesson step keeps the commands of the other buttons', () => {
   const agenda = ['S1', 'S2', 'S3'].map((node, i) => ({ at: 400 + i, do: 'kill', node }));
   const read = parseScenario({
     raftarium: 1,
@@ -143,7 +141,6 @@ it('Removing a lesson step keeps the commands of the other buttons, in file vers
       .flatMap(cachedStepRanges)
       .map(({ commands }) => commands[0]?.command),
   ).toMatchObject([{ node: 'S1' }, { node: 'S3' }]);
-  expect(scenarioToJson(toRunDocument(raftarium))).toMatchObject({ raftarium: 4 });
 });
 
 function askAfterCrash(eventsBack: number): Raftarium {

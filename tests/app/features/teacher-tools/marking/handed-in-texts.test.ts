@@ -15,7 +15,7 @@ import {
   stepsOfLesson,
   type RunDescription,
 } from '../../../../../src/teaching/scenarios/run-description.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
 import { readReleasedLesson } from '../../../../support/released-lessons.js';

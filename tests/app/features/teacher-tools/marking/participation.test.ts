@@ -12,7 +12,7 @@ import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { formatResultLine } from '../../../../../src/formats/lesson-result.js';
 import { parseResultLine } from '../../../../../src/formats/parse-result-line.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
-import { parseScenario } from '../../../../../src/teaching/scenarios/scenario-document.js';
+import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { documentOf } from '../../../../compat/stored-samples.js';
 import { MemoryStorage } from '../../../../support/memory-storage.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';

@@ -1,8 +1,8 @@
-import type { Origin } from '../simulation/world.js';
-import { findTiming, isSameRange, SCRIPT_TIMINGS } from './script-timing.js';
+import type { Origin } from '../../../core/simulation/world.js';
+import { findTiming, isSameRange, SCRIPT_TIMINGS } from '../../../core/history/script-timing.js';
 
 /**
- * Adds the mark `generated` to a run from a release that did not write it. The timings alone could be an author's, so
+ * Adds the mark `generated` to a run from before that field existed. The timings alone could be an author's, so
  * the seed and the script's opening must be those of a generator too.
  */
 export function withGeneratedMark(origin: Origin): Origin {
