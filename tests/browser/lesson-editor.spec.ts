@@ -133,3 +133,47 @@ test('The editor says at once that a recording cannot become a lesson', async ({
   await expect(app.sheet().getByText(make.notFromRecording)).toBeVisible();
   await expect(app.sheet().getByRole('textbox')).toHaveCount(0);
 });
+
+test('An emptied answer keeps its row, and a student keeps their answer after that correction', async ({
+  app,
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await app.openPaused();
+  await app.openDoor('lessons');
+  const sheet = app.sheet();
+  await sheet.getByRole('button', { name: words.page.sheets.make }).click();
+  const answer = (number: number) => sheet.getByLabel(make.answer(number), { exact: true });
+  const copy = sheet.getByRole('button', { name: words.share.copy });
+  async function copyLink(): Promise<string> {
+    await copy.click();
+    await expect(sheet.getByText(make.copied)).toBeVisible();
+    return page.evaluate(() => navigator.clipboard.readText());
+  }
+  await sheet.getByLabel(make.ask).fill('Who wil lead?');
+  for (const [i, text] of ['S1', 'S2', 'Nobody'].entries()) await answer(i + 1).fill(text);
+  await sheet.getByRole('radio', { name: make.right }).nth(1).click();
+  const student = await context.newPage();
+  await page.bringToFront();
+  await student.goto(await copyLink());
+  await student.getByRole('button', { name: 'Nobody' }).click();
+  await expect(student.locator('.chosen-answer')).toContainText('Nobody');
+  await student.goto('about:blank');
+
+  await page.bringToFront();
+  await answer(2).press('End');
+  for (const key of ['Backspace', 'Backspace', 'S', '3']) await page.keyboard.press(key);
+  for (const [i, text] of ['S1', 'S3', 'Nobody'].entries())
+    await expect(answer(i + 1)).toHaveValue(text);
+  await expect(sheet.getByRole('radio', { name: make.right }).nth(1)).toBeChecked();
+  await sheet.getByLabel(make.ask).fill('Who will lead?');
+  await page.reload();
+  const correction = sheet.getByRole('button', { name: make.kindOfEdit.correction.label });
+  await expect(correction).toBeInViewport({ ratio: 1 });
+  await expect(copy).toHaveCount(0);
+  await correction.click();
+  await student.goto(await copyLink());
+  await expect(student.locator('.question')).toHaveText('Who will lead?');
+  await expect(student.locator('.chosen-answer')).toContainText('Nobody');
+});

@@ -63,7 +63,7 @@ export function editionCodeOf(lesson: Lesson): string {
   const steps = stepIdentitiesOf(lesson);
   const code =
     codeCache.get(steps) ??
-    resultChecksum(JSON.stringify(steps.map(({ stepId: _, ...rest }) => rest)));
+    resultChecksum(JSON.stringify(steps.map((step) => ({ ...step, stepId: undefined }))));
   codeCache.set(steps, code);
   return code;
 }

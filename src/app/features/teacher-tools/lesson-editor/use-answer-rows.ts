@@ -6,6 +6,8 @@ export const EMPTY_ANSWER: LessonAnswer = { say: '', right: false, reply: '' };
 
 const isFilled = ({ say }: LessonAnswer): boolean => say !== '';
 
+const textsOf = (list: readonly LessonAnswer[]): unknown => list.map(({ say }) => say);
+
 /**
  * Returns the rows of a step's answers, and a function that changes them. An answer that the author has emptied leaves the
  * lesson, but keeps its row, with its id, tick and feedback, so that typing fills the same answer again.
@@ -15,7 +17,6 @@ export function useAnswerRows(
   save: (answers: readonly LessonAnswer[]) => void,
 ): readonly [readonly LessonAnswer[], (rows: readonly LessonAnswer[]) => void] {
   const [typed, setTyped] = useState<readonly LessonAnswer[]>([]);
-  const textsOf = (list: readonly LessonAnswer[]): unknown => list.map(({ say }) => say);
   // The answers differ from the typed rows after Undo, or if these fields now show another step.
   const isCurrent = deepEqual(textsOf(typed.filter(isFilled)), textsOf(answers));
   const saved = [...answers];

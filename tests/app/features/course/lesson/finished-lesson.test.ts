@@ -25,7 +25,7 @@ import { returningVisitorPreferences } from '../../../../support/preferences.js'
 import { renderInPage } from '../../../../support/render-in-page.js';
 
 beforeAll(loadAllLanguages);
-beforeEach(() => void stubBrowserStorage('{"localStorage":{}}'));
+beforeEach(() => stubBrowserStorage('{"localStorage":{}}'));
 afterEach(() => void vi.useRealTimers());
 
 const question = (id: number) => ({
@@ -56,8 +56,9 @@ function placeOf(page: Raftarium) {
   return [progress.step, phase, progress.said[progress.step]];
 }
 
+const cardProps = { headline: null, children: null };
 const htmlOf = (page: Raftarium): string =>
-  renderInPage(page, createElement(LessonCard, { headline: null, children: null }));
+  renderInPage(page, createElement(LessonCard, cardProps));
 
 describe.each([
   ['lesson', false],

@@ -46,7 +46,7 @@ import { runCount } from '../../../../support/sample-size.js';
 /* A teacher edits a lesson that students already have. */
 
 const clearStorage = () => stubBrowserStorage('{"localStorage":{},"sessionStorage":{}}');
-beforeEach(() => void clearStorage());
+beforeEach(clearStorage);
 
 const answersOf = (...texts: readonly string[]): readonly LessonAnswer[] =>
   texts.map((say, i) => ({ say, right: i === 0, reply: '' }));
@@ -95,6 +95,8 @@ const chosenTexts = (file: unknown) =>
   questionsWithSavedAnswers(lessonIn(file)).map(
     ({ answers, answerId }) => answers.find(({ id }) => id === answerId)?.say,
   );
+
+const idOfSecond = (file: unknown) => questionsOf(lessonIn(file))[1]!.id;
 
 const answersAt = (page: Raftarium, index: number) => editorSteps(page)[index]!.step.answers!;
 
@@ -174,14 +176,16 @@ describe.each([
 
   it('gives a replaced question a new id, and its old one if the author types it back', () => {
     const [before, page] = finished();
-    const idOf = (file: unknown) => questionsOf(lessonIn(file))[1]!.id;
     const current = () => scenarioToJson(toRunDocument(page));
     updateStep(page, 1, { ask: 'Is it lost?' });
     retypeAnswers(page, 1, 'Certainly', 'Perhaps');
-    expect(idOf(current())).not.toBe(idOf(before));
+    expect(idOfSecond(current())).not.toBe(idOfSecond(before));
     expect(chosenTexts(current())).toEqual(['S2', undefined]);
     retypeAnswers(page, 1, 'Yes', 'No');
-    expect([idOf(current()), chosenTexts(current())]).toEqual([idOf(before), ['S2', 'No']]);
+    expect([idOfSecond(current()), chosenTexts(current())]).toEqual([
+      idOfSecond(before),
+      ['S2', 'No'],
+    ]);
   });
 
   it('does not give a deleted question’s id or answer to a new one with the same answers', () => {
