@@ -44,6 +44,8 @@ export const findLessonFileNotes = (
 /** Continues a lesson that the user has chosen. A finished one opens at its result, except for an audience. */
 export function openChosenLesson(raftarium: Raftarium, runDescription: RunDescription): void {
   if (raftarium.store.getState().presenting) continueOrRestartLesson(raftarium, runDescription);
+  else if (loadLessonProgress(runDescription).sawResult)
+    openLessonResult(raftarium, runDescription);
   else resumeLessonStep(raftarium, runDescription);
 }
 

@@ -65,8 +65,9 @@ describe.each([
   ['test', true],
 ])('A finished %s', (_, test) => {
   it('reopens at its result, and offers to start over', () => {
-    const page = newPage();
-    openChosenLesson(page, finished(test));
+    const [page, lesson] = [newPage(), finished(test)];
+    saveCurrentStep(lesson, 0);
+    openChosenLesson(page, lesson);
     expect(placeOf(page)).toEqual([2, 'complete', 1]);
     for (const text of [enLessonUi.finished, enLessonUi.startOver, enLessonUi.score(0, 3, test)])
       expect(htmlOf(page)).toContain(text);
