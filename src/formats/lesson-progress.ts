@@ -79,7 +79,7 @@ export interface StepIdentity {
 }
 
 /** An answer that the learner typed. */
-export interface WrittenAnswer {
+export interface SavedText {
   /** Null if the answer was stored without its question. */
   readonly question: LocalizedText | null;
   readonly text: string;
@@ -90,10 +90,10 @@ export interface WrittenAnswer {
 }
 
 /** Lists the answers that the learner typed in one attempt, without the empty ones. */
-export const listWrittenAnswers = (
+export const listSavedTexts = (
   progress: StoredProgress,
-  describeStep: (step: number) => Pick<WrittenAnswer, 'question' | 'isStillAsked'>,
-): readonly WrittenAnswer[] =>
+  describeStep: (step: number) => Pick<SavedText, 'question' | 'isStillAsked'>,
+): readonly SavedText[] =>
   Object.entries(progress.wrote ?? {})
     .filter(([, text]) => typeof text === 'string' && text.trim() !== '')
     .map(([step, text]) => ({

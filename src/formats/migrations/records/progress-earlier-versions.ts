@@ -7,11 +7,11 @@ import earlierWrittenQuestions from '../../../teaching/scenarios/earlier-written
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import {
-  listWrittenAnswers,
+  listSavedTexts,
   restartsOf,
   type SavedAnswers,
   type StoredProgress,
-  type WrittenAnswer,
+  type SavedText,
 } from '../../lesson-progress.js';
 import {
   readVersionProgress,
@@ -80,10 +80,10 @@ export function listEarlierAttempts(
 export function listTextsOfEarlierVersions(
   records: ProgressRecords,
   opened: OpenedLesson,
-): readonly WrittenAnswer[] {
+): readonly SavedText[] {
   const isStillAsked = opened.steps.some(({ points }) => points !== undefined);
   return listAllAttempts(records, opened).flatMap(({ lesson, progress, writtenQuestion }) =>
-    listWrittenAnswers(progress, (step) =>
+    listSavedTexts(progress, (step) =>
       step === lesson.steps - 1
         ? { question: writtenQuestion, isStillAsked }
         : { question: null, isStillAsked: false },

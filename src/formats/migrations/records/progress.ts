@@ -10,9 +10,9 @@ import {
 import { ENDING_STEP } from '../../../teaching/scenarios/run-description.js';
 import {
   emptyProgress,
-  listWrittenAnswers,
+  listSavedTexts,
   type StoredProgress,
-  type WrittenAnswer,
+  type SavedText,
 } from '../../lesson-progress.js';
 import { stableLessonName } from './old-lesson-titles.js';
 import { continueAttempt, listEarlierAttempts } from './progress-earlier-versions.js';
@@ -102,11 +102,11 @@ function couldBelongTo(
 export function listTextsWithoutQuestions(
   records: ProgressRecords,
   { id, version, steps }: OpenedLesson,
-): readonly WrittenAnswer[] {
+): readonly SavedText[] {
   const progress = readProgressRecord(records[lessonVersionKey(id, version)]);
   return progress === undefined
     ? []
-    : listWrittenAnswers(progress, (step) => ({
+    : listSavedTexts(progress, (step) => ({
         question: null,
         isStillAsked: steps[step]?.points !== undefined,
       }));

@@ -1,10 +1,10 @@
 /* Answers what the learner has done in a lesson, from the records of all its versions and editions. */
 import {
   emptyProgress,
-  listWrittenAnswers,
+  listSavedTexts,
   restartsOf,
   type StoredProgress,
-  type WrittenAnswer,
+  type SavedText,
 } from '../../../../formats/lesson-progress.js';
 import {
   listEarlierAttempts,
@@ -118,7 +118,7 @@ export const findEarlierIntroduction = (): EarlierIntroduction | null =>
  * Lists what the learner typed in any version of a lesson, unless one of the lesson's text fields contains it now.
  * Starting over clears only the answers to questions that the lesson still asks.
  */
-export function listEarlierTexts(runDescription: RunDescription): readonly WrittenAnswer[] {
+export function listEarlierTexts(runDescription: RunDescription): readonly SavedText[] {
   const records = loadProgressRecords();
   const opened = openedLessonOf(runDescription);
   const lesson = customLessonOf(runDescription);
@@ -140,9 +140,9 @@ export function listEarlierTexts(runDescription: RunDescription): readonly Writt
 function textsOfEdition(
   { edition, progress }: EditionProgress,
   lesson: Lesson,
-): readonly WrittenAnswer[] {
+): readonly SavedText[] {
   const stillAsked = pairSteps(editionOf(lesson), edition);
-  return listWrittenAnswers(progress, (step) => ({
+  return listSavedTexts(progress, (step) => ({
     question: edition.steps[step]?.text.trim() ?? null,
     isStillAsked: stillAsked.includes(step),
   }));
