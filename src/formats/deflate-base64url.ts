@@ -41,5 +41,3 @@ export async function readStreamUpTo(
     }
   }
 }
-
-export { fromBase64url as fromBase64Url, toBase64url as toBase64Url };

@@ -1,4 +1,4 @@
-import { fromBase64Url } from './deflate-base64url.js';
+import { fromBase64url } from '@exodus/bytes/base64.js';
 import { parseResultLine } from './parse-result-line.js';
 import { RESULT_LINE_PREFIX, resultChecksum, type LessonResult } from './lesson-result.js';
 
@@ -113,7 +113,7 @@ function decodeDamagedLine(line: string): readonly string[] {
     try {
       // Fill the last group of four with zeros, because a cut group is not valid base64.
       const decodable = encoded.padEnd(Math.ceil(encoded.length / 4) * 4, 'A');
-      return new TextDecoder().decode(fromBase64Url(decodable));
+      return new TextDecoder().decode(fromBase64url(decodable));
     } catch {
       return '';
     }

@@ -1,6 +1,6 @@
+import { toBase64url } from '@exodus/bytes/base64.js';
 import type { ExerciseTask } from '../teaching/log-questions/exercises/exercise-task.js';
 import type { LocalizedText } from '../teaching/scenarios/localized-text.js';
-import { toBase64Url } from './deflate-base64url.js';
 
 /** What a student hands in for a lesson, test, challenge or exercise. */
 export interface LessonResult {
@@ -103,7 +103,7 @@ export function formatResultLine({
     studentName,
     { choices: choices.map(packChoice), run: run ?? undefined, ...details },
   ]);
-  const text = toBase64Url(new TextEncoder().encode(packed));
+  const text = toBase64url(new TextEncoder().encode(packed));
   return `${RESULT_LINE_PREFIX}${text}.${resultChecksum(text)}`;
 }
 

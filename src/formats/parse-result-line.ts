@@ -1,3 +1,4 @@
+import { fromBase64url } from '@exodus/bytes/base64.js';
 import {
   booleanValidator,
   boundedStringValidator,
@@ -13,7 +14,6 @@ import {
 } from '../core/history/json-validators.js';
 import { throwUnexpectedValue, tryValidate, type Validator } from '../core/history/validation.js';
 import { localizedTextValidator } from '../teaching/scenarios/lesson-steps.js';
-import { fromBase64Url } from './deflate-base64url.js';
 import { submittedExerciseValidator } from './exercise-result.js';
 import {
   EXERCISE_RESULT_NAME,
@@ -92,7 +92,7 @@ export function parseResultLine(line: string): LessonResult | null {
 /** Returns the list that a line encodes, or an empty list if it encodes something else. */
 function decodeContent(text: string): readonly unknown[] {
   try {
-    const content: unknown = JSON.parse(new TextDecoder().decode(fromBase64Url(text)));
+    const content: unknown = JSON.parse(new TextDecoder().decode(fromBase64url(text)));
     return Array.isArray(content) ? content : [];
   } catch {
     return [];

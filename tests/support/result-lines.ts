@@ -1,4 +1,4 @@
-import { toBase64Url } from '../../src/formats/deflate-base64url.js';
+import { toBase64url } from '@exodus/bytes/base64.js';
 import {
   locateResultLines,
   readResultLine,
@@ -14,7 +14,7 @@ export const findResultLines = (text: string): readonly (LocatedLine & ResultLin
 
 /** Encodes any value as a line with a correct checksum. */
 export function lineOf(content: unknown): string {
-  const text = toBase64Url(new TextEncoder().encode(JSON.stringify(content)));
+  const text = toBase64url(new TextEncoder().encode(JSON.stringify(content)));
   return `R1.${text}.${resultChecksum(text)}`;
 }
 

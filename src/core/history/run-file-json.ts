@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { withRequiredCapabilities } from '../raft/capabilities.js';
 import type { TimedCommand } from '../simulation/command.js';
 import { DEFAULTS_WITH_BATCH_SIZE, SETTING_LIMITS } from '../simulation/settings.js';
@@ -40,8 +41,7 @@ function withoutDefaults<T extends object>(
   defaults: { readonly [Key in keyof T]?: unknown },
   fields: T,
 ): Partial<T> {
-  const differs = ([key, value]: [string, unknown]) =>
-    JSON.stringify(value) !== JSON.stringify(defaults[key as keyof T]);
+  const differs = ([key, value]: [string, unknown]) => !deepEqual(value, defaults[key as keyof T]);
   return Object.fromEntries(Object.entries(fields).filter(differs)) as Partial<T>;
 }
 

@@ -11,7 +11,7 @@ interface OfferedLink extends Pick<ShareLink, 'link' | 'latestLink'> {
   readonly warning: string | null;
 }
 
-/** Returns the address of a built-in lesson, also for a copy from an earlier release. Any other run has none. */
+/** Returns the address of a built-in lesson, also for a stored copy of it. Any other run has none. */
 export function builtInAddressOf(runDescription: RunDescription | null): string | null {
   const id = runDescription && builtInLessonOf(runDescription);
   const name = LESSON_NAMES.find((one) => one === id);
