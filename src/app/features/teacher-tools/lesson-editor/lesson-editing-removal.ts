@@ -1,7 +1,6 @@
 import { deepEqual } from 'fast-equals';
 import { withoutUndoHistory, withNewAction } from '../../../store/state/undo-history.js';
 import { endPointOfStep } from '../../../../teaching/scenarios/lesson-steps.js';
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Raftarium } from '../../../store/store.js';
 import {
   findUnopenedLessonDraft,
@@ -9,7 +8,6 @@ import {
   saveEditedDescription,
 } from './lesson-draft.js';
 import { afterStepRemoved, afterStepRestored } from './lesson-editing-chapters.js';
-import { editableRunDescription } from './lesson-editing-edition.js';
 import { branchMatchesLessonActions, editorSteps } from './lesson-editing-run.js';
 import {
   countStepsUpTo,
@@ -78,19 +76,11 @@ function takeOutStep(raftarium: Raftarium, index: number): EditRejectionReason |
       description !== after &&
       branchMatchesLessonActions(raftarium.branch(), [removed]) &&
       saveSteps(raftarium, withStepInserted(current, removed)) === null;
-    if (!isMerged) return saveEditedDescription(raftarium, withIdOf(description, before));
+    if (!isMerged) return saveEditedDescription(raftarium, before);
     const stepBefore = previous?.step ?? stepsBeforeEditor(before.lesson!).at(-1);
     rewriteLessonSteps(raftarium, (all, first) =>
       afterStepRestored(all, first + countStepsUpTo(current, removed.start), stepBefore),
     );
   }
   return restore;
-}
-
-/** Returns an earlier state of a lesson. If the author has made it a new lesson since, it stays one. */
-function withIdOf({ lesson, version }: RunDescription, earlier: RunDescription): RunDescription {
-  const { corrects: _, ...stated } = editableRunDescription(earlier).lesson!;
-  return lesson!.name === stated.name
-    ? earlier
-    : { ...earlier, version: version!, lesson: { ...stated, name: lesson!.name } };
 }
