@@ -20,8 +20,19 @@ function resultOfStudent(number: number): string {
   });
 }
 
-/** Returns the ms from pasting a class's results until their table is painted. */
-async function timeMarking({ browser, url }: BenchBrowser, students: number): Promise<number> {
+interface MarkingTimes {
+  /** The ms from pasting a class's results until their table is painted. */
+  readonly paste: number;
+  /** The ms that the page is busy after a key that changes no result. */
+  readonly key: number;
+}
+
+const KEYS = 5;
+
+async function timeMarking(
+  { browser, url }: BenchBrowser,
+  students: number,
+): Promise<MarkingTimes> {
   const page = await browser.newPage({
     permissions: ['clipboard-read', 'clipboard-write'],
     serviceWorkers: 'block',
@@ -48,22 +59,36 @@ async function timeMarking({ browser, url }: BenchBrowser, students: number): Pr
   // The first result loads the lessons, which is not part of the marking.
   await paste(1);
   const ms = await paste(students);
+  const keys: number[] = [];
+  while (keys.length < KEYS) {
+    const start = performance.now();
+    await page.keyboard.press('Enter');
+    await page.waitForFunction(
+      () => document.querySelector('.check-results [role=status]')?.textContent === '',
+    );
+    await page.evaluate(waitForPaint);
+    keys.push(performance.now() - start);
+  }
   await page.close();
-  return ms;
+  return { paste: ms, key: median(keys) };
 }
 
-/** Measures how the time to mark a class grows with ten times as many students. */
+/** Measures how the time to mark a class grows with ten times as many students, and what a key in the box costs. */
 export async function measureMarking(
   bench: BenchBrowser,
   { students, rounds } = { students: 200, rounds: 3 },
 ): Promise<readonly Measurement[]> {
-  const [small, large]: [number[], number[]] = [[], []];
+  const [small, large]: [MarkingTimes[], MarkingTimes[]] = [[], []];
   for (let round = 0; round < rounds; round++) {
     small.push(await timeMarking(bench, students));
     large.push(await timeMarking(bench, 10 * students));
   }
+  const largePaste = median(large.map(({ paste }) => paste));
+  const smallPaste = median(small.map(({ paste }) => paste));
+  const key = median(large.map((times) => times.key));
   return [
-    { name: 'marking.large-class', value: median(large), unit: 'ms' },
-    { name: 'marking.growth', value: median(large) / median(small), unit: '×', atMost: 12 },
+    { name: 'marking.large-class', value: largePaste, unit: 'ms' },
+    { name: 'marking.growth', value: largePaste / smallPaste, unit: '×', atMost: 12 },
+    { name: 'marking.key', value: key / largePaste, unit: '×', atMost: 0.25 },
   ];
 }

@@ -66,6 +66,42 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   await expect(results.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 });
 });
 
+test('A corrected written answer replaces the copied one, and a new tab does not know the name', async ({
+  app,
+  page,
+  baseURL,
+}) => {
+  await page.context().route(
+    ({ pathname }) => pathname === '/own.json',
+    (route) => route.fulfill({ json: { ...LESSON, steps: [LESSON.steps[1], LESSON.steps[1]] } }),
+  );
+  const { submit, check, compare } = words.lesson;
+  const answer = page.locator('.lesson-card textarea');
+  const line = page.getByLabel(submit.line);
+  await app.open(`/?lesson=${baseURL}/own.json`);
+  await answer.fill('Votes');
+  await page.getByRole('button', { name: compare }).press('Enter');
+  await page.locator('.lesson-controls .primary').press('Enter');
+  await answer.fill('Majoritys');
+  await page.getByRole('button', { name: compare }).press('Enter');
+  await page.getByLabel(submit.who).fill('Ann');
+  const first = await line.inputValue();
+  await answer.fill('Majorities');
+  await expect(line).not.toHaveValue(first);
+  const second = await line.inputValue();
+
+  const tab = await page.context().newPage();
+  await tab.goto(`/?lesson=${baseURL}/own.json`);
+  await expect(tab.getByLabel(submit.who)).toHaveValue('');
+  await tab.close();
+
+  await app.openDoor('lessons');
+  await page.getByRole('button', { name: words.page.sheets.results }).click();
+  await page.getByLabel(check.lines).fill(`${second}\n${first}`);
+  await page.getByLabel(check.answers('Ann')).click();
+  await expect(page.locator('.check-results tbody tr')).toHaveText([/Majorities/]);
+});
+
 test('Answers that an earlier release saved under the same title need the student’s confirmation', async ({
   app,
   page,

@@ -51,12 +51,24 @@ test('A teacher shares an exercise, a student answers it once, and the teacherâ€
   await page.reload();
   await expect(taskViews.first().getByRole('radio').first()).toBeDisabled();
   const line = await page.getByLabel(lesson.submit.line).inputValue();
+  await test.step('a new tab asks for the name before it shows the same result', async () => {
+    const tab = await page.context().newPage();
+    await tab.goto(link);
+    await expect(tab.getByLabel(exercise.name)).toHaveValue('');
+    await expect(tab.locator('.exercise-task')).toHaveCount(0);
+    await tab.getByLabel(exercise.name).fill(STUDENT);
+    await tab.keyboard.press('Enter');
+    await expect(tab.getByLabel(lesson.submit.line)).toHaveValue(line);
+    await tab.close();
+  });
   // Bob submits Ann's logs and answers.
   await page.evaluate((name) => {
     const stored = localStorage.getItem('raftarium.exercises') ?? '';
     localStorage.setItem('raftarium.exercises', stored.replace(name, 'Bob'));
   }, STUDENT);
   await page.reload();
+  await page.getByLabel(exercise.name).fill('Bob');
+  await page.keyboard.press('Enter');
   const copied = await page.getByLabel(lesson.submit.line).inputValue();
 
   await app.openDoor('lessons');

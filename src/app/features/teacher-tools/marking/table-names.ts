@@ -26,7 +26,7 @@ function detailsOf(
   const { result, answers } = row;
   // Without lasting ids, two lessons with one title use the same ids for different questions.
   const scope = JSON.stringify([result.about, versions]);
-  const labels = versions.map(words.versionName).map(plain);
+  const labels = versions.slice(-1).map(words.versionName).map(plain);
   return [
     // The version of a teacher's lesson is usually a checksum, which they do not know.
     ...(result.title === undefined ? labels : []),
