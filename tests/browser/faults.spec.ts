@@ -214,9 +214,7 @@ test('A server’s menu acts on its server', async ({ app }) => {
     await expect(app.headline).toHaveText(factPattern('clock-runs-at', { node: 'S1', rate: 0.5 }));
     await expect(app.cluster).toContainText(words.page.stage.clockAt('½×'));
     await app.selectionAction('cutOff').click();
-    await expect(app.headline).toHaveText(
-      factPattern('you-split-network', { groups: 'S1 | S2, S3' }),
-    );
+    await expect(app.headline).toHaveText(factPattern('you-isolated', { node: 'S1' }));
     await app.actOnServer('S1', 'wipe');
     await expect(app.headline).toHaveText(factPattern('you-wiped', { node: 'S1' }));
     await expect(app.node('S1')).toHaveAccessibleName(nodeName('S1', 'down', 0));

@@ -36,6 +36,8 @@ export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
       return phrase('handover-began', fact);
     case 'reconfigure-by-hand':
       return phrase('change-began', fact);
+    case 'isolated':
+      return fact.by === 'you' ? cutOffPhrase([fact.node], leader) : null;
     case 'partitioned':
       return fact.groups.length > 1 ? partitionPhrase(fact, leader) : null;
     case 'link-cut':
@@ -49,8 +51,12 @@ export function actionPhrase({ fact, repeats, leader, request }: LatestAction) {
 
 function partitionPhrase({ groups, by }: FactOfKind<'partitioned'>, leader: string | null) {
   const [nodes = [], rest = []] = groups.toSorted((a, b) => a.length - b.length);
-  if (by !== 'you' || groups.length > 2 || nodes.length === rest.length)
-    return phrase('after-partition');
+  return by !== 'you' || groups.length > 2 || nodes.length === rest.length
+    ? phrase('after-partition')
+    : cutOffPhrase(nodes, leader);
+}
+
+function cutOffPhrase(nodes: readonly string[], leader: string | null) {
   if (leader === null || !nodes.includes(leader))
     return phrase('user-cut-off', { nodes, count: nodes.length });
   const others = nodes.filter((node) => node !== leader);

@@ -169,7 +169,8 @@ function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
     if (leader === undefined || group === undefined) return null;
     return group.length === 1 || 2 * group.length < world.servers.length ? leader.id : null;
   }
-  if (fact.kind === 'frozen') return fact.node === leader?.id ? fact.node : null;
+  if (fact.kind === 'frozen' || fact.kind === 'isolated')
+    return fact.node === leader?.id ? fact.node : null;
   if (fact.kind !== 'killed') return null;
   const lane = timeline.lanes[world.servers.findIndex(({ id }) => id === fact.node)];
   const before = lane !== undefined && lane.length > 1 ? lane.at(lane.length - 1) : null;

@@ -7,7 +7,7 @@ import type { Run } from '../../core/history/run.js';
 import { roleOf } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS, type SimulationCommand } from '../../core/simulation/command.js';
 import { isInFlight } from '../../core/simulation/exchange.js';
-import { cutOffCommand, isIsolated } from '../../core/simulation/isolation.js';
+import { isIsolated } from '../../core/simulation/isolation.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { CHALLENGE_GOALS } from './challenge-goals.js';
 import { judgeChallengeAttempt } from './challenge-verdict.js';
@@ -62,7 +62,7 @@ export function commandOfMove(move: GoalMove, moment: Moment): SimulationCommand
     case 'elect':
       return { do: 'time-out', node: move.server };
     case 'cutOff':
-      return cutOffCommand(moment.world, move.server);
+      return { do: 'isolate', node: move.server };
     case 'heal':
       return { do: 'heal-all' };
     case 'write':

@@ -3,11 +3,7 @@ import { configurationOf, type NodeId } from '../../../../core/raft/node.js';
 import { otherVotersOf } from '../../../../core/raft/quorum.js';
 import { mayBeUp, type RaftServer } from '../../../../core/server/raft-server.js';
 import type { Exchange } from '../../../../core/simulation/exchange.js';
-import {
-  cutOffCommand,
-  isIsolated,
-  reconnectCommand,
-} from '../../../../core/simulation/isolation.js';
+import { isIsolated, peersToRejoin } from '../../../../core/simulation/isolation.js';
 import { findLeader, findServer, linkName, type World } from '../../../../core/simulation/world.js';
 import { nodesConnectedTo } from '../../../../core/simulation/reachable-nodes.js';
 import type { Action, ActionName, ImpossibleReason } from './action.js';
@@ -37,10 +33,10 @@ export function serverFaultActions(world: World, server: RaftServer): readonly A
       ? { name: 'timeOut', command: { do: 'time-out', node }, impossible: notRunning }
       : { name: 'heartbeat', command: { do: 'beat', node }, impossible: notRunning },
     isIsolated(world, node)
-      ? { name: 'heal', command: reconnectCommand(world, node) }
+      ? { name: 'heal', command: { do: 'reconnect', node, peers: peersToRejoin(world, node) } }
       : {
           name: 'cutOff',
-          command: cutOffCommand(world, node),
+          command: { do: 'isolate', node },
           impossible: world.servers.length < 2 ? 'noLinks' : undefined,
         },
     status === 'paused'
