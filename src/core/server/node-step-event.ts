@@ -9,7 +9,6 @@ import type {
   Entry,
   LeaderVolatileState,
   NodeId,
-  PendingRead,
   Timer,
 } from '../raft/node.js';
 import type { ClientReply, ClientRequest, ServerInput } from './raft-server.js';
@@ -107,17 +106,6 @@ export type WithNullableTimer<State, Field extends keyof State> = Omit<State, Fi
   readonly [Key in Field]: Timer | null;
 };
 
-type WithOptional<State, Field extends keyof State> = Omit<State, Field> &
-  Partial<Pick<State, Field>>;
-
-/** A leader's state for capabilities. Processes of earlier releases do not number their reads. */
-export type ReportedCapabilityState = WithOptional<
-  Omit<LeaderCapabilityState, 'reads'>,
-  'readRound' | 'heardRound'
-> & {
-  readonly reads: readonly WithOptional<PendingRead, 'round'>[];
-};
-
 /**
  * A node's state with the names of Figure 2. Only the part of the log that may have changed is included, from index
  * `from` on.
@@ -141,14 +129,11 @@ export interface NodeStepEventState {
   readonly lastApplied: number;
   readonly leaderId: NodeId | null;
   readonly electionTimer: Timer | null;
-  /** The candidate's state. Processes of the first release omit `term`, which then equals currentTerm. */
-  readonly candidacy:
-    | (WithNullableTimer<Omit<Candidacy, 'term'>, 'retryTimer'> & { readonly term?: number })
-    | null;
+  readonly candidacy: WithNullableTimer<Candidacy, 'retryTimer'> | null;
   /** The leader's state. `sent` is omitted, because the reported calls already show what is in flight. */
   readonly leadership:
     | (WithNullableTimer<Omit<LeaderVolatileState, 'sent' | 'beyond'>, 'heartbeatTimer'> & {
-        readonly beyond?: ReportedCapabilityState;
+        readonly beyond?: LeaderCapabilityState;
       })
     | null;
   /** When the node last heard from a leader. Omitted if it has not heard from one since it started. */

@@ -1,12 +1,9 @@
 import { membersOf, EMPTY_CONFIGURATION } from '../../core/raft/configuration.js';
 import { withEntriesFrom } from '../../core/raft/diff-logs.js';
 import { Log } from '../../core/raft/log.js';
-import { mutableCopyOfNode, type LeaderCapabilityState, type Timer } from '../../core/raft/node.js';
+import { mutableCopyOfNode, type Timer } from '../../core/raft/node.js';
 import { mapRememberedTimes } from '../../core/raft/remembered-times.js';
-import type {
-  NodeStepEventState,
-  ReportedCapabilityState,
-} from '../../core/server/node-step-event.js';
+import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { isServerRunning, type RaftServer } from '../../core/server/raft-server.js';
 import { fromPlainState } from '../../core/server/state-machine-state.js';
 
@@ -42,7 +39,6 @@ export function serverFromReportedState(
   node.leaderId = state.leaderId;
   node.electionTimer = electionTimer && convertTimer(electionTimer);
   node.candidacy = candidacy && {
-    term: state.currentTerm,
     ...candidacy,
     retryTimer: convertTimer(candidacy.retryTimer),
   };
@@ -51,7 +47,7 @@ export function serverFromReportedState(
     matchIndex: leadership.matchIndex,
     heartbeatTimer: convertTimer(leadership.heartbeatTimer),
     sent: {},
-    beyond: leadership.beyond === undefined ? null : withReadRounds(leadership.beyond),
+    beyond: leadership.beyond ?? null,
   };
   node.leaderHeardAt = state.leaderHeardAt ?? null;
   // Reuse the previous state machine if no entries were applied.
@@ -69,13 +65,6 @@ export function serverFromReportedState(
     waiting: [],
     panic: null,
   };
-}
-
-/** Adds the rounds that servers of earlier releases do not report. Those servers compared times instead. */
-function withReadRounds(state: ReportedCapabilityState): LeaderCapabilityState {
-  const { readRound = 0, heardAt, heardRound = heardAt } = state;
-  const reads = state.reads.map((read) => ({ ...read, round: read.round ?? read.askedAt }));
-  return { ...state, readRound, heardRound, reads };
 }
 
 /** Adds a reported snapshot, and entries from index `from` on. Entries that are already there stay. */

@@ -1,9 +1,7 @@
 import * as v from 'valibot';
+import type { LeaderCapabilityState } from '../../core/raft/node.js';
 import type { Timer } from '../../core/raft/node.js';
-import type {
-  NodeStepEventState,
-  ReportedCapabilityState,
-} from '../../core/server/node-step-event.js';
+import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumberSchema, naturalNumberSchema, objectSchema } from './schema-helpers.js';
 import {
@@ -29,13 +27,13 @@ const logSchema: SchemaOf<NodeStepEventState['log']> = objectSchema({
   snapshot: v.optional(v.object(SNAPSHOT_FIELD_SCHEMAS)),
 });
 const candidacySchema: SchemaOf<NonNullable<NodeStepEventState['candidacy']>> = objectSchema({
-  term: v.optional(naturalNumberSchema),
+  term: naturalNumberSchema,
   isTransfer: v.optional(v.literal(true)),
   granted: nodeIdsSchema,
   refused: nodeIdsSchema,
   retryTimer: v.nullable(timerSchema),
 });
-const capabilityStateSchema: SchemaOf<ReportedCapabilityState> = objectSchema({
+const capabilityStateSchema: SchemaOf<LeaderCapabilityState> = objectSchema({
   since: finiteNumberSchema,
   heardAt: dictionarySchema(finiteNumberSchema),
   transfer: v.nullable(
@@ -56,14 +54,14 @@ const capabilityStateSchema: SchemaOf<ReportedCapabilityState> = objectSchema({
     }),
   ),
   hasYielded: v.boolean(),
-  readRound: v.optional(naturalNumberSchema),
-  heardRound: v.optional(dictionarySchema(naturalNumberSchema)),
+  readRound: naturalNumberSchema,
+  heardRound: dictionarySchema(naturalNumberSchema),
   reads: v.array(
     v.object({
       call: naturalNumberSchema,
       command: v.string(),
       askedAt: finiteNumberSchema,
-      round: v.exactOptional(naturalNumberSchema),
+      round: naturalNumberSchema,
       readIndex: v.nullable(naturalNumberSchema),
     }),
   ),

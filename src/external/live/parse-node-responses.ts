@@ -46,7 +46,7 @@ export interface LiveNodeInfo {
   readonly heartbeatInterval: number;
   readonly electionTimeout: readonly [number, number];
   readonly allowsFaults: boolean;
-  /** The node's capabilities. The first release omits them, and later releases may send unknown names. */
+  /** The node's capabilities. Default: none. A newer server may send unknown names. */
   readonly capabilities?: readonly string[];
   /** Identifies its disk; null if it keeps everything in memory. */
   readonly disk?: string | null;
