@@ -189,6 +189,18 @@ describe('A run in a class file', () => {
   });
 });
 
+it('keeps the edition that a lesson corrects in its link', async () => {
+  const lesson = {
+    raftarium: RUN_FILE_VERSION,
+    seed: 1,
+    corrects: 'abc',
+    steps: [{ say: 'Look.' }],
+  };
+  expect(await decodeRunLink((await packRunJson(lesson, 8000))!)).toMatchObject({
+    value: { runDescription: { lesson: { corrects: 'abc' } } },
+  });
+});
+
 const linkOf = (length: number) => Array.from({ length }, () => 'lesson/leader').join();
 
 it('reads a link of 1,000 items, and refuses one more as it does in a file', async () => {

@@ -30,6 +30,7 @@ export const EPISODE_RUNS = {
   handover: { origin: { capabilities: ['transfer'] }, actions: [{ do: 'transfer', to: 'S1' }] },
   'split vote': { actions: [crash('S3'), timeOut('S1'), timeOut('S2')] },
   partition: { actions: [isolate('S3')] },
+  'cut-off leader': { actions: [{ do: 'isolate', node: 'S3' }] },
   'write to the old leader': { before: [isolate('S3')], actions: [send('SET x = 5', 'S3')] },
   healing: {
     before: [isolate('S3'), send('SET x = 4', 'S3'), write],

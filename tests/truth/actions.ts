@@ -61,7 +61,7 @@ const STATUS_CHANGES = [
 
 const isCutOff = (scene: Scene, { nodes }: { readonly nodes: readonly NodeId[] }) =>
   isByUser(scene) &&
-  endsWith(scene, 'partition') &&
+  (endsWith(scene, 'partition') || endsWith(scene, 'isolate')) &&
   nodes.every((id) =>
     idsIn(scene).every((other) => nodes.includes(other) || !isConnected(scene, id, other)),
   );

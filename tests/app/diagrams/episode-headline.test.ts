@@ -43,6 +43,7 @@ const TITLES: Record<keyof typeof EPISODE_RUNS, readonly RegExp[]> = {
   handover: [opening('can-take-over'), kept],
   'split vote': [...failedRound, ...failedRound, kept],
   partition: [action('user-cut-off-leader'), kept],
+  'cut-off leader': [action('user-cut-off-leader'), kept],
   'write to the old leader': [action('is-stuck', { count: 1 })],
   healing: [factPattern('you-healed-network'), caughtUp],
   'catching up': [action('user-restarted'), caughtUp],

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { contentOfItem } from '../../src/formats/class-document.js';
+import { parseClassFile } from '../../src/formats/class-file.js';
+import { parseRunFile } from '../../src/formats/run-file.js';
+import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
+import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
+import { openSampleLink } from './sample-pages.js';
+import { documentOf } from './stored-samples.js';
+
+/*
+ * Files and links of version 17. Every later release must read them in the same way. Each run ends with a late
+ * rejection, after which S2's nextIndex is 5 if the leader has ignored it, and 2 otherwise.
+ */
+
+const readSample = (name: string): string =>
+  readFileSync(`tests/compat/stored-version-17/${name}`, 'utf8');
+
+const nextIndexPerBranch = ({ run }: ScenarioDocument): readonly (number | undefined)[] =>
+  SavedRunReplayer.of(run).run.branches.map(
+    ({ tip }) => tip.world.servers[0]?.node.leadership?.nextIndex['S2'],
+  );
+
+it.each([
+  'late-rejection-of-a-program',
+  'earlier-rule-saved-again',
+  'earlier-rule-ended-by-an-action',
+])('opens the link "%s" with its state', async (name) => {
+  const page = await openSampleLink(readSample('links.json'), name);
+  expect(page.store.getState().problems).toEqual([]);
+});
+
+it('keeps the earlier rule in a file’s old branch, and not in the branch of a later action', () => {
+  const document = documentOf(parseRunFile(readSample('run-version-17.json'), 0));
+  expect(nextIndexPerBranch(document)).toEqual([2, 5]);
+});
+
+it('keeps the rule of each run in a class', () => {
+  const read = parseClassFile(readSample('class-version-17.json'));
+  const items = read.ok ? read.value.items : [];
+  expect(items.map((item) => nextIndexPerBranch(contentOfItem(item).document!))).toEqual([
+    [5],
+    [2],
+  ]);
+});
