@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import type { LeaderCapabilityState } from '../../core/raft/node.js';
-import type { Timer } from '../../core/raft/node.js';
+import type { LeaderCapabilityState, Timer } from '../../core/raft/node.js';
 import type { NodeStepEventState } from '../../core/server/node-step-event.js';
 import { dictionarySchema, type SchemaOf } from '../observed/rpc-schemas.js';
 import { finiteNumberSchema, naturalNumberSchema, objectSchema } from './schema-helpers.js';
