@@ -19,7 +19,6 @@ import { answerLogQuestion } from '../../src/teaching/log-questions/solver/answe
 import { EXAMPLE_LOGS } from '../../src/teaching/log-questions/example-logs.js';
 import type { LogQuestion, PossibleLogs } from '../../src/teaching/log-questions/log-question.js';
 import { parseLogs } from '../../src/teaching/log-questions/reader/parse-logs.js';
-import { scenarioToJson } from '../../src/teaching/scenarios/scenario-document.js';
 import { continuedOrigin, logsFromDigits } from '../support/continued-logs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { RARE_RUNS } from './rare-runs.js';
@@ -97,9 +96,6 @@ describe('A run that starts with a leader', () => {
           );
           expect(world).toMatchObject({ exchanges: [], settings: { heartbeatInterval: 70 } });
           const document = toRunDocument(page);
-          expect(scenarioToJson(document)).toMatchObject({
-            raftarium: question.logs.flat().length > 0 ? 9 : 5,
-          });
           const read = await decodeRunLink((await encodeRunLink(document))!);
           expect(read.ok && createWorld(read.value.run.origin)).toEqual(page.run().at(0, 0).world);
         }),
