@@ -22,7 +22,7 @@ import { formatResultLine, type UnsignedResult } from '../../src/formats/lesson-
 import { parseResultLine } from '../../src/formats/parse-result-line.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { loadAllLanguages } from '../../src/i18n/languages.js';
-import { versionsBefore } from '../../src/teaching/scenarios/earlier-versions.js';
+import { versionsBefore } from '../../src/formats/migrations/records/earlier-versions.js';
 import { LESSON_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
 import { lessonVersionKey } from '../../src/teaching/scenarios/lesson-versions.js';

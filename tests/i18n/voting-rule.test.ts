@@ -7,9 +7,7 @@ import { expect, it } from 'vitest';
 
 const FOLDERS = ['src/i18n/en', 'src/i18n/zh', 'src/teaching/scenarios'];
 
-/** Earlier questions are kept as students saw them. */
-const isText = (file: string) =>
-  /\.(?:ts|json)$/.test(file) && !/^(?:recordings|earlier-questions)/.test(file);
+const isText = (file: string) => /\.(?:ts|json)$/.test(file) && !file.startsWith('recordings');
 
 const lines = FOLDERS.flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })

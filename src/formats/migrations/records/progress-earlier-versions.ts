@@ -1,9 +1,6 @@
 /* Converts attempts at the replaced versions of a built-in lesson. */
-import {
-  versionsBefore,
-  type EarlierVersion,
-} from '../../../teaching/scenarios/earlier-versions.js';
-import earlierWrittenQuestions from '../../../teaching/scenarios/earlier-written-questions.json';
+import { versionsBefore, type EarlierVersion } from './earlier-versions.js';
+import earlierWrittenQuestions from './earlier-written-questions.json';
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import {

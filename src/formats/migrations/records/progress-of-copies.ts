@@ -4,7 +4,7 @@
  */
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import { textInFirstLanguage } from '../../../teaching/scenarios/localized-text.js';
-import releasedQuestions from '../../../teaching/scenarios/released-questions.json';
+import releasedQuestions from './released-questions.json';
 import type { StoredProgress } from '../../lesson-progress.js';
 import { resultChecksum } from '../../lesson-result.js';
 import type { OpenedLesson } from './progress-records.js';

@@ -1,7 +1,7 @@
 /* Adds to a result what today's built-in lessons no longer contain: the questions that have been replaced. */
-import earlierQuestions from '../../../teaching/scenarios/earlier-questions.json';
-import earlierWrittenQuestions from '../../../teaching/scenarios/earlier-written-questions.json';
-import { versionForMarking } from '../../../teaching/scenarios/earlier-versions.js';
+import earlierQuestions from './earlier-questions.json';
+import earlierWrittenQuestions from './earlier-written-questions.json';
+import { versionForMarking } from './earlier-versions.js';
 import { lessonVersionKey } from '../../../teaching/scenarios/lesson-versions.js';
 import type { LocalizedText } from '../../../teaching/scenarios/localized-text.js';
 import { choiceTextsOf, type QuestionTexts } from '../../choice-texts.js';

@@ -1,4 +1,3 @@
-import { versionLabelOf } from '../../../../teaching/scenarios/earlier-versions.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
@@ -67,7 +66,7 @@ export function EarlierVersionNotice({
         </details>
       )}
       {results.map((result) => {
-        const version = versionLabelOf(result.about, result.version) ?? '';
+        const version = result.version ?? '1';
         return <SubmitResultForm key={version} result={result} title={words.result(version)} />;
       })}
     </div>

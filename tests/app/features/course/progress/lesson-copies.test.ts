@@ -30,7 +30,7 @@ import { createRunLink } from '../../../../../src/app/urls/create-run-link.js';
 import { scoreLessonResult, type LessonResult } from '../../../../../src/formats/lesson-result.js';
 import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
 import checksums from '../../../../../src/teaching/scenarios/question-checksums.json';
-import releasedQuestions from '../../../../../src/teaching/scenarios/released-questions.json';
+import releasedQuestions from '../../../../../src/formats/migrations/records/released-questions.json';
 import { lessonVersionKey } from '../../../../../src/teaching/scenarios/lesson-versions.js';
 import { listAskedQuestions } from '../../../../../src/formats/migrations/records/progress-of-copies.js';
 import {

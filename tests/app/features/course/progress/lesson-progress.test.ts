@@ -5,7 +5,7 @@ import type { RunDescription } from '../../../../../src/teaching/scenarios/run-d
 import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { COURSE_EXAM_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import { LESSON_NAMES } from '../../../../../src/teaching/scenarios/lesson-names.js';
-import earlierQuestions from '../../../../../src/teaching/scenarios/earlier-questions.json';
+import earlierQuestions from '../../../../../src/formats/migrations/records/earlier-questions.json';
 import { listLessonQuestions } from '../../../../../src/teaching/scenarios/lesson-questions.js';
 import type { LocalizedText } from '../../../../../src/teaching/scenarios/localized-text.js';
 import { parseResultLine } from '../../../../../src/formats/parse-result-line.js';

@@ -76,7 +76,3 @@ export function versionsBefore(
 /** Returns the version with whose results a result is marked. That is its own, unless a later one asks the same. */
 export const versionForMarking = (name: string, version: string | undefined): string | undefined =>
   EARLIER_VERSIONS.find((one) => one.name === name && one.version === version)?.sameAs ?? version;
-
-/** The label of a version on the page. A first version is called "1" only if it has been replaced. */
-export const versionLabelOf = (name: string, version: string | undefined): string | undefined =>
-  version ?? (EARLIER_VERSIONS.some((one) => one.name === name) ? '1' : undefined);
