@@ -26,7 +26,7 @@ const NEVER_SINGULAR = [
   /\bvotes\.repeated$/,
   /\blogSheet\.(?:task|votes)$/,
   /\bplayback\.markers\.(?:requests|elections)$/,
-  /\blesson\.check\.attempts$/,
+  /\blesson\.(?:length|check\.attempts)$/,
   /\btoo-?(?:many|long|far|manyServers)\b/i,
 ];
 
