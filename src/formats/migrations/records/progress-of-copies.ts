@@ -12,6 +12,15 @@ import type { OpenedLesson } from './progress-records.js';
 /** For each version of a built-in lesson, the checksums of the wordings that each question has had. */
 const RELEASED: Readonly<Record<string, Readonly<Record<string, string>>>> = releasedQuestions;
 
+/**
+ * Returns the version of the built-in lesson that was copied. A corrected copy states the version of its results
+ * instead: `2-k3f9` for a copy of version 2, and `1-k3f9` for a copy of the first version, which has no label.
+ */
+export function copiedVersionOf({ version }: OpenedLesson): string | undefined {
+  const copied = /^(\d+)-\w{4}$/.exec(version ?? '')?.[1];
+  return copied === '1' ? undefined : (copied ?? version);
+}
+
 interface AskedQuestion {
   readonly step: number;
   /** The id of a multiple-choice question, or null for a written one. */

@@ -16,7 +16,7 @@ import {
 } from '../../lesson-progress.js';
 import { stableLessonName } from './old-lesson-titles.js';
 import { continueAttempt, listEarlierAttempts } from './progress-earlier-versions.js';
-import { progressForCopy } from './progress-of-copies.js';
+import { copiedVersionOf, progressForCopy } from './progress-of-copies.js';
 import {
   readProgressRecord,
   readVersionProgress,
@@ -67,8 +67,9 @@ export function readProgressWithoutQuestions(
   { hasOwnId, isTaken }: { readonly hasOwnId: boolean; readonly isTaken: boolean },
 ): StoredProgress | undefined {
   if (isBuiltInLesson(lesson.id)) {
-    const shared = readVersionProgress(records, lesson, lesson.version);
-    return shared && progressForCopy(shared, lesson);
+    const version = copiedVersionOf(lesson);
+    const shared = readVersionProgress(records, lesson, version);
+    return shared && progressForCopy(shared, { ...lesson, version });
   }
   const progress = isTaken ? undefined : readProgressRecord(records[lesson.id], lesson);
   if (progress === undefined) return undefined;
@@ -101,13 +102,15 @@ function couldBelongTo(
 /** Lists the texts that are stored under a lesson's ID and version. A teacher's lesson may have left them there. */
 export function listTextsWithoutQuestions(
   records: ProgressRecords,
-  { id, version, steps }: OpenedLesson,
+  lesson: OpenedLesson,
 ): readonly SavedText[] {
-  const progress = readProgressRecord(records[lessonVersionKey(id, version)]);
+  const progress = readProgressRecord(
+    records[lessonVersionKey(lesson.id, copiedVersionOf(lesson))],
+  );
   return progress === undefined
     ? []
     : listSavedTexts(progress, (step) => ({
         question: null,
-        isStillAsked: steps[step]?.points !== undefined,
+        isStillAsked: lesson.steps[step]?.points !== undefined,
       }));
 }

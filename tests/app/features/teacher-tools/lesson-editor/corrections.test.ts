@@ -32,6 +32,7 @@ import {
 } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { openRunDocument, toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
+import { LESSON_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import type { LessonAnswer } from '../../../../../src/teaching/scenarios/lesson-steps.js';
 import {
   stepsOfLesson,
@@ -257,6 +258,18 @@ it('Corrections of two lessons that had one title and no ids share no answer', (
   saveCurrentStep(lessonIn(one), 0);
   expect([one, other].map(chosenTexts)).toEqual([['No'], [undefined]]);
 });
+
+it.each(['write', 'leader'] as const)(
+  'A corrected copy of the lesson "%s" keeps the answers that are stored under that lesson',
+  async (name) => {
+    const { default: original } = await LESSON_LOADERS[name]();
+    saveLessonAnswer(lessonIn(original), questionsOf(lessonIn(original))[0]!.step, 1);
+    const page = open({ ...original, title: 'Our lessn' });
+    updateRunDescription(page, { title: 'Our lesson' });
+    expect(chosenTexts(original)[0]).toBeDefined();
+    expect(chosenTexts(share(page))).toEqual(chosenTexts(original));
+  },
+);
 
 it('A copied id carries no answer to a rewritten question about another moment', () => {
   const fileAt = (from: number, ask: string) =>
