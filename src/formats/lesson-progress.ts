@@ -23,6 +23,8 @@ export interface StoredProgress {
    * answer without choosing.
    */
   readonly answers: SavedAnswers;
+  /** The questions that were answered in another edition of a teacher's lesson, by id, in the words of that edition. */
+  readonly carried?: Readonly<Record<number, CarriedAnswer>>;
   /** The furthest step that the learner has reached, if it is not the current one. */
   readonly reached?: number;
   /** The step of each question in a built-in lesson, in order of id. A link can have the steps in another order. */
@@ -47,6 +49,12 @@ export interface StoredProgress {
 }
 
 export type SavedAnswers = Readonly<Record<number, number | null>>;
+
+/** A question and the learner's answer, in the lesson's first language. The answer is empty if they chose none. */
+export interface CarriedAnswer {
+  readonly ask: string;
+  readonly answer: string;
+}
 
 export const restartsOf = ({ restarts = 0 }: StoredProgress): number => restarts;
 

@@ -125,6 +125,10 @@ export const enLessonUi = {
       correction: { label: 'A correction', effect: 'They keep their answers.' },
       'new-lesson': { label: 'A new lesson', effect: 'They start from the beginning.' },
     },
+    effects: {
+      kept: 'Students keep their answers to this question. To ask a different one, remove this step and add another.',
+      'asked-again': 'This is now a different question, so students answer it again.',
+    },
     thisMoment: 'Ask about this moment',
     moreOfStep: 'Feedback and more (optional)',
     description: 'Description (optional)',

@@ -107,6 +107,10 @@ export const zhLessonUi: LessonWords = {
       correction: { label: '更正', effect: '学生的答案会保留。' },
       'new-lesson': { label: '新的一课', effect: '学生从头开始。' },
     },
+    effects: {
+      kept: '学生对这道题的答案会保留。如果要换一道题，请删除这一步，再添加一步。',
+      'asked-again': '这已经是另一道题了，学生需要重新作答。',
+    },
     thisMoment: '就这一刻出一道题',
     moreOfStep: '反馈及其他（选填）',
     description: '简介（选填）',

@@ -1,5 +1,9 @@
-import { restartsOf, type StoredProgress } from '../../../../formats/lesson-progress.js';
-import { findCurrentAnswerId, pairSteps, type Edition } from './matching-steps.js';
+import {
+  restartsOf,
+  type CarriedAnswer,
+  type StoredProgress,
+} from '../../../../formats/lesson-progress.js';
+import { findCurrentAnswerId, pairSteps, questionOf, type Edition } from './matching-steps.js';
 
 /** The learner's progress in one edition of a teacher's lesson. */
 export interface EditionProgress {
@@ -32,6 +36,12 @@ export function carryOverProgress(
     (merged, other) => ({
       ...merged,
       answers: { ...other.answers, ...merged.answers },
+      carried: {
+        ...Object.fromEntries(
+          Object.entries(other.carried ?? {}).filter(([id]) => !(id in merged.answers)),
+        ),
+        ...merged.carried,
+      },
       wrote: { ...other.wrote, ...merged.wrote },
       compared: { ...other.compared, ...merged.compared },
     }),
@@ -52,6 +62,7 @@ function translate(
   const indexes = pairSteps(open, edition);
   if (indexes.every((index) => index === -1)) return undefined;
   const answers: Record<number, number | null> = {};
+  const carried: Record<number, CarriedAnswer> = {};
   const wrote: Record<number, string> = {};
   const compared: Record<number, true> = {};
   const furthest = Math.max(progress.step, progress.reached ?? 0);
@@ -62,7 +73,13 @@ function translate(
     const chosen = before?.id == null ? undefined : progress.answers[before.id];
     const answer = before && chosen != null ? findCurrentAnswerId(now, before, chosen) : chosen;
     const text = progress.wrote?.[index];
-    if (now.id !== null && answer !== undefined) answers[now.id] = answer;
+    if (now.id !== null && before?.id != null && answer !== undefined) {
+      answers[now.id] = answer;
+      carried[now.id] = progress.carried?.[before.id] ?? {
+        ask: questionOf(before),
+        answer: before.answers.find(({ id }) => id === chosen)?.text ?? '',
+      };
+    }
     if (text !== undefined) wrote[i] = text;
     if (progress.compared?.[index]) compared[i] = true;
     const isOpen = now.id === null ? index === -1 || index > furthest : answer === undefined;
@@ -79,6 +96,7 @@ function translate(
     began,
     done,
     answers,
+    carried,
     wrote,
     compared,
     sawResult: done && progress.sawResult === true,

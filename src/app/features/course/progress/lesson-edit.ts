@@ -3,6 +3,7 @@ import {
   booleanValidator,
   boundedStringValidator,
   listValidator,
+  nullableValidator,
   numberValidator,
   objectValidator,
 } from '../../../../core/history/json-validators.js';
@@ -14,6 +15,9 @@ import type { StepWording } from './step-identity.js';
 /** A step as students know it. */
 export interface SharedStep extends StepWording {
   readonly id: number;
+  readonly picture: string;
+  /** The id of its correct answer, or null if it has none. */
+  readonly correctId: number | null;
   /** The id that the step has for as long as it is replaced by another question. */
   readonly replacementId: number;
 }
@@ -38,7 +42,9 @@ export const LESSON_EDIT_KEY: DraftKey<LessonEdit> = {
       Infinity,
       objectValidator<SharedStep>({
         id: numberValidator,
+        correctId: nullableValidator(numberValidator),
         replacementId: numberValidator,
+        picture: anyText,
         text: anyText,
         answers: listValidator(
           Infinity,

@@ -14,11 +14,24 @@ export interface Edition {
   readonly steps: readonly StepIdentity[];
 }
 
-/** True if at least half of a text has changed. */
-const isRewritten = (a: string, b: string): boolean =>
-  a !== b && 2 * distance(a.toLowerCase(), b.toLowerCase()) >= Math.max(a.length, b.length);
+const wordSegmenter = new Intl.Segmenter('en', { granularity: 'word' });
 
-const questionOf = ({ text }: StepWording): string => text.split('\n').at(-2) ?? '';
+const wordsOf = (text: string): ReadonlySet<string> =>
+  new Set(
+    [...wordSegmenter.segment(text)].flatMap(({ segment, isWordLike }) =>
+      isWordLike ? segment : [],
+    ),
+  );
+
+/** True if at least half of a text has changed, unless words were only added or removed: "One", "One server". */
+export function isRewritten(first: string, second: string): boolean {
+  const [a, b] = [first.toLowerCase(), second.toLowerCase()];
+  if (a === b || 2 * distance(a, b) < Math.max(a.length, b.length)) return false;
+  const [fewer, more] = [wordsOf(a), wordsOf(b)].toSorted((x, y) => x.size - y.size);
+  return fewer!.size === 0 || [...fewer!].some((word) => !more!.has(word));
+}
+
+export const questionOf = ({ text }: StepWording): string => text.split('\n').at(-2) ?? '';
 
 /**
  * True if a step has become another question, whatever its id says: its text has changed, and none of its answers is

@@ -77,8 +77,10 @@ export function saveLessonAnswer(
   const canStillChange = runDescription.lesson?.test === true && !isAttemptOver(runDescription);
   if (question.id in progress.answers && !canStillChange) return;
   const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
+  const { [question.id]: _, ...carried } = progress.carried ?? {};
   saveProgress(runDescription, {
     ...workedOn(progress),
+    ...(progress.carried && { carried }),
     answers: { ...progress.answers, [question.id]: answer },
   });
 }
@@ -115,6 +117,12 @@ export function savedAnswerIndex(
   if (question.answerId === null) return null;
   const index = question.answers.findIndex(({ id }) => id === question.answerId);
   return index === -1 ? undefined : index;
+}
+
+/** Lists the steps whose questions the learner answered in another edition of the lesson. */
+export function stepsWithCarriedAnswers(runDescription: RunDescription): readonly number[] {
+  const { carried = {} } = loadLessonProgress(runDescription);
+  return questionsOf(runDescription).flatMap(({ id, step }) => (id in carried ? step : []));
 }
 
 export function saveResultSeen(runDescription: RunDescription): void {

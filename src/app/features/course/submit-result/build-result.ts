@@ -1,4 +1,4 @@
-import type { StoredProgress } from '../../../../formats/lesson-progress.js';
+import type { CarriedAnswer, StoredProgress } from '../../../../formats/lesson-progress.js';
 import { choiceTextsOf } from '../../../../formats/choice-texts.js';
 import {
   attemptFieldsOf,
@@ -11,7 +11,10 @@ import {
   isScored,
   type MultipleChoiceQuestion,
 } from '../../../../teaching/scenarios/lesson-questions.js';
-import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
+import {
+  textInFirstLanguage,
+  type LocalizedText,
+} from '../../../../teaching/scenarios/localized-text.js';
 import knownChecksums from '../../../../teaching/scenarios/question-checksums.json';
 import {
   stepsOfLesson,
@@ -74,7 +77,9 @@ export function buildLessonResult(
       chosen: progress.answers[question.id] ?? null,
       correct: question.answers.filter(({ right }) => right).map(({ id }) => id),
     };
-    return needsTexts ? withTexts(choice, question, localize) : choice;
+    return needsTexts
+      ? withTexts(choice, question, progress.carried?.[question.id], localize)
+      : choice;
   });
   const written = (lesson === undefined ? [] : stepsOfLesson(lesson))
     .map((step, i) => ({ ...step, text: progress.wrote?.[i] ?? '' }))
@@ -85,7 +90,7 @@ export function buildLessonResult(
       text,
     }));
   const source: Partial<LessonResult> = isBuiltIn
-    ? // Answers without a time were saved by an earlier release, whose wording is not known.
+    ? // Answers that were saved without a time may have been given to another wording.
       { ...(progress.finishedAt !== undefined && { wording }) }
     : {
         title: localize(title ?? questions[0]?.ask ?? about),
@@ -101,16 +106,24 @@ export function buildLessonResult(
   };
 }
 
+/** Adds the texts of a choice. If the lesson was corrected after the student answered, they are the earlier ones. */
 function withTexts(
   choice: ChosenAnswer,
   question: MultipleChoiceQuestion,
+  carried: CarriedAnswer | undefined,
   localize: Localize,
 ): ChosenAnswer {
   const { ask, answer, correctAnswer } = choiceTextsOf(choice, question);
+  function asSeen(text: LocalizedText, earlier: string | undefined): string {
+    // Only the last line of a question is recorded.
+    const isUnchanged =
+      earlier === undefined || `\n${textInFirstLanguage(text)}`.endsWith(`\n${earlier}`);
+    return isUnchanged ? localize(text) : earlier;
+  }
   return {
     ...choice,
-    ask: localize(ask),
-    ...(answer !== undefined && { answer: localize(answer) }),
+    ask: asSeen(ask, carried?.ask),
+    ...(answer !== undefined && { answer: asSeen(answer, carried?.answer) }),
     ...(correctAnswer !== undefined && { correctAnswer: localize(correctAnswer) }),
   };
 }

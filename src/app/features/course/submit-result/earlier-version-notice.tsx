@@ -1,4 +1,7 @@
-import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
+import {
+  stepsOfLesson,
+  type RunDescription,
+} from '../../../../teaching/scenarios/run-description.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import {
@@ -8,7 +11,7 @@ import {
   type EarlierAttempt,
 } from '../progress/load-progress.js';
 import { questionsOf } from '../progress/lesson-id.js';
-import { countLessonSteps } from '../progress/step-lookup.js';
+import { stepsWithCarriedAnswers } from '../progress/progress-storage.js';
 import { buildEarlierResult } from './build-result.js';
 import { SubmitResultForm } from './submit-result.js';
 
@@ -31,7 +34,7 @@ function attemptsShownAt(runDescription: RunDescription, step: number): readonly
 
 /**
  * Tells a learner that the lesson has changed since their attempt, and offers that attempt's result if they finished
- * it. Their written answers that the lesson no longer shows appear with it, and in the first and the last step.
+ * it. Their written answers that the lesson no longer shows appear with it, in the first and the last step, and beside a text field.
  */
 export function EarlierVersionNotice({
   runDescription,
@@ -45,10 +48,15 @@ export function EarlierVersionNotice({
   const { lesson } = runDescription;
   const { sawResult = false } = loadLessonProgress(runDescription);
   const attempts = attemptsShownAt(runDescription, step);
-  const hasChanged = !sawResult && attempts.some((one) => !one.asksSameQuestions);
+  const isAmongKeptAnswers = stepsWithCarriedAnswers(runDescription).some((one) => one >= step);
+  const hasChanged =
+    !sawResult && (isAmongKeptAnswers || attempts.some((one) => !one.asksSameQuestions));
   const results = attempts.filter(({ isFinished }) => isFinished).map(buildEarlierResult);
-  const isLastStep = lesson !== undefined && step === countLessonSteps(lesson) - 1;
-  const showsTexts = attempts.length > 0 || step === 0 || isLastStep;
+  const steps = lesson === undefined ? [] : stepsOfLesson(lesson);
+  const showsTexts =
+    attempts.length > 0 ||
+    [0, steps.length - 1].includes(step) ||
+    steps[step]?.points !== undefined;
   const texts = showsTexts ? listEarlierTexts(runDescription) : [];
   if (!hasChanged && results.length === 0 && texts.length === 0) return null;
   return (

@@ -14,7 +14,6 @@ import {
   withLastingIds,
   withStatedIds,
 } from './lesson-editing-ids.js';
-import { withStepsRewritten } from './lesson-editing-parts.js';
 
 const editableCache = new WeakMap<RunDescription, RunDescription>();
 
@@ -57,9 +56,10 @@ export function saveLessonEdit(
       : newLessonEdit(changed);
     raftarium.drafts.write(LESSON_EDIT_KEY, edit);
   }
-  const { sharedSteps } = edit;
-  const parts = withStepsRewritten(lesson.parts, (steps) => withLastingIds(steps, sharedSteps));
-  saveEditedDescription(raftarium, { ...changed, lesson: { ...changed.lesson!, parts } });
+  saveEditedDescription(raftarium, {
+    ...changed,
+    lesson: withLastingIds(changed.lesson!, edit.sharedSteps),
+  });
 }
 
 /** Takes the author's answer to the question what their changes to a shared lesson are. */

@@ -4,9 +4,14 @@ import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-
 import { builtInLessonOf } from '../../course/progress/built-in-lesson.js';
 import type { SharedStep } from '../../course/progress/lesson-edit.js';
 import { lessonIdOf, questionsOf } from '../../course/progress/lesson-id.js';
-import { isReplaced } from '../../course/progress/matching-steps.js';
+import { isReplaced, isRewritten, questionOf } from '../../course/progress/matching-steps.js';
 import { resultVersionOf } from '../../course/progress/result-version.js';
-import { defaultStepId, editionCodeOf, wordingOf } from '../../course/progress/step-identity.js';
+import {
+  defaultStepId,
+  editionCodeOf,
+  stepIdentitiesOf,
+  wordingOf,
+} from '../../course/progress/step-identity.js';
 import { withStepsRewritten } from './lesson-editing-parts.js';
 
 let lastId = 0;
@@ -36,51 +41,88 @@ function withDistinctIds<Item extends { readonly id?: number }>(
   });
 }
 
+const correctIdOf = ({ answers }: LessonStep): number | null =>
+  answers?.find(({ right }) => right)?.id ?? null;
+
+/**
+ * True if a step no longer asks what students answered. A rewritten question stays the same one only with its answers, its
+ * correct answer and its picture.
+ */
+function isAnotherQuestion(step: LessonStep, picture: () => string, shared: SharedStep): boolean {
+  const wording = wordingOf(step);
+  if (isReplaced(wording, shared)) return true;
+  if (!isRewritten(questionOf(wording), questionOf(shared))) return false;
+  const hasRewrittenAnswer = wording.answers.some((now) =>
+    shared.answers.some(({ id, text }) => id === now.id && isRewritten(now.text, text)),
+  );
+  return (
+    hasRewrittenAnswer || correctIdOf(step) !== shared.correctId || picture() !== shared.picture
+  );
+}
+
+/** Says whether students keep their answers to a shared question. Returns null if it is new or unchanged, or has lost an answer. */
+export function effectOnAnswers(
+  step: LessonStep,
+  sharedSteps: readonly SharedStep[],
+): 'kept' | 'asked-again' | null {
+  if (sharedSteps.some(({ replacementId }) => replacementId === step.id)) return 'asked-again';
+  const shared = sharedSteps.find(({ id }) => id === step.id);
+  if (shared === undefined || questionOf(shared) === questionOf(wordingOf(step))) return null;
+  return shared.answers.every(({ id }) => step.answers?.some((one) => one.id === id))
+    ? 'kept'
+    : null;
+}
+
 /**
  * Gives ids to new steps and answers. A shared step has another id for as long as it is replaced, so the author can
  * retype a question in any order.
  */
-export const withLastingIds = (
-  steps: readonly LessonStep[],
-  sharedSteps: readonly SharedStep[] = [],
-): readonly LessonStep[] =>
-  withDistinctIds(steps).map(({ answers, ...rest }) => {
-    const step = { ...rest, ...(answers && { answers: withDistinctIds(answers) }) };
-    const shared = sharedSteps.find((one) => one.id === step.id || one.replacementId === step.id);
-    if (shared === undefined) return step;
-    return { ...step, id: isReplaced(wordingOf(step), shared) ? shared.replacementId : shared.id };
-  });
+export function withLastingIds(lesson: Lesson, sharedSteps: readonly SharedStep[] = []): Lesson {
+  const parts = withStepsRewritten(lesson.parts, (steps) =>
+    withDistinctIds(steps).map(({ answers, ...rest }, index) => {
+      const step = { ...rest, ...(answers && { answers: withDistinctIds(answers) }) };
+      const shared = sharedSteps.find((one) => one.id === step.id || one.replacementId === step.id);
+      if (shared === undefined) return step;
+      // Finding the picture plays the run, which most keys do not need.
+      const picture = (): string => stepIdentitiesOf(lesson)[index]!.picture;
+      return {
+        ...step,
+        id: isAnotherQuestion(step, picture, shared) ? shared.replacementId : shared.id,
+      };
+    }),
+  );
+  return { ...lesson, parts };
+}
 
 export const listSharedSteps = (lesson: Lesson): readonly SharedStep[] =>
-  stepsOf(lesson).map((step) => ({ id: step.id!, replacementId: newId(), ...wordingOf(step) }));
+  stepsOf(lesson).map((step, index) => ({
+    id: step.id!,
+    picture: stepIdentitiesOf(lesson)[index]!.picture,
+    correctId: correctIdOf(step),
+    replacementId: newId(),
+    ...wordingOf(step),
+  }));
 
 /** Returns a lesson under a new ID, so that it shares neither answers nor results with any other. */
-export const asNewLesson = (
-  description: RunDescription,
-  { corrects: _, ...lesson }: Lesson,
-): RunDescription => ({
-  ...description,
-  version: '1',
-  lesson: {
-    ...lesson,
-    name: `lesson-${newId().toString(36)}${Math.random().toString(36).slice(2, 6)}`,
-  },
-});
+export function asNewLesson(description: RunDescription, lesson: Lesson): RunDescription {
+  const { corrects: _, ...rest } = lesson;
+  // The random part separates authors who start in the same second.
+  const name = `lesson-${newId().toString(36)}${Math.random().toString(36).slice(2, 6)}`;
+  return { ...description, version: '1', lesson: { ...rest, name } };
+}
 
 /** States the ids that a lesson's questions and answers have by default, which are those in its students' records. */
 function withDefaultIds(description: RunDescription, lesson: Lesson): Lesson {
   const questions = questionsOf(description);
   const parts = withStepsRewritten(lesson.parts, (steps) =>
-    withLastingIds(
-      steps.map((step, index) => {
-        const question = questions.find((one) => one.step === index);
-        return question === undefined
-          ? { id: defaultStepId(index), ...step }
-          : { id: question.id, ...step, answers: question.answers };
-      }),
-    ),
+    steps.map((step, index) => {
+      const question = questions.find((one) => one.step === index);
+      return question === undefined
+        ? { id: defaultStepId(index), ...step }
+        : { id: question.id, ...step, answers: question.answers };
+    }),
   );
-  return { ...lesson, parts };
+  return withLastingIds({ ...lesson, parts });
 }
 
 const statesAllIds = (lesson: Lesson): boolean =>

@@ -20,6 +20,8 @@ import {
   type EditRejectionReason,
 } from './lesson-editing.js';
 import type { EditorStep, LessonStepChanges } from './lesson-editing-parts.js';
+import { findLessonEdit } from '../../course/progress/lesson-edit.js';
+import { effectOnAnswers } from './lesson-editing-ids.js';
 import { removeStep } from './lesson-editing-removal.js';
 import { seekToStepStart } from './lesson-editing-run.js';
 import { LocalizedTextField } from './localized-text-field.js';
@@ -93,6 +95,7 @@ export function StepFields({
                 {words.scored}
               </label>
             )}
+            <EffectOnAnswers step={step} />
             <StepProblems {...placed} />
             <EditRejectionNotice refusal={refusal} />
             <details>
@@ -174,6 +177,15 @@ function useStepLegend(placed: EditorStep | undefined, index: number): string {
     nameMoment(run, branch.id, { at: start.time, events: start.events }, pageWords),
     localize(step.do ?? ''),
   );
+}
+
+/** Tells the author of a correction what their change to a question means for students who have answered it. */
+function EffectOnAnswers({ step }: { readonly step: LessonStep }): Markup {
+  const { drafts, store } = useApp().raftarium;
+  const { effects } = useLessonWords().make;
+  const sharedSteps = findLessonEdit(drafts, store.getState().runDescription)?.sharedSteps ?? [];
+  const effect = effectOnAnswers(step, sharedSteps);
+  return effect && <p className="note">{effects[effect]}</p>;
 }
 
 function StepProblems({ part, step, range }: EditorStep) {

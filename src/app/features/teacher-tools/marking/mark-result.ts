@@ -97,13 +97,15 @@ function markResult(submission: CheckedSubmission, context: MarkingContext): Mar
     exercise === undefined ? localize(lesson?.title ?? result.title ?? about) : exerciseWords.title;
   // A lesson's first version has no label of its own.
   const versionLabel = version ?? (lesson?.version === undefined ? undefined : '1');
+  // The editor labels each new lesson as version 1, and a correction keeps that label.
+  const isLabelled = exercise === undefined && (result.title === undefined || version !== '1');
   const answerKey = answerKeyOf(result);
   return {
     ...submission,
     heading: headingOf(result, title, context),
     title,
     // The heading of an exercise already identifies its version.
-    versionLabel: exercise === undefined ? versionLabel : undefined,
+    versionLabel: isLabelled ? versionLabel : undefined,
     answers:
       exercise === undefined
         ? describeAnswers(result, lesson, localize, words)

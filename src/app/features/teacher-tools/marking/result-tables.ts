@@ -86,8 +86,10 @@ export function buildResultTables(
     // A title can be corrected too, so the latest result names the table.
     const { heading = '', title = '', result } = greatest(members, finishTimeOf) ?? {};
     const hasLastingIds = members.some((one) => one.result.hasLastingIds);
-    const version = hasLastingIds ? undefined : (result?.sameAsVersion ?? result?.version);
     const versions = hasLastingIds ? [] : members.flatMap(({ versionLabel }) => versionLabel ?? []);
+    // An exercise's heading has a short code, and its title in the file has the whole one.
+    const hasVersion = versions.length > 0 || result?.exercise !== undefined;
+    const version = hasVersion ? (result?.sameAsVersion ?? result?.version) : undefined;
     return {
       key,
       heading,

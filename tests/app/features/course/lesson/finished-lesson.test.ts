@@ -97,6 +97,21 @@ it('A finished test asks only the question that a correction has added', () => {
   expect(placeOf(page)).toEqual([3, 'complete', 1]);
 });
 
+it('A corrected lesson asks its new question, and shows the answers that it has kept', () => {
+  finished(false);
+  const [page, lesson] = [newPage(), lessonOf([0, 7, 1, 2, 8].map(question))];
+  openChosenLesson(page, lesson);
+  const seen = () => [
+    ...placeOf(page),
+    htmlOf(page).includes(enLessonUi.earlierVersion.lessonChanged),
+  ];
+  expect(seen()).toEqual([1, 'awaiting-answer', undefined, true]);
+  openLessonStep(page, lesson, 2);
+  expect(seen()).toEqual([2, 'complete', 1, true]);
+  openLessonStep(page, lesson, 4);
+  expect(seen()).toEqual([4, 'awaiting-answer', undefined, false]);
+});
+
 it('A step of a finished lesson shows the saved answer, says why, and lets ← go back', () => {
   const page = newPage();
   openLessonStep(page, finished(false), 1);

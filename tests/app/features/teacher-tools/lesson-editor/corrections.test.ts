@@ -22,6 +22,8 @@ import {
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
 import { resultVersionOf } from '../../../../../src/app/features/course/progress/result-version.js';
 import { decideKindOfEdit } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-edition.js';
+import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
+import { effectOnAnswers } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
 import { removeStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-removal.js';
 import { editorSteps } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-run.js';
 import {
@@ -32,6 +34,7 @@ import {
 } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing.js';
 import { openRunDocument, toRunDocument } from '../../../../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../../../../src/app/store/store.js';
+import { formatResultLine } from '../../../../../src/formats/lesson-result.js';
 import { LESSON_LOADERS } from '../../../../../src/teaching/scenarios/lesson-loaders.js';
 import type { LessonAnswer } from '../../../../../src/teaching/scenarios/lesson-steps.js';
 import {
@@ -43,6 +46,7 @@ import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-d
 import { documentOf, stubBrowserStorage } from '../../../../compat/stored-samples.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 import { runCount } from '../../../../support/sample-size.js';
+import { markClass } from '../marking/marked-class.js';
 
 /* A teacher edits a lesson that students already have. */
 
@@ -109,6 +113,14 @@ function retypeAnswers(page: Raftarium, index: number, ...texts: readonly string
 const isAsking = (page: Raftarium): boolean =>
   findLessonEdit(page.drafts, page.store.getState().runDescription)?.isDecided === false;
 
+const lineOf = (file: unknown, studentName: string): string =>
+  formatResultLine({ ...buildLessonResult(lessonIn(file), String), studentName });
+
+function effectsIn(page: Raftarium) {
+  const { sharedSteps } = findLessonEdit(page.drafts, page.store.getState().runDescription)!;
+  return editorSteps(page).map(({ step }) => effectOnAnswers(step, sharedSteps));
+}
+
 const WHO = { ask: 'Who wil be the the next leader?', answers: answersOf('S1', 'S2', 'Nobody') };
 const SAFE = { ask: 'Is it safe?', answers: answersOf('Yes', 'No') };
 
@@ -144,6 +156,21 @@ describe.each([
     });
     for (const read of [lessonIdOf, resultVersionOf])
       expect(read(lessonIn(after))).toBe(read(lessonIn(before)));
+  });
+
+  it('keeps its results in one table until a question is replaced', async () => {
+    const [before, page] = finished();
+    const lines = [lineOf(before, 'Ann')];
+    updateStep(page, 0, { ask: 'Who will be the next leader?' });
+    retypeAnswers(page, 0, 'S1', 'S2', 'No one');
+    lines.push(lineOf(share(page), 'Bo'));
+    updateStep(page, 1, { ask: 'How many votes?' });
+    retypeAnswers(page, 1, 'Two', 'Three');
+    lines.push(lineOf(share(page), 'Cy'));
+    const { tables } = await markClass(lines);
+    const names = tables.map(({ rows }) => rows.map(({ result }) => result.studentName).join());
+    expect(names.toSorted()).toEqual(['Ann,Bo', 'Cy']);
+    expect(tables.flatMap(({ versions }) => versions)).not.toContain('1');
   });
 
   it('asks once what the changes are, and again only after it was shared again', () => {
@@ -216,6 +243,38 @@ describe.each([
     expect(chosenTexts(share(page))).toEqual([undefined, 'Only later']);
   });
 
+  it('keeps an answer if words were only added to each answer', () => {
+    const [, page] = finished();
+    updateStep(page, 1, { ask: 'Is this entry safe?' });
+    retypeAnswers(page, 1, 'Yes, in every term', 'No, it can be lost');
+    expect(effectsIn(page)).toEqual([null, 'kept']);
+    expect(chosenTexts(share(page))).toEqual(['S2', 'No, it can be lost']);
+  });
+
+  it('asks again if a rewritten question has another correct answer', () => {
+    const [, page] = finished();
+    for (const index of [0, 1]) {
+      const answers = answersAt(page, index).map((one, i) => ({ ...one, right: i === 1 }));
+      updateStep(page, index, { answers });
+    }
+    updateStep(page, 1, { ask: 'Has S2 voted?' });
+    expect(effectsIn(page)).toEqual([null, 'asked-again']);
+    expect(chosenTexts(share(page))).toEqual(['S2', undefined]);
+  });
+
+  it('hands in the words that the student answered, after two corrections', () => {
+    const [, page] = finished();
+    for (const ask of ['Is it safe now?', 'Is it safe yet?']) {
+      updateStep(page, 1, { ask });
+      retypeAnswers(page, 1, 'Yes', 'Not yet');
+      saveCurrentStep(lessonIn(share(page)), 1);
+    }
+    expect(buildLessonResult(lessonIn(share(page)), String).choices[1]).toMatchObject({
+      ask: 'Is it safe?',
+      answer: 'No',
+    });
+  });
+
   it('keeps its ID if its only step is removed and put back', () => {
     const before = fileOf([SAFE]);
     saveLessonAnswer(lessonIn(before), 0, 1);
@@ -228,7 +287,7 @@ describe.each([
   });
 
   it('keeps a written answer with its corrected question, and shows it apart from a rewritten one', () => {
-    const before = fileOf([SAFE, { ask: 'Why dos it vote?', points: ['So.'] }]);
+    const before = fileOf([SAFE, { ask: 'Why?', points: ['So.'] }]);
     saveFreeTextAnswer(lessonIn(before), 1, 'To agree.');
     const page = open(before);
     removeStep(page, 0);
@@ -270,6 +329,25 @@ it.each(['write', 'leader'] as const)(
     expect(chosenTexts(share(page))).toEqual(chosenTexts(original));
   },
 );
+
+it('A copied id carries an answer to a rewritten question only if that answer is still there', () => {
+  const fileWith = (ask: string, ...texts: readonly string[]) =>
+    fileWithoutIds([{ ask, answers: answersOf(...texts), id: 7 }], { lesson: 'week' });
+  saveLessonAnswer(lessonIn(fileWith('Is it safe?', 'Yes', 'No')), 0, 1);
+  const copies = [
+    fileWith('Does S3 lead?', 'Later', 'No'),
+    fileWith('Does S3 lead?', 'Yes', 'Later'),
+  ];
+  expect(copies.map(chosenTexts)).toEqual([['No'], [undefined]]);
+});
+
+it('The editor says that a rewritten question is asked again once it is about another picture', () => {
+  const page = open(fileWithoutIds([{ ...SAFE, until: { at: 900 } }], { from: 10 }));
+  updateStep(page, 0, { ask: 'Does S3 lead?' });
+  expect(effectsIn(page)).toEqual(['kept']);
+  moveStepStartToPlayhead(moveTo(page, 800), 0);
+  expect(effectsIn(page)).toEqual(['asked-again']);
+});
 
 it('A copied id carries no answer to a rewritten question about another moment', () => {
   const fileAt = (from: number, ask: string) =>
