@@ -117,7 +117,8 @@ const lineOf = (file: unknown, studentName: string): string =>
   formatResultLine({ ...buildLessonResult(lessonIn(file), String), studentName });
 
 function effectsIn(page: Raftarium) {
-  const { sharedSteps } = findLessonEdit(page.drafts, page.store.getState().runDescription)!;
+  const { sharedSteps = [] } =
+    findLessonEdit(page.drafts, page.store.getState().runDescription) ?? {};
   return editorSteps(page).map(({ step }) => effectOnAnswers(step, sharedSteps));
 }
 
@@ -390,6 +391,15 @@ const anyEdit = fc.record({
   b: fc.nat(99),
 });
 
+/** The editor may say that answers are kept only of a question in the shared file, and the opposite only of another. */
+function expectTrueNotes(page: Raftarium, shared: unknown): void {
+  const tags = stepsOfLesson(lessonIn(shared).lesson!).map(({ seen }) => seen);
+  const truths = editorSteps(page).map(({ step }) =>
+    tags.includes(step.seen) ? 'kept' : 'asked-again',
+  );
+  expect(effectsIn(page).map((effect, i) => effect ?? truths[i])).toEqual(truths);
+}
+
 function playEdits(hasIds: boolean, edits: readonly { kind: string; a: number; b: number }[]) {
   clearStorage();
   let count = 0;
@@ -450,6 +460,7 @@ function playEdits(hasIds: boolean, edits: readonly { kind: string; a: number; b
     else if (kind === 'move') moveStepStartToPlayhead(moveTo(page, 200 + 5 * b), index);
     else if (kind === 'title') updateRunDescription(page, { title: word() });
     else if (kind === 'share' || kind === 'reopen') {
+      expectTrueNotes(page, files.at(-1));
       decideKindOfEdit(page, 'correction');
       files.push(share(page));
       takeAsStudent(files.at(-1), b);
