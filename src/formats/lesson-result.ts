@@ -17,6 +17,8 @@ export interface LessonResult {
   readonly hasLastingIds?: boolean;
   /** The title of a teacher's lesson. */
   readonly title?: string;
+  /** True if the lesson has no title. `title` is then its first question, or else its ID. */
+  readonly isUntitled?: boolean;
   /** The checksum of a built-in lesson's questions as the student saw them. It replaces their texts. */
   readonly wording?: string;
   readonly written?: readonly WrittenAnswer[];

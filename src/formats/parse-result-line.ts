@@ -64,6 +64,7 @@ const resultValidator: Validator<LessonResult> = mergeValidators(
     version: anyText,
     hasLastingIds: booleanValidator,
     title: anyText,
+    isUntitled: booleanValidator,
     wording: anyText,
     written: listValidator(Infinity, writtenAnswerValidator),
     attempt: time,

@@ -16,6 +16,9 @@ type TextPairs = readonly (readonly [question: string, answer: string] | null)[]
 const TEXT_LIMIT = 100;
 const WRITTEN_ANSWER_LIMIT = 500;
 
+/** Matches the ID of a lesson without a title: none, or one that the editor made up. */
+const UNTITLED_LESSON = /^(untitled-\w+)?$/;
+
 /** Converts the content of an old line to today's, which is still to be validated. Other content is returned as it is. */
 export function upgradeResultContent(content: readonly unknown[]): readonly unknown[] {
   const [about, studentName, codeWord, answers, correct, minutes, run, ...optional] = content;
@@ -32,6 +35,7 @@ export function upgradeResultContent(content: readonly unknown[]): readonly unkn
     ...(Number.isSafeInteger(at) && { finishedAt: Number(at) * 1000 }),
     ...(typeof version === 'string' && { version }),
     ...(isByTeacher && { title: typeof title === 'string' ? markIfCut(title) : about }),
+    ...(run === null && UNTITLED_LESSON.test(about) && { isUntitled: true }),
     ...(isTextPairs(wrote) && wrote.length > 0 && { written: writtenAnswersOf(wrote) }),
     ...(Number.isSafeInteger(restarts) && Number(restarts) > 0 && { restarts }),
     ...(exercise !== undefined && { exercise }),

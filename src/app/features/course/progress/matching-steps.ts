@@ -34,7 +34,7 @@ export function isRewritten(first: string, second: string): boolean {
 export const questionOf = ({ text }: StepWording): string => text.split('\n').at(-2) ?? '';
 
 /**
- * True if a step has become another question, whatever its id says: its text has changed, and none of its answers is
+ * True if a step has become another question, regardless of its id: its text has changed, and none of its answers is
  * left. A question without answers to choose from must have been rewritten.
  */
 export function isReplaced(now: StepWording, before: StepWording): boolean {

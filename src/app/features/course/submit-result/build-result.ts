@@ -94,6 +94,7 @@ export function buildLessonResult(
       { ...(progress.finishedAt !== undefined && { wording }) }
     : {
         title: localize(title ?? questions[0]?.ask ?? about),
+        ...(title === null && { isUntitled: true }),
         ...(hasLastingIds(runDescription) && { hasLastingIds: true }),
       };
   const questionIds = questions.map(({ id }) => id);

@@ -61,14 +61,8 @@ const answerKeyOf = ({ about, run, choices }: LessonResult): string =>
 export const assignmentKeyOf = (result: LessonResult, answerKey = answerKeyOf(result)): string =>
   `${answerKey} ${normalizeName(result.sameAsVersion ?? result.version ?? '')}`;
 
-/**
- * Matches the generated name of an untitled lesson. The results table shows such a lesson's first question as the
- * title.
- */
-const UNTITLED_LESSON = /^(untitled-\w+)?$/;
-
 function headingOf(
-  { about, exercise, run, version = '' }: LessonResult,
+  { about, exercise, run, isUntitled, version = '' }: LessonResult,
   title: string,
   { words, exerciseWords, scenarios }: MarkingContext,
 ): string {
@@ -82,7 +76,7 @@ function headingOf(
     const challenge = SCENARIO_NAMES.find((name) => name === about);
     return challenge === undefined ? title : scenarioTitle(challenge, scenarios);
   }
-  if (!UNTITLED_LESSON.test(about)) return title;
+  if (!isUntitled) return title;
   const { untitledLesson } = scenarios.card;
   return title === about ? untitledLesson : words.withFirstQuestion(untitledLesson, title);
 }
@@ -97,14 +91,13 @@ function markResult(submission: CheckedSubmission, context: MarkingContext): Mar
     exercise === undefined ? localize(lesson?.title ?? result.title ?? about) : exerciseWords.title;
   // A lesson's first version has no label of its own.
   const versionLabel = version ?? (lesson?.version === undefined ? undefined : '1');
-  // The editor labels each new lesson as version 1, and a correction keeps that label.
+  // An exercise's heading already identifies its version, and the editor labels every new lesson as version 1.
   const isLabelled = exercise === undefined && (result.title === undefined || version !== '1');
   const answerKey = answerKeyOf(result);
   return {
     ...submission,
     heading: headingOf(result, title, context),
     title,
-    // The heading of an exercise already identifies its version.
     versionLabel: isLabelled ? versionLabel : undefined,
     answers:
       exercise === undefined

@@ -130,7 +130,7 @@ it('A presented lesson hides the answers from the lecturer’s rehearsal', () =>
   expect(htmlOf(page)).not.toContain(enLessonUi.reviewing);
 });
 
-it('An attempt ends with its last answer, whatever the learner does later', () => {
+it('An attempt ends with its last answer, and later changes do not extend it', () => {
   vi.useFakeTimers({ now: 1000 });
   const lesson = lessonOf([question(0), { ask: 'Why?', points: ['So.'] }]);
   saveLessonAnswer(lesson, 0, 1);

@@ -301,6 +301,16 @@ describe.each([
   });
 });
 
+it('A table calls a lesson untitled only until a correction gives it a title', async () => {
+  const page = write([SAFE]);
+  const untitled = share(page);
+  updateRunDescription(page, { title: 'Week 4' });
+  const headings = [];
+  for (const file of [untitled, share(page)])
+    headings.push((await markClass([lineOf(file, 'Ann')])).tables[0]!.heading);
+  expect(headings).toEqual([expect.stringMatching(/^What happens next.*Is it safe/), 'Week 4']);
+});
+
 it('The editor does not ask about a lesson that was never shared', () => {
   expect(isAsking(write([WHO, SAFE]))).toBe(false);
 });
