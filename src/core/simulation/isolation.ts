@@ -8,8 +8,8 @@ export const isIsolated = (world: World, node: NodeId): boolean =>
   linksToPeers(node, otherServerIds(world, node)).every((link) => world.cuts.includes(link));
 
 /**
- * Returns the servers to which an isolated server reconnects: those that are not isolated. If every link is cut, it returns the server that was left over when
- * the others were cut off. That server itself rejoins all the others.
+ * Returns the servers to which an isolated server reconnects: those that are not isolated. If every link is cut, it
+ * returns the server that was left over when the others were cut off. That server itself rejoins all the others.
  */
 export function peersToRejoin(world: World, node: NodeId): readonly NodeId[] {
   const others = otherServerIds(world, node);

@@ -14,6 +14,7 @@ import { isFreePlay } from '../../../store/modes/mode-stack.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
 import { openLessonStep } from '../../course/lesson/lesson-runner.js';
+import { LESSON_EDIT_KEY } from '../../course/progress/lesson-edit.js';
 
 /** The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. */
 export const LESSON_DRAFT_KEY: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
@@ -94,6 +95,7 @@ export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
 
 /** Removes the draft, also from the open run. */
 export function discardLessonDraft(raftarium: Raftarium): void {
+  raftarium.drafts.write(LESSON_EDIT_KEY, undefined);
   if (findUnopenedLessonDraft(raftarium) === undefined)
     saveEditedDescription(raftarium, EMPTY_DESCRIPTION);
   else raftarium.drafts.write(LESSON_DRAFT_KEY, undefined);

@@ -21,6 +21,7 @@ import {
   saveResultSeen,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
 import { resultVersionOf } from '../../../../../src/app/features/course/progress/result-version.js';
+import { discardLessonDraft } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-draft.js';
 import { decideKindOfEdit } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-edition.js';
 import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { effectOnAnswers } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
@@ -309,6 +310,17 @@ it('A table calls a lesson untitled only until a correction gives it a title', a
   for (const file of [untitled, share(page)])
     headings.push((await markClass([lineOf(file, 'Ann')])).tables[0]!.heading);
   expect(headings).toEqual([expect.stringMatching(/^What happens next.*Is it safe/), 'Week 4']);
+});
+
+it('The editor asks again if the author discards a correction, and edits the shared lesson', () => {
+  const file = share(write([SAFE]));
+  const page = open(file);
+  updateStep(page, 0, { ask: 'Is it safe now?' });
+  decideKindOfEdit(page, 'correction');
+  openRunDocument(page, documentOf(parseScenario(file)));
+  discardLessonDraft(page);
+  updateStep(page, 0, { ask: 'Who leads?' });
+  expect(isAsking(page)).toBe(true);
 });
 
 it('The editor does not ask about a lesson that was never shared', () => {
