@@ -353,13 +353,14 @@ it.each(['write', 'leader'] as const)(
   },
 );
 
+const fileAsking = (ask: string, ...texts: readonly string[]) =>
+  fileWithoutIds([{ ask, answers: answersOf(...texts), id: 7 }], { lesson: 'week' });
+
 it('A copied id carries an answer to a rewritten question only if that answer is still there', () => {
-  const fileWith = (ask: string, ...texts: readonly string[]) =>
-    fileWithoutIds([{ ask, answers: answersOf(...texts), id: 7 }], { lesson: 'week' });
-  saveLessonAnswer(lessonIn(fileWith('Is it safe?', 'Yes', 'No')), 0, 1);
+  saveLessonAnswer(lessonIn(fileAsking('Is it safe?', 'Yes', 'No')), 0, 1);
   const copies = [
-    fileWith('Does S3 lead?', 'Later', 'No'),
-    fileWith('Does S3 lead?', 'Yes', 'Later'),
+    fileAsking('Does S3 lead?', 'Later', 'No'),
+    fileAsking('Does S3 lead?', 'Yes', 'Later'),
   ];
   expect(copies.map(chosenTexts)).toEqual([['No'], [undefined]]);
 });
