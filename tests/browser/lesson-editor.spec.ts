@@ -173,6 +173,7 @@ test('An emptied answer keeps its row, and a student keeps their answer after th
   await expect(correction).toBeInViewport({ ratio: 1 });
   await expect(copy).toHaveCount(0);
   await correction.click();
+  await expect(sheet.getByText(make.effects.kept)).toBeVisible();
   await student.goto(await copyLink());
   await expect(student.locator('.question')).toHaveText('Who will lead?');
   await expect(student.locator('.chosen-answer')).toContainText('Nobody');

@@ -132,12 +132,14 @@ function newestVersion(key: DraftKey<unknown>, own: unknown): unknown {
 }
 
 function validateDraft<Value>(
-  { name, validate }: DraftKey<Value>,
+  { name, validate, outlastsTab }: DraftKey<Value>,
   stored: unknown,
 ): Value | undefined {
   if (stored === undefined) return undefined;
   const result = tryValidate((ctx) => validate(stored, name, ctx));
-  return result.ok ? result.value : undefined;
+  if (!result.ok) return undefined;
+  // A shared draft is recognised by its JSON, in which a validator may reorder the fields.
+  return outlastsTab ? (stored as Value) : result.value;
 }
 
 /** Returns the versions of a draft that tabs have saved in local storage, oldest first. */

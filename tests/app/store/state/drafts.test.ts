@@ -188,3 +188,18 @@ it(
     );
   },
 );
+
+it('A draft that outlasts its tab keeps its identity and can be discarded, even if validation reorders its fields', () => {
+  vi.stubGlobal('localStorage', new MemoryStorage());
+  const key: DraftKey<{ a: number; b: number }> = {
+    name: 'pair',
+    outlastsTab: true,
+    validate: (value) => ({ a: (value as { a: number }).a, b: (value as { b: number }).b }),
+  };
+  loadPage().drafts.write(key, { b: 2, a: 1 });
+  const { drafts } = loadPage();
+  expect(drafts.read(key)).toEqual({ a: 1, b: 2 });
+  expect(drafts.read(key)).toBe(drafts.read(key));
+  drafts.write(key, undefined);
+  expect(loadPage().drafts.read(key)).toBeUndefined();
+});

@@ -20,7 +20,7 @@ import {
   type EditRejectionReason,
 } from './lesson-editing.js';
 import type { EditorStep, LessonStepChanges } from './lesson-editing-parts.js';
-import { findLessonEdit } from '../../course/progress/lesson-edit.js';
+import type { SharedStep } from '../../course/progress/lesson-edit.js';
 import { effectOnAnswers } from './lesson-editing-ids.js';
 import { removeStep } from './lesson-editing-removal.js';
 import { seekToStepStart } from './lesson-editing-run.js';
@@ -35,9 +35,12 @@ import '../../../ui/check.css';
 export function StepFields({
   index,
   placed,
+  sharedSteps = [],
 }: {
   readonly index: number;
   readonly placed: EditorStep | undefined;
+  /** The steps as students have them, if the author is correcting a shared lesson. */
+  readonly sharedSteps?: readonly SharedStep[] | undefined;
 }) {
   const { raftarium } = useApp();
   const words = useLessonWords().make;
@@ -55,6 +58,7 @@ export function StepFields({
   );
   const updateAnswer = (i: number, changes: Partial<LessonAnswer>): void =>
     setRows(rows.toSpliced(i, 1, { ...(rows[i] ?? EMPTY_ANSWER), ...changes }));
+  const effect = effectOnAnswers(step, sharedSteps);
   const shownRows = rows.at(-1)?.say === '' ? rows : [...rows, EMPTY_ANSWER];
   return (
     <div role="presentation" onPointerUp={showStart} onFocus={showStart} onChange={showStart}>
@@ -95,7 +99,7 @@ export function StepFields({
                 {words.scored}
               </label>
             )}
-            <EffectOnAnswers step={step} />
+            {effect !== null && <p className="note">{words.effects[effect]}</p>}
             <StepProblems {...placed} />
             <EditRejectionNotice refusal={refusal} />
             <details>
@@ -177,15 +181,6 @@ function useStepLegend(placed: EditorStep | undefined, index: number): string {
     nameMoment(run, branch.id, { at: start.time, events: start.events }, pageWords),
     localize(step.do ?? ''),
   );
-}
-
-/** Tells the author of a correction what their change to a question means for students who have answered it. */
-function EffectOnAnswers({ step }: { readonly step: LessonStep }): Markup {
-  const { drafts, store } = useApp().raftarium;
-  const { effects } = useLessonWords().make;
-  const sharedSteps = findLessonEdit(drafts, store.getState().runDescription)?.sharedSteps ?? [];
-  const effect = effectOnAnswers(step, sharedSteps);
-  return effect && <p className="note">{effects[effect]}</p>;
 }
 
 function StepProblems({ part, step, range }: EditorStep) {

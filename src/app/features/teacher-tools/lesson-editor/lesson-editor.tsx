@@ -137,7 +137,8 @@ function LessonFields() {
   const isReady = steps.length > 0 && findCustomLessonProblems(draft).length === 0;
   // Render again when the author answers the question about their changes.
   usePersistedDraft(LESSON_EDIT_KEY);
-  const isUndecided = findLessonEdit(raftarium.drafts, runDescription)?.isDecided === false;
+  const edit = findLessonEdit(raftarium.drafts, runDescription);
+  const isUndecided = edit?.isDecided === false;
   const { commandLabels, sheets } = useWords();
   const [refusal, setRefusal] = useState<EditRejectionReason | null>(null);
   const list = useRef<HTMLOListElement>(null);
@@ -172,7 +173,7 @@ function LessonFields() {
       <ol className="stack" ref={list}>
         {Array.from({ length: Math.max(1, steps.length) }, (_, i) => (
           <li key={i}>
-            <StepFields index={i} placed={steps[i]} />
+            <StepFields index={i} placed={steps[i]} sharedSteps={edit?.sharedSteps} />
           </li>
         ))}
       </ol>
