@@ -105,7 +105,7 @@ for (const [name, [address, ...actions]] of Object.entries(VISITS)) {
               exact: true,
               includeHidden: true,
             })
-            .and(app.page.locator('.transport *'))
+            .and(app.page.locator('.transport *, .lesson-controls *'))
             .waitFor({ state: 'detached' });
         }),
       );
