@@ -55,12 +55,12 @@ const AREAS = {
     testFiles: ['tests/core/history/majority-outlook.test.ts'],
   },
   outcomes: {
-    mutate: ['src/core/history/outcomes/*.ts'],
-    testFiles: ['tests/core/history/outcomes/*.test.ts'],
+    mutate: ['src/core/history/record/*.ts'],
+    testFiles: ['tests/core/history/record/*.test.ts'],
   },
   requests: {
-    mutate: ['src/core/history/client-calls.ts'],
-    testFiles: ['tests/core/history/client-calls.test.ts'],
+    mutate: ['src/core/history/record/client-calls.ts'],
+    testFiles: ['tests/core/history/record/client-calls.test.ts'],
   },
   replication: {
     mutate: [

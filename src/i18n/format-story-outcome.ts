@@ -2,7 +2,7 @@ import type {
   LogRepair,
   LostElection,
   WriteOutcome,
-} from '../core/history/outcomes/outcome-types.js';
+} from '../core/history/record/outcome-types.js';
 import type { StoryOutcome } from '../teaching/story/outcome-rows.js';
 import {
   lateWinPhrases,

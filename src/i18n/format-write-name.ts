@@ -1,4 +1,4 @@
-import type { StoredWrite } from '../core/history/outcomes/outcome-types.js';
+import type { StoredWrite } from '../core/history/record/outcome-types.js';
 import { qualifiedCommandPhrase } from './describe/phrase-parts.js';
 import { formatPhrase, type PhraseTemplates } from './phrases.js';
 import { commandInSentence } from './short-command-formats.js';

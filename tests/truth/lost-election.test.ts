@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
-import type { LostElection } from '../../src/core/history/outcomes/outcome-types.js';
+import type { LostElection } from '../../src/core/history/record/outcome-types.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import type { Origin, World } from '../../src/core/simulation/world.js';

@@ -17,7 +17,7 @@ it('A leader shows the commit index from when a read arrived, until it has answe
   let moment = play(write(1), 5, READ);
   const noted = commitIndexAt(moment);
   expect(noteAt(moment)).toBe(words.readIndex(noted));
-  while (moment.calls.ended.length < 2) {
+  while (moment.record.calls.ended.length < 2) {
     moment = nextMoment(moment);
     expect(noteAt(moment)).toBe(words.readIndex(noted));
   }

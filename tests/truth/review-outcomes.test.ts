@@ -23,10 +23,10 @@ function review(...steps: readonly Talk['actions'][]) {
     page.seekBy(900);
     return world;
   });
-  const { feed, outcomes, world } = page.branch().tip;
+  const { feed, record, world } = page.branch().tip;
   const rows = withOutcomeRows(
     mainEventsOf(feed, NO_MAIN_EVENTS, STORY_LIMITS).items,
-    outcomes.list,
+    record.outcomes,
   );
   const story = rows.flatMap((row) =>
     'fact' in row ? [] : Object.values(formatStoryOutcome(row, enStory, en.facts)).join(': '),

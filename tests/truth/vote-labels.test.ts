@@ -5,7 +5,7 @@ import {
   nextMoment,
   type Moment,
 } from '../../src/core/history/moment.js';
-import { outcomesOfTerm } from '../../src/core/history/outcomes/term-outcomes.js';
+import { outcomesOfTerm } from '../../src/core/history/record/term-outcomes.js';
 import { explainUnwonTerm } from '../../src/app/diagrams/log/vote-outcomes.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { startsNewCluster, type World } from '../../src/core/simulation/world.js';
@@ -19,12 +19,12 @@ import { scenesOf } from './scene.js';
 const RUNS = Number(process.env['RUNS'] ?? 40);
 
 /** The label of each term without a leader. */
-function labelsAt({ votes, outcomes, world }: Moment): ReadonlyMap<number, string> {
+function labelsAt({ votes, record, world }: Moment): ReadonlyMap<number, string> {
   const unwon = votes.slice(1).filter(({ leader }) => leader === null);
   return new Map(
     unwon.map((one) => [
       one.term,
-      words[explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world).label],
+      words[explainUnwonTerm(one, outcomesOfTerm({ record, votes }, one.term), world).label],
     ]),
   );
 }

@@ -49,9 +49,9 @@ function createScreenLines(page: Raftarium, activity: string): () => string[] {
 }
 
 function* storyLines(page: Raftarium): Generator<string> {
-  const { feed, outcomes } = page.playhead().moment;
+  const { feed, record } = page.playhead().moment;
   const { items } = mainEventsOf(feed, undefined, STORY_LIMITS);
-  for (const row of withOutcomeRows(items, outcomes.list))
+  for (const row of withOutcomeRows(items, record.outcomes))
     for (const language of ['en', 'zh'] as const) {
       const [story, { facts }] = [STORY_WORDS[language], loadedWords(language)];
       const { text, detail = '' } =

@@ -3,7 +3,7 @@ import type { Moment } from '../../core/history/moment.js';
 import type { Entry } from '../../core/raft/log.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import { commandInSentence, shortCommand } from '../../i18n/short-command-formats.js';
-import { recentCalls } from '../../core/history/client-calls.js';
+import { recentCalls } from '../../core/history/record/client-calls.js';
 
 /** Only the latest entries and facts are searched, so that a headline's cost does not grow with the run. */
 const MAX_ITEMS_SEARCHED = 200;
@@ -80,7 +80,7 @@ export const recentEntries = ({
   });
 
 /** Lists the command of each recent request. A request that found no leader is only in the feed. */
-const recentRequests = ({ calls, feed }: Moment): readonly string[] => [
+const recentRequests = ({ record: { calls }, feed }: Moment): readonly string[] => [
   ...recentCalls(calls).map(({ request }) => request.command),
   ...feed
     .slice(feed.length - MAX_ITEMS_SEARCHED)

@@ -24,14 +24,9 @@ import {
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
-import {
-  NO_CLIENT_CALLS,
-  withClientFact,
-  type ClientCall,
-  type ClientCalls,
-} from './client-calls.js';
+import { NO_CLIENT_CALLS, withClientFact, type ClientCall } from './record/client-calls.js';
 import { changesAnyServer } from './news.js';
-import { NO_OUTCOMES, updateOutcomes, type RunOutcomes } from './outcomes/run-outcomes.js';
+import { EMPTY_RECORD, updateRecord, type RunRecord } from './record/run-record.js';
 import type { InitialDisks } from './placeholder-command.js';
 
 /** A fact with its time in ms and the number of its event. */
@@ -63,7 +58,6 @@ export interface Moment {
   readonly timeline: RunTimeline;
   /** All noteworthy events so far, oldest first. */
   readonly feed: PersistentList<TimedFact>;
-  readonly calls: ClientCalls;
   /** The numbers of the events in which the user delivered a message by hand. */
   readonly deliveries: PersistentList<number>;
   /**
@@ -73,7 +67,7 @@ export interface Moment {
   readonly duplicated: readonly number[];
   readonly deviations: Deviations;
   readonly activity: Activity;
-  readonly outcomes: RunOutcomes;
+  readonly record: RunRecord;
   /** The world before the latest action. Equal actions of one instant, such as cutting two links, count as one. */
   readonly beforeAction: World | null;
 }
@@ -95,12 +89,11 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     commits: initialCommitHistory(world),
     timeline: createTimeline(world),
     feed: PersistentList.empty,
-    calls: NO_CLIENT_CALLS,
     deliveries: PersistentList.empty,
     duplicated: [],
     deviations: NO_DEVIATIONS,
     activity: NO_ACTIVITY,
-    outcomes: NO_OUTCOMES,
+    record: EMPTY_RECORD,
     beforeAction: null,
   };
 }
@@ -129,11 +122,12 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, calls, deliveries, outcomes } = moment;
+  let { votes, timeline, feed, deliveries, record } = moment;
+  let { calls } = record;
   if (startsNewCluster(world)) {
     votes = PersistentList.empty;
     calls = { ...NO_CLIENT_CALLS, count: calls.count };
-    outcomes = { ...NO_OUTCOMES, list: outcomes.list };
+    record = { ...EMPTY_RECORD, outcomes: record.outcomes };
   }
   const { event } = world;
   const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
@@ -176,9 +170,10 @@ export function momentFromWorldAndSafety(
     deviations.current?.isRepeat === false ||
     safety.violations.length > moment.safety.violations.length;
   const activity = updateActivity(moment.activity, world, votes, isNotable);
+  if (calls !== record.calls) record = { ...record, calls };
   // A routine event can end only an election, by being the last of its requests.
-  if (!isRoutine || outcomes.elections.length > 0)
-    outcomes = updateOutcomes(outcomes, {
+  if (!isRoutine || record.elections.length > 0)
+    record = updateRecord(record, {
       before: moment.world,
       world,
       safety,
@@ -195,12 +190,11 @@ export function momentFromWorldAndSafety(
     commits,
     timeline,
     feed,
-    calls,
     deliveries,
     duplicated,
     deviations,
     activity,
-    outcomes,
+    record,
     beforeAction: beginsAction(moment.world, world) ? moment.world : moment.beforeAction,
   };
 }

@@ -7,7 +7,7 @@ import type { ExchangeFailure } from '../simulation/exchange.js';
 import { rulesOf, type World } from '../simulation/world.js';
 import { ageOf } from './event-age.js';
 import type { Moment } from './moment.js';
-import { isUnanswered, recentCalls, type ClientCall } from './client-calls.js';
+import { isUnanswered, recentCalls, type ClientCall } from './record/client-calls.js';
 import { binarySearch } from '../util/binary-search.js';
 
 /** A client of the cluster, with its request and the result so far. */
@@ -57,7 +57,10 @@ export function visibleClientRequests(
   moment: Moment,
   visibleMs: number = VISIBLE_AFTER_REPLY_MS,
 ): readonly TrackedClientRequest[] {
-  const { world, calls } = moment;
+  const {
+    world,
+    record: { calls },
+  } = moment;
   // The answer to a real server's client can go unobserved, so an open call counts only while its exchange lasts.
   const waiting = new Set(world.exchanges.map(({ id }) => id));
   const latest = recentCalls(calls).at(-1);
@@ -80,7 +83,7 @@ export function visibleClientRequests(
 
 /** Returns the latest request to each of these servers that has had one. */
 export function latestRequestsAt(
-  { world, calls }: Moment,
+  { world, record: { calls } }: Moment,
   nodes: readonly NodeId[],
 ): readonly TrackedClientRequest[] {
   return [...new Set(nodes)].flatMap((node) => {
@@ -94,13 +97,13 @@ export function findUnansweredSession(
   moment: Moment,
   command: string,
 ): ClientIdAndSequence | undefined {
-  const latest = recentCalls(moment.calls).at(-1);
+  const latest = recentCalls(moment.record.calls).at(-1);
   if (latest?.request.command !== command || !isUnanswered(latest)) return undefined;
   return toTrackedRequest(latest, moment.world, false).session;
 }
 
 /** Lists the calls that are open, or have ended since a time in ms. */
-function callsEndedSince({ calls }: Moment, since: number): readonly ClientCall[] {
+function callsEndedSince({ record: { calls } }: Moment, since: number): readonly ClientCall[] {
   const { ended } = calls;
   const older = binarySearch(0, ended.length, (i) => ended.at(i + 1).end.at >= since);
   return recentCalls(calls, ended.length - older);

@@ -3,7 +3,7 @@ import type {
   LostElection,
   SplitElection,
   WonElection,
-} from '../../core/history/outcomes/outcome-types.js';
+} from '../../core/history/record/outcome-types.js';
 import { phrase } from '../phrases.js';
 
 /** Says why an election was lost. */

@@ -11,7 +11,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { isRefusedVote } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { findServer, startsNewCluster, type World } from '../../core/simulation/world.js';
-import { findDividedVotes } from '../../core/history/outcomes/split-outcomes.js';
+import { findDividedVotes } from '../../core/history/record/split-outcomes.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { contradictionOf } from './contradiction-annotations.js';
 import { HIGHLIGHT_ANIMATION_MS, isHeartbeat, annotateEvent } from './annotate-event.js';

@@ -4,7 +4,7 @@ import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
 import { recentFacts, findLastFact, isAction } from '../explain/recent-facts.js';
-import { hasFailed, recentCalls, type ClientCall } from '../../core/history/client-calls.js';
+import { hasFailed, recentCalls, type ClientCall } from '../../core/history/record/client-calls.js';
 
 /**
  * A committed write whose result differs from what its client believes. Either the client got no confirmation, or the
@@ -57,7 +57,7 @@ export function findClientDisagreement(
 }
 
 /** Lists the latest writes as of the moment's world, oldest first. Automatic requests are left out. */
-function recentAttempts({ calls, world }: Moment): readonly ClientCall[] {
+function recentAttempts({ record: { calls }, world }: Moment): readonly ClientCall[] {
   const asOfNow = (call: ClientCall): ClientCall =>
     (call.end?.event ?? 0) > world.events ? { ...call, end: null } : call;
   return recentCalls(calls)

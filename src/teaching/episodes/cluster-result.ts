@@ -1,4 +1,4 @@
-import { repairsSince } from '../../core/history/outcomes/run-outcomes.js';
+import { repairsSince } from '../../core/history/record/run-record.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
@@ -219,7 +219,7 @@ const countCommittedEntries = (moment: Moment) =>
 function findDroppedWrites(moment: Moment, leader: RaftNode): readonly IndexedEntry[] {
   const committed = lastCommittedEntry(moment);
   // A write is left out if it conflicts with an entry that is committed, although no server knows that yet.
-  return moment.outcomes.writes
+  return moment.record.writes
     .filter(({ index, term }) => index > committed.index && term >= (committed.entry?.term ?? 0))
     .filter(
       ({ index, term }) =>
@@ -320,9 +320,7 @@ function continuedLeadership(
       .filter(({ id, node }) => cluster.present.includes(id) && holds(node))
       .map(({ id }) => id);
   if (presentWhere((node) => node.currentTerm > currentTerm).length > 0) return null;
-  const repaired = repairsSince(moment.outcomes, cluster.event).flatMap(
-    ({ followers }) => followers,
-  );
+  const repaired = repairsSince(moment.record, cluster.event).flatMap(({ followers }) => followers);
   const committed = countCommittedEntries(moment);
   return {
     ...cluster,

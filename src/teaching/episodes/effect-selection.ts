@@ -1,8 +1,8 @@
 /* Selects the side effect that replaces an episode's title. */
 import type { Moment } from '../../core/history/moment.js';
 import { startsElection } from '../../core/history/news.js';
-import type { RunOutcome, WonElection } from '../../core/history/outcomes/outcome-types.js';
-import { lacksMajority, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import type { RunOutcome, WonElection } from '../../core/history/record/outcome-types.js';
+import { lacksMajority, outcomesSince } from '../../core/history/record/run-record.js';
 import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
 import { conclusionOf, type ClosedEpisode, type Episode } from './episode-types.js';
@@ -14,7 +14,7 @@ import type { SideEffect, News } from './side-effects.js';
  * keeps the title when the old leader sees the higher term, or a server in a minority times out.
  */
 export function findNewestOutcome(
-  { outcomes, world }: Moment,
+  { record, world }: Moment,
   since: { readonly event: number } | null,
   episode?: Episode,
 ): RunOutcome | null {
@@ -23,7 +23,7 @@ export function findNewestOutcome(
     outcome.kind === 'lost-election'
       ? !outcome.isRepeat && !(hasTakeover && lacksMajority(outcome))
       : !(outcome.kind === 'step-down' && outcome.reason === 'higher-term' && hasTakeover);
-  for (const outcome of outcomesSince(outcomes, since?.event ?? 0))
+  for (const outcome of outcomesSince(record, since?.event ?? 0))
     if (outcome.event <= world.events && isNews(outcome)) return outcome;
   return null;
 }
@@ -34,7 +34,7 @@ export function findLateWin(moment: Moment): WonElection | null {
     (fact, timed) => fact.kind === 'became-leader' || isAction(timed),
   );
   if (win?.fact.kind !== 'became-leader') return null;
-  const outcome = [...outcomesSince(moment.outcomes, win.event - 1)].findLast(
+  const outcome = [...outcomesSince(moment.record, win.event - 1)].findLast(
     (one) => one.kind === 'won-election',
   );
   return outcome?.regained.length ? outcome : null;
@@ -71,7 +71,7 @@ export function findInterimResult(
 ): News | null {
   if (episode.phase !== 'open' || !['election', 'handover'].includes(episode.opening.kind))
     return null;
-  if (newest === null || newest !== moment.outcomes.list.last()) return null;
+  if (newest === null || newest !== moment.record.outcomes.last()) return null;
   if ([...recentFacts(moment, newest.event)].some(({ fact }) => startsElection(fact))) return null;
   if (newest.kind === 'won-election')
     return { kind: 'won', node: newest.candidate, term: newest.term };

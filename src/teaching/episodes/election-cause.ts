@@ -1,6 +1,6 @@
 import { restoresContactWith } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
-import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { findLeader, findServer, latencyOf, type World } from '../../core/simulation/world.js';

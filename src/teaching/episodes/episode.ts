@@ -5,7 +5,7 @@
  * Episodes are not stored, but derived from the world and its recent facts.
  */
 import type { Moment } from '../../core/history/moment.js';
-import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate, outcomesSince } from '../../core/history/record/run-record.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { type World } from '../../core/simulation/world.js';
 import { findCurrentSplit } from '../explain/current-split.js';
@@ -82,7 +82,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
   const latest = deviation && findNewestOutcome(before, deviation);
   const successors =
     deviation && episode.phase === 'open'
-      ? [...outcomesSince(before.outcomes, deviation.event)]
+      ? [...outcomesSince(before.record, deviation.event)]
       : [latest];
   // A step-down answers "Can S1 stay leader?", and only an action would ask the next question.
   const answers = action === null && newest?.kind === 'step-down' ? [newest] : [];
@@ -103,12 +103,12 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
 
 /** Takes back a moment's event as far as a question depends on it, so that no question appears once it is answered. */
 function momentBefore(moment: Moment, world: World): Moment {
-  const { list } = moment.outcomes;
-  const later = [...outcomesSince(moment.outcomes, world.events)].length;
+  const list = moment.record.outcomes;
+  const later = [...outcomesSince(moment.record, world.events)].length;
   return {
     ...moment,
     world,
-    outcomes: { ...moment.outcomes, list: list.truncate(list.length - later) },
+    record: { ...moment.record, outcomes: list.truncate(list.length - later) },
   };
 }
 
@@ -165,7 +165,7 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
 function withRecentWin(moment: Moment, situation: ClusterSituation): ClusterSituation {
   if (situation.kind !== 'steady' || !isCorrectFixedMemberCluster(moment)) return situation;
   const action = findLastFact(moment, (_, timed) => isAction(timed));
-  for (const outcome of outcomesSince(moment.outcomes, (action?.event ?? 1) - 1)) {
+  for (const outcome of outcomesSince(moment.record, (action?.event ?? 1) - 1)) {
     if (outcome.kind === 'won-election' && outcome.term === situation.term)
       return { ...situation, hasJustWon: 2 * outcome.voters.length > situation.nodes };
     if (outcome.kind === 'committed-write') break;

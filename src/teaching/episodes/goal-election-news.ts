@@ -1,8 +1,8 @@
 /* The elections in one turn of a lesson's goal. */
 import { canReplyTo } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import { outcomesOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import { outcomesSince } from '../../core/history/record/run-record.js';
+import { outcomesOfTerm } from '../../core/history/record/term-outcomes.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import type { FactOfKind } from '../../core/simulation/facts.js';
@@ -58,7 +58,7 @@ export function listElectionNews(start: Moment, end: Moment): readonly ElectionN
   const after = start.world.events;
   const facts = Array.from(recentFacts(end, after), ({ fact }) => fact).toReversed();
   const refusals = groupRefusals(facts.filter((fact) => fact.kind === 'vote-refused'));
-  const outcomes = [...outcomesSince(end.outcomes, after)].toReversed();
+  const outcomes = [...outcomesSince(end.record, after)].toReversed();
   const win = outcomes.findLast((one) => one.kind === 'won-election');
   const isActive = ({ id }: RaftNode): boolean =>
     facts.some((fact) =>
@@ -126,7 +126,7 @@ function campaignOf(
   const failure = outcomesOfTerm(end, term).findLast((one) =>
     one.kind === 'split-election' ? one.candidates.includes(server) : one.candidate === server,
   );
-  const isWaiting = end.outcomes.elections.some(({ candidate }) => candidate === server);
+  const isWaiting = end.record.elections.some(({ candidate }) => candidate === server);
   const isFinal = failure !== undefined && 'absent' in failure && failure.absent.length === 0;
   const silent = world.servers.filter(
     (one) =>

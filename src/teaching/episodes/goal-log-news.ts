@@ -1,6 +1,6 @@
 /* The writes and log repairs in one turn of a lesson's goal. */
 import type { Moment } from '../../core/history/moment.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { outcomesSince } from '../../core/history/record/run-record.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { connectedFollowers } from '../../core/simulation/reachable-nodes.js';
 import { findLeader, findServer, rulesOf, type World } from '../../core/simulation/world.js';
@@ -53,8 +53,8 @@ export function listLogNews(start: Moment, end: Moment): readonly LogNews[] {
   ].filter(({ servers }) => servers.length > 0);
 }
 
-function writeNews(start: Moment, { world, outcomes, safety }: Moment): readonly LogNews[] {
-  const commit = [...outcomesSince(outcomes, start.world.events)].find(
+function writeNews(start: Moment, { world, record, safety }: Moment): readonly LogNews[] {
+  const commit = [...outcomesSince(record, start.world.events)].find(
     ({ kind }) => kind === 'committed-write',
   );
   const committed =
@@ -81,7 +81,7 @@ function writeNews(start: Moment, { world, outcomes, safety }: Moment): readonly
       entry.term < (safety.committed.last()?.entry.term ?? 0) &&
       (index > safety.committed.length || safety.committed.at(index).entry.term !== entry.term);
     if (isLost) return { kind: 'lost', ...about };
-    const write = outcomes.writes.find((one) => one.index === index && one.term === entry.term);
+    const write = record.writes.find((one) => one.index === index && one.term === entry.term);
     return write?.stuckBy === null
       ? { kind: 'uncommitted', ...about }
       : { kind: 'stuck', ...about, total, needed: rulesOf(world).majority(total) };

@@ -3,7 +3,7 @@ import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import { isRefusedVote } from '../../core/history/news.js';
-import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate, outcomesSince } from '../../core/history/record/run-record.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
@@ -57,7 +57,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
     leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
     isSettled:
       since.some((timed) => endsEpisode(moment, timed)) ||
-      [...outcomesSince(moment.outcomes, action.event)].some(isRefusedCandidate),
+      [...outcomesSince(moment.record, action.event)].some(isRefusedCandidate),
   };
 }
 
@@ -178,7 +178,7 @@ function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
 }
 
 function requestOf(
-  { outcomes }: Moment,
+  { record }: Moment,
   { fact, refusedRequest }: TimedFact,
   since: readonly TimedFact[],
 ): LatestAction['request'] {
@@ -192,7 +192,7 @@ function requestOf(
     )
     .find((one) => one.command === command);
   const takenBy = taken?.node ?? null;
-  const isStuck = outcomes.writes.some(
+  const isStuck = record.writes.some(
     (one) => one.command === command && one.leader === takenBy && one.stuckBy !== null,
   );
   return { command, key: keyReadBy(command), takenBy, isStuck };

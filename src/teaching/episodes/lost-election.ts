@@ -1,6 +1,6 @@
 import { nextMoment, type Moment } from '../../core/history/moment.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
-import type { LostElection, RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import type { LostElection, RunOutcome } from '../../core/history/record/outcome-types.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { canKeepLeading } from '../../core/simulation/reachable-nodes.js';
 import { findLeader, nextEventAt } from '../../core/simulation/world.js';
@@ -8,7 +8,7 @@ import { followsCorrectRules } from '../explain/entry-status.js';
 import { isAction, recentFacts } from '../explain/recent-facts.js';
 import { isViableElectionStart } from './latest-action.js';
 import { roundTripMs } from './leader-plan.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { outcomesSince } from '../../core/history/record/run-record.js';
 
 /** A lost election that the headline tells, and the server that leads instead, if any. */
 export interface CurrentLoss extends LostElection {
@@ -39,9 +39,8 @@ export function findLostElection(moment: Moment): CurrentLoss | null {
   return { ...loss, leader };
 }
 
-function findLatestOutcome({ outcomes }: Moment): RunOutcome | null {
-  for (const outcome of outcomesSince(outcomes, 0))
-    if (outcome.kind !== 'step-down') return outcome;
+function findLatestOutcome({ record }: Moment): RunOutcome | null {
+  for (const outcome of outcomesSince(record, 0)) if (outcome.kind !== 'step-down') return outcome;
   return null;
 }
 

@@ -22,7 +22,7 @@ export function findRecentDeviation(
   action: LatestAction | null,
 ): RecentDeviation | null {
   if (moment.deviations.lines.length === 0) return null;
-  const lastOutcome = moment.outcomes.list.last()?.event ?? 0;
+  const lastOutcome = moment.record.outcomes.last()?.event ?? 0;
   let found: { readonly event: number; readonly fact: DeviationFact } | null = null;
   for (const { event, fact } of recentFacts(moment, (action?.event ?? 1) - 1)) {
     if (fact.kind !== 'deviated') continue;

@@ -95,13 +95,13 @@ export function findRequestResult(moment: Moment): RequestResult | null {
 
 /** Says why a request is stuck, if it is. The run's outcomes follow writes, but not reads. */
 function findMissingMajority(
-  { world, outcomes }: Moment,
+  { world, record }: Moment,
   leader: RaftNode,
   fact: FactOfKind<'entry-stored' | 'read-taken' | 'read-waits'>,
 ): MissingMajority | null {
   if (fact.kind === 'entry-stored' && keyReadBy(fact.command) === null)
     return (
-      outcomes.writes.find(
+      record.writes.find(
         (one) => one.leader === fact.node && one.index === fact.index && one.term === fact.term,
       )?.stuckBy ?? null
     );
@@ -131,7 +131,7 @@ function findReadResult(
   key: string,
   index: number,
 ): ReadResult | null {
-  const { ended } = moment.calls;
+  const { ended } = moment.record.calls;
   const servedIn = findLastFact(moment, (fact) => fact === served)?.event ?? 0;
   let first: ReadResult | null = null;
   for (let i = ended.length; i > 0 && ended.at(i).end.event >= servedIn; i--) {

@@ -21,7 +21,7 @@ export interface RivalLeaders {
 }
 
 export function findRivalLeaders(moment: Moment): RivalLeaders | null {
-  const { world, outcomes } = moment;
+  const { world, record } = moment;
   const newest = findLeader(world);
   if (newest === null) return null;
   const term = newest.node.currentTerm;
@@ -33,7 +33,7 @@ export function findRivalLeaders(moment: Moment): RivalLeaders | null {
     majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible';
   const isOnlyAble =
     !moment.isObserved && followsCorrectRules(moment) && isAble(newest) && !others.some(isAble);
-  const write = outcomes.writes.findLast(
+  const write = record.writes.findLast(
     (one) =>
       one.stuckBy !== null &&
       others.some(({ id, node }) => id === one.leader && node.currentTerm === one.term),

@@ -3,12 +3,12 @@ import { startsElection } from '../../core/history/news.js';
 import { crashedNodeOf, isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { missingMajorityOf, type MissingMajority } from '../../core/history/majority-outlook.js';
-import type { RunOutcome, StepDown } from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome, StepDown } from '../../core/history/record/outcome-types.js';
 import {
   lacksMajority,
   outcomesSince,
   repairsSince,
-} from '../../core/history/outcomes/run-outcomes.js';
+} from '../../core/history/record/run-record.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { CURRENT_LEADER_ALIAS } from '../../core/simulation/command.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
@@ -80,8 +80,8 @@ export function* findSideEffects(
   }
 }
 
-const outcomesIn = ({ outcomes }: Moment, event: number): readonly RunOutcome[] =>
-  [...outcomesSince(outcomes, event - 1)].filter((outcome) => outcome.event === event);
+const outcomesIn = ({ record }: Moment, event: number): readonly RunOutcome[] =>
+  [...outcomesSince(record, event - 1)].filter((outcome) => outcome.event === event);
 
 /** Lists the candidates that an event left without a majority, and that still lack it for the same reason. */
 function candidatesWithoutMajority(moment: Moment, event: number): readonly SideEffect[] {
@@ -186,13 +186,13 @@ function olderWritesCommittedBy(
 
 /** Returns a deletion together with the others of the same repair, which may still be under way. */
 function findDeletionsOfRepair(
-  { outcomes }: Moment,
+  { record }: Moment,
   deletion: FactOfKind<'entries-deleted'>,
   event: number,
 ): readonly FactOfKind<'entries-deleted'>[] {
   const repairs = [
-    outcomes.repairs.flatMap(({ deletions }) => deletions),
-    ...repairsSince(outcomes, event - 1).map(({ deletions }) => deletions),
+    record.repairs.flatMap(({ deletions }) => deletions),
+    ...repairsSince(record, event - 1).map(({ deletions }) => deletions),
   ];
   // A replay may reuse an equal fact, so facts are compared by value.
   const isSame = ({ node, from, ownTerm }: typeof deletion): boolean =>
@@ -238,13 +238,13 @@ function isSearching(moment: Moment, leader: RaftNode, id: NodeId, event: number
  * repair deleted entries, which is more important to report.
  */
 function findFollowersRepairedIn(moment: Moment, event: number): readonly NodeId[] {
-  const { world, outcomes, safety } = moment;
+  const { world, record, safety } = moment;
   const leader = findLeader(world)?.node;
   if (leader === undefined || world.stream !== null || safety.violations.length > 0) return [];
   // Report nothing during a membership change, because the leader appends the next entry before the user could read
   // that the follower caught up.
   if (leader.log.last()?.configuration !== undefined) return [];
-  const repair = repairsSince(outcomes, event - 1).at(-1);
+  const repair = repairsSince(record, event - 1).at(-1);
   if (repair?.event !== event || repair.deletions.length > 0) return [];
   return world.servers
     .filter(({ id, node }) => repair.followers.includes(id) && hasWholeLog(node.log, leader))

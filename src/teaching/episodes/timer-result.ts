@@ -1,8 +1,8 @@
 /* Finds what became of the election timers that the user has set. All times are in ms. */
 import type { Moment, TimedFact } from '../../core/history/moment.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
-import type { SplitElection, WonElection } from '../../core/history/outcomes/outcome-types.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import type { SplitElection, WonElection } from '../../core/history/record/outcome-types.js';
+import { outcomesSince } from '../../core/history/record/run-record.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
@@ -108,7 +108,7 @@ function findElectionOutcome(
   moment: Moment,
   after: number,
 ): WonElection | SplitElection | undefined {
-  return [...outcomesSince(moment.outcomes, after)].find(
+  return [...outcomesSince(moment.record, after)].find(
     (one) => one.kind === 'won-election' || one.kind === 'split-election',
   );
 }

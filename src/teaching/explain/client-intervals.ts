@@ -2,7 +2,11 @@ import { axisOf } from '../../core/history/run-axis.js';
 import type { Branch, UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { recentCalls, type ClientCall, type ClientCalls } from '../../core/history/client-calls.js';
+import {
+  recentCalls,
+  type ClientCall,
+  type ClientCalls,
+} from '../../core/history/record/client-calls.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 import { EXCHANGE_TIMEOUT_MS } from '../../core/simulation/exchange.js';
 
@@ -28,7 +32,10 @@ const MAX_UNCROWDED_REQUESTS = 40;
  * It covers the whole branch, so that the number of lanes in Space-time does not change while the user pans.
  */
 export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
-  const { calls, world } = branch.tip;
+  const {
+    record: { calls },
+    world,
+  } = branch.tip;
   const axis = axisOf(branch);
   const byUser = branch.actions.filter(({ timed }) => timed.command.do === 'request');
   const shown =

@@ -1,7 +1,7 @@
 import { canReplyTo } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { SplitElection } from '../../core/history/outcomes/outcome-types.js';
-import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import type { SplitElection } from '../../core/history/record/outcome-types.js';
+import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { followsCorrectRules } from './entry-status.js';
 import { findLastFact } from './recent-facts.js';

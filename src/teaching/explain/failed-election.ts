@@ -1,8 +1,8 @@
 /* Follows a failed election from its candidates' side: whether it is still lost, and when its tallies are final. */
 import { canReplyTo, majorityOutlookOf } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
-import type { LostElection, SplitElection } from '../../core/history/outcomes/outcome-types.js';
-import { findSplitOfTerm, outcomesOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import type { LostElection, SplitElection } from '../../core/history/record/outcome-types.js';
+import { findSplitOfTerm, outcomesOfTerm } from '../../core/history/record/term-outcomes.js';
 import { findTermVotes, type Ballot } from '../../core/history/vote-history.js';
 import { isPreCandidate, type NodeId } from '../../core/raft/node.js';
 import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';

@@ -1,7 +1,7 @@
 import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import { canReplyTo } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
-import { outcomesOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import { outcomesOfTerm } from '../../core/history/record/term-outcomes.js';
 import { lastLogTerm, type NodeId, type RaftNode } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { FIGURE_2_RULES } from '../../core/raft/rules.js';

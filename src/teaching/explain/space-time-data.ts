@@ -12,9 +12,9 @@ import { FlightRecorder } from './flight-recorder.js';
 import { currentFlightOf, messageKeyOf, type MessageFlight } from './message-flights.js';
 import { isAtNews } from '../../core/history/activity.js';
 import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
-import type { RunOutcome, StoredWrite } from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome, StoredWrite } from '../../core/history/record/outcome-types.js';
 import type { MissingMajority } from '../../core/history/majority-outlook.js';
-import { lacksMajority, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { lacksMajority, outcomesSince } from '../../core/history/record/run-record.js';
 import { shownEntryOf, shownExchangeOf } from '../../core/history/placeholder-command.js';
 
 /** The reason why an election timer was set. */
@@ -189,12 +189,12 @@ class LaneRecorder {
   }
 
   recordEvents(before: World, moment: Moment): void {
-    const { world, outcomes } = moment;
+    const { world, record } = moment;
     for (const fact of world.event.facts) {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
-    this.#events.push(...[...outcomesSince(outcomes, world.events - 1)].flatMap(toFailureEvents));
+    this.#events.push(...[...outcomesSince(record, world.events - 1)].flatMap(toFailureEvents));
     if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, moment));
     else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, moment).slice(-1));
   }

@@ -45,7 +45,7 @@ export function namesCycle(moment: Moment, { at }: PastMoments): boolean {
   if (findCycleSubject(moment) === null) return false;
   const { node } = moment.world.event.facts.find(startsElection)!;
   // It is named again after an action or an answer to a client, so that stepping comes to rest after those too.
-  for (const timed of recentFacts(moment, moment.calls.ended.last()?.end.event)) {
+  for (const timed of recentFacts(moment, moment.record.calls.ended.last()?.end.event)) {
     const { fact, event } = timed;
     if (isAction(timed) && !isImpossibleAction(timed)) break;
     if (!startsElection(fact) || event === moment.world.events) continue;

@@ -4,7 +4,7 @@
  * deletes an entry, that news takes the title. The order of the conditions is the rule.
  */
 import { factTrait } from '../../core/history/fact-traits.js';
-import { isRefusedCandidate, outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate, outcomesSince } from '../../core/history/record/run-record.js';
 import { readResultOf } from '../../core/history/read-results.js';
 import { conclusionOf } from '../episodes/episode-types.js';
 import { findClosedEpisode, type EpisodeReport } from '../episodes/episode.js';
@@ -52,7 +52,7 @@ function findAnswerAmidOtherNews({
   const isEndless = topic.kind === 'random-faults' || topic.kind === 'committing';
   if (action === null || topic.kind === 'read' || (episode.phase === 'open' && !isEndless))
     return null;
-  const outcome = moment.outcomes.list.last();
+  const outcome = moment.record.outcomes.last();
   const facts = [...recentFacts(moment, Math.max(action.event, outcome?.event ?? 0) - 1)];
   for (const { fact, event } of facts) {
     const result = readResultOf(fact);
@@ -87,7 +87,7 @@ function isAnswered(action: LatestAction, { episode, moment }: EpisodeReport): b
     episode.phase === 'open' &&
     episode.opening.kind === 'election' &&
     !action.since.some(({ fact }) => factTrait(fact, 'episode') === 'result') &&
-    ![...outcomesSince(moment.outcomes, action.event)].some(
+    ![...outcomesSince(moment.record, action.event)].some(
       (one) => one.kind === 'lost-election' && isRefusedCandidate(one) && !one.isPreVote,
     );
   if (action.isSettled) return !isUndecided;

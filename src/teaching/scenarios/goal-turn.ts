@@ -37,7 +37,7 @@ const QUIET_MS = { heartbeats: 250, elections: 650 };
 
 export const endOfTurn = ({ moments }: GoalTurn): Moment => moments.at(-1) ?? moments[0];
 
-function latestValueOf({ world, calls, initialDisks }: Moment): number {
+function latestValueOf({ world, record: { calls }, initialDisks }: Moment): number {
   const values = [...initialDisks, ...world.servers.map(({ node }) => node)].flatMap(({ log }) =>
     [...log].map(({ command }) => Number(/^SET x = (\d+)$/.exec(command)?.[1] ?? 0)),
   );

@@ -90,7 +90,7 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
   'crash-the-most': {
     moves: [...on('crash', ...FIVE.slice(1)), ...on('restart', ...FIVE.slice(1)), WRITE],
     // The first write belongs to the challenge's script.
-    findObstacle: ({ kind }, { calls }) =>
+    findObstacle: ({ kind }, { record: { calls } }) =>
       kind === 'write' && calls.count > 1 ? { why: 'noWriteLeft' } : null,
     solution: [...on('crash', 'S4', 'S5'), WRITE],
     findFailure({ world }) {
@@ -125,7 +125,7 @@ export const LESSON_GOALS: Readonly<Record<LessonGoalName, LessonGoal>> = {
   'stored-not-applied': {
     moves: [...on('crash', 'S2', 'S3'), WRITE, PLAY_ON],
     isStepwise: true,
-    findObstacle({ kind }, { calls }) {
+    findObstacle({ kind }, { record: { calls } }) {
       if (calls.count === 0) return kind === 'playOn' ? { why: 'noWriteYet' } : null;
       return kind === 'write' ? { why: 'noWriteLeft' } : null;
     },

@@ -19,7 +19,7 @@ import {
   missingMajorityOf,
   type MissingMajority,
 } from '../../core/history/majority-outlook.js';
-import { recentCalls } from '../../core/history/client-calls.js';
+import { recentCalls } from '../../core/history/record/client-calls.js';
 
 export interface StoppedServers {
   readonly down: readonly NodeId[];
@@ -89,7 +89,7 @@ function obstacleOfRequest(
   { moment, after }: RunEvent,
   { call, node }: FactOfKind<'client-asked' | 'client-answered'>,
 ): Obstacle | null {
-  const leader = recentCalls(moment.calls).find(
+  const leader = recentCalls(moment.record.calls).find(
     ({ request }) => request.call === call,
   )?.forwardedTo;
   const holders = leader == null ? [node] : [leader, node];

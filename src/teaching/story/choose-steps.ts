@@ -5,8 +5,8 @@
  */
 import { factTrait } from '../../core/history/fact-traits.js';
 import { isAtViolation, type Moment } from '../../core/history/moment.js';
-import { outcomesSince } from '../../core/history/outcomes/run-outcomes.js';
-import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import { outcomesSince } from '../../core/history/record/run-record.js';
+import type { RunOutcome } from '../../core/history/record/outcome-types.js';
 import { isByUser } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findLatestAction } from '../episodes/latest-action.js';
@@ -47,7 +47,7 @@ const mainEventOf = ({ span }: LectureStep): RunEvent | undefined => span.subjec
 
 const outcomesOf = ({ span, moment }: LectureStep): readonly RunOutcome['kind'][] =>
   Array.from(
-    outcomesSince(moment.outcomes, span.events[0]?.before.events ?? Infinity),
+    outcomesSince(moment.record, span.events[0]?.before.events ?? Infinity),
     ({ kind }) => kind,
   );
 

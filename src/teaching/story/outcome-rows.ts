@@ -1,4 +1,4 @@
-import type { RunOutcome } from '../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome } from '../../core/history/record/outcome-types.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
 import { OUTLINE_LIMITS } from './merge-events.js';
 import { isSettled } from '../explain/failed-election.js';

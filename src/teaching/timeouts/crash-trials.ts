@@ -1,5 +1,5 @@
 import { createFirstMoment, nextMoment, type Moment } from '../../core/history/moment.js';
-import { findSplitOfTerm } from '../../core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { TimedCommand } from '../../core/simulation/command.js';
 import { RandomPurpose, seededRandom } from '../../core/simulation/random.js';

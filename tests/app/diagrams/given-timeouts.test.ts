@@ -76,7 +76,7 @@ describe.each([
     expect(
       pageAfter([...moves, 250])
         .playhead()
-        .moment.outcomes.list.at(1),
+        .moment.record.outcomes.at(1),
     ).toMatchObject(outcome);
   });
 

@@ -218,7 +218,7 @@ describe('A split vote', () => {
 });
 
 const lossReasonsAfter = (...moves: Move[]): readonly string[] =>
-  [...pageAfter([...moves, restart('S3'), timeOut('S3'), 30], 3).playhead().moment.outcomes.list]
+  [...pageAfter([...moves, restart('S3'), timeOut('S3'), 30], 3).playhead().moment.record.outcomes]
     .flatMap((outcome) => (outcome.kind === 'lost-election' ? lossReasonPhrases(outcome) : []))
     .map(({ text }) => text);
 
@@ -231,7 +231,7 @@ it('The headline and Story say which of two equal commands is lost', () => {
   const moves = [isolate('S1'), write(2), timeOut('S2'), 50, write(2, 'S2'), 30];
   expect(playing(moves).why).toContain('x = 2 from term 1 is lost');
   expect(playing([...moves, heal, 200]).text).toContain('S1 had to delete x = 2 from term 1');
-  const rows = [...pageAfter(moves, 3).playhead().moment.outcomes.list].flatMap((outcome) =>
+  const rows = [...pageAfter(moves, 3).playhead().moment.record.outcomes].flatMap((outcome) =>
     outcome.kind === 'lost-write' ? formatStoryOutcome(outcome, enStory, en.facts).text : [],
   );
   expect(rows).toEqual(['x = 2 from term 1 is lost']);

@@ -3,7 +3,7 @@ import { visibleTallies } from '../../../src/teaching/annotations/server-annotat
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
-import { findSplitOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../../src/core/history/record/term-outcomes.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';

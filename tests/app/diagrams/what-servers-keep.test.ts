@@ -117,10 +117,10 @@ it('explains a split vote once, and without counts', () => {
 describe('By hand', () => {
   it('a term whose requests were all dropped has no winner', () => {
     const dropped = [timeOut('S1'), byHand('S1 → S2', 'drop'), byHand('S1 → S3', 'drop')];
-    const { votes, outcomes, world } = stageRun([...dropped, timeOut('S2'), ...elect('S2')]).branch(
+    const { votes, record, world } = stageRun([...dropped, timeOut('S2'), ...elect('S2')]).branch(
       0,
     ).tip;
-    const ofTerm = [...outcomes.list].filter((one) => 'term' in one && one.term === 1);
+    const ofTerm = [...record.outcomes].filter((one) => 'term' in one && one.term === 1);
     expect(explainUnwonTerm(findTermVotes(votes, 1)!, ofTerm, world).label).toBe('over');
   });
 

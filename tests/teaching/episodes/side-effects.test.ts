@@ -73,11 +73,11 @@ describe('The side effects of an action', () => {
     expect(effects.map(({ kind }) => kind)).not.toContain('caught-up');
   });
 
-  it('name every server that deletes in one repair, also if the outcomes come from a replay', () => {
+  it('name every server that deletes in one repair, also if the record come from a replay', () => {
     const split = [isolate('S1', 'S2'), write(1), 30, timeOut('S3'), 50];
     const moves = [...split, write(2, 'S3'), 30, heal, 300];
     const play = () => playWithLeader(moves, { nodes: 5 });
-    const moment = { ...play(), outcomes: play().outcomes };
+    const moment = { ...play(), record: play().record };
     const deleted = [...findSideEffects(moment, null)].find(({ kind }) => kind === 'deleted');
     expect(deleted).toMatchObject({ deletions: [{ node: 'S1' }, { node: 'S2' }] });
   });

@@ -4,7 +4,7 @@ import { explainUnwonTerm, unwonTermPhrases } from '../../../src/app/diagrams/lo
 import { laneEventLabel } from '../../../src/app/diagrams/space-time/diagram-words.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import type { Moment } from '../../../src/core/history/moment.js';
-import { outcomesOfTerm } from '../../../src/core/history/outcomes/term-outcomes.js';
+import { outcomesOfTerm } from '../../../src/core/history/record/term-outcomes.js';
 import { axisOf } from '../../../src/core/history/run-axis.js';
 import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
 import { enStory } from '../../../src/i18n/en/story.js';
@@ -59,9 +59,9 @@ export function readHeadlines(
   throw new Error(`The run did not reach event ${end} while ${view}.`);
 }
 
-function readStory({ feed, outcomes }: Moment): readonly Statement[] {
+function readStory({ feed, record }: Moment): readonly Statement[] {
   const { items } = mainEventsOf(feed, undefined, STORY_LIMITS);
-  return withOutcomeRows(items, outcomes.list).map((row) => {
+  return withOutcomeRows(items, record.outcomes).map((row) => {
     const { text, detail = '' } =
       'fact' in row
         ? formatStoryEvent(row, enStory, en.facts)
@@ -71,11 +71,11 @@ function readStory({ feed, outcomes }: Moment): readonly Statement[] {
 }
 
 /** Returns the label and the reasons of each term without a winner. */
-function readVotes({ votes, outcomes, world }: Moment): readonly Statement[] {
+function readVotes({ votes, record, world }: Moment): readonly Statement[] {
   return [...votes]
     .filter(({ leader }) => leader === null)
     .map((one) => {
-      const unwon = explainUnwonTerm(one, outcomesOfTerm({ outcomes, votes }, one.term), world);
+      const unwon = explainUnwonTerm(one, outcomesOfTerm({ record, votes }, one.term), world);
       const text = `${enVotes[unwon.label]}. ${formatPhrases(en.facts, unwonTermPhrases(unwon))}`;
       return { view: 'Votes', text, since: 0, event: world.events, term: one.term };
     });

@@ -1,4 +1,4 @@
-import { isRefusedCandidate } from '../../../core/history/outcomes/run-outcomes.js';
+import { isRefusedCandidate } from '../../../core/history/record/run-record.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import { findServer } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';

@@ -3,9 +3,9 @@ import type {
   LostElection,
   RunOutcome,
   SplitElection,
-} from '../../../core/history/outcomes/outcome-types.js';
-import { lacksMajority } from '../../../core/history/outcomes/run-outcomes.js';
-import { findSplitAmong } from '../../../core/history/outcomes/term-outcomes.js';
+} from '../../../core/history/record/outcome-types.js';
+import { lacksMajority } from '../../../core/history/record/run-record.js';
+import { findSplitAmong } from '../../../core/history/record/term-outcomes.js';
 import type { TermVotes } from '../../../core/history/vote-history.js';
 import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';

@@ -1,11 +1,11 @@
 import { useEffect, useMemo, useRef } from 'react';
-import { outcomesOfTerm } from '../../../core/history/outcomes/term-outcomes.js';
+import { outcomesOfTerm } from '../../../core/history/record/term-outcomes.js';
 import {
   countBallotsByCandidate,
   type Ballot,
   type TermVotes,
 } from '../../../core/history/vote-history.js';
-import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome } from '../../../core/history/record/outcome-types.js';
 import { formatPhrase, formatPhrases, phrase } from '../../../i18n/phrases.js';
 import { mayMiscountVotes } from '../../../teaching/explain/counting-lines.js';
 import {
@@ -39,8 +39,8 @@ export function VoteTable() {
   const words = useLocalizedCatalog(voteWords);
   const votes = useAppState((state) => state.moment.votes);
   const ids = useNodeIds();
-  const list = useAppState(({ moment }) => moment.outcomes.list);
-  const folded = useAppState(({ moment }) => moment.outcomes.folded);
+  const list = useAppState(({ moment }) => moment.record.outcomes);
+  const folded = useAppState(({ moment }) => moment.record.folded);
   const start = useWorldWithUnseenWins();
   const isServerLog = useIsServerLog();
   const folds = useAppState(({ preferences }) => preferences.skipQuiet) && !isServerLog;
@@ -81,7 +81,10 @@ export function VoteTable() {
                 <TermRows
                   key={term.term}
                   votes={term}
-                  outcomes={outcomesOfTerm({ outcomes: { list, folded }, votes }, term.term)}
+                  outcomes={outcomesOfTerm(
+                    { record: { outcomes: list, folded }, votes },
+                    term.term,
+                  )}
                   unseenWin={term.leader === null ? findUnseenWin(start, term.term) : null}
                 />
               ),

@@ -68,7 +68,7 @@ function markOfFact(fact: Fact): PictureMark | undefined {
 function subjectOfEpisode(report: EpisodeReport): TextSubject {
   const { episode, action, moment } = report;
   const news = report.news ?? report.interimResult;
-  const { outcomes } = moment;
+  const { record } = moment;
   const disagreement = findLatestClientDisagreement(moment);
   const olderWrites = [...findSideEffects(moment, action)].find(
     ({ kind }) => kind === 'older-writes',
@@ -76,7 +76,7 @@ function subjectOfEpisode(report: EpisodeReport): TextSubject {
   const entries = [
     ...(news === null ? [] : entriesOfEffect(news)),
     ...entriesOf(episode),
-    ...outcomes.writes.filter(({ command }) => command === action?.request?.command),
+    ...record.writes.filter(({ command }) => command === action?.request?.command),
     ...(olderWrites ? entriesOfEffect(olderWrites) : []),
     disagreement,
   ];

@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { axisOf } from '../../../core/history/run-axis.js';
-import type { RunOutcome } from '../../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome } from '../../../core/history/record/outcome-types.js';
 import { findFinalTallies } from '../../../teaching/explain/failed-election.js';
 import { lessonProgressOf, type AppState, type Tool } from '../state/app-state.js';
 import type { BranchActions } from './branch-actions.js';

@@ -5,7 +5,7 @@ import { isCycle } from '../../../teaching/episodes/open-question.js';
 
 /** Returns whether the headline of a playing run tells an outcome of the latest action, or names a cycle. */
 export function showsConclusion(moment: Moment): boolean {
-  const outcome = moment.outcomes.list.last();
+  const outcome = moment.record.outcomes.last();
   if (outcome === undefined) return false;
   const { episode, action } = reportEpisode(moment);
   return episode.phase === 'open'

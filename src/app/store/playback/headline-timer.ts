@@ -27,10 +27,10 @@ const isReadAlong = (state: AppState): boolean =>
   nextStop(state) === null;
 
 /** True if a moment's event is an action, a wrong step, or the end of an election, a write or a repair. */
-const isEssentialEvent = ({ world, deviations, outcomes }: Moment): boolean =>
+const isEssentialEvent = ({ world, deviations, record }: Moment): boolean =>
   world.event.kind === 'command' ||
   deviations.current !== null ||
-  outcomes.list.last()?.event === world.events;
+  record.outcomes.last()?.event === world.events;
 
 export class HeadlineTimer {
   readonly #peek: (moment: Moment) => Moment;

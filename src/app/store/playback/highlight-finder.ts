@@ -1,7 +1,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import { lastEventAgedByHand } from '../../../core/history/event-age.js';
 import type { Moment } from '../../../core/history/moment.js';
-import type { VoteRefusal } from '../../../core/history/outcomes/outcome-types.js';
+import type { VoteRefusal } from '../../../core/history/record/outcome-types.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { findLostElection } from '../../../teaching/episodes/lost-election.js';
 import { verdictsOf } from '../../../i18n/describe/verdicts.js';

@@ -27,8 +27,8 @@ const CONCLUSION_MS = 1100;
 const SLOW_FRAME_SIMULATED_MS = 2;
 
 /** If the next event follows a conclusion at once, the clock cannot earn any time for its title in between. */
-const reservedMsAt = ({ world, outcomes }: Moment): number =>
-  outcomes.list.last()?.event === world.events &&
+const reservedMsAt = ({ world, record }: Moment): number =>
+  record.outcomes.last()?.event === world.events &&
   nextEventAt(world) - world.time <= SLOW_FRAME_SIMULATED_MS
     ? CONCLUSION_MS
     : 0;

@@ -3,7 +3,7 @@
  * the win, so it cannot show this. A reason is left out whenever the run does not clearly support it.
  */
 import type { Moment } from '../../../core/history/moment.js';
-import { findSplitOfTerm } from '../../../core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../../core/history/record/term-outcomes.js';
 import { findTermVotes } from '../../../core/history/vote-history.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';

@@ -2,7 +2,7 @@
  * The reasons why an election or a request cannot succeed for now. For example, "S1 cannot win term 4 for now" gets
  * "S1 cannot reach a majority, because S2 and S3 are down."
  */
-import type { LostElection } from '../../../core/history/outcomes/outcome-types.js';
+import type { LostElection } from '../../../core/history/record/outcome-types.js';
 import type { WorkingCluster } from '../../episodes/cluster-result.js';
 import type { Obstacle } from '../../spans/obstacle.js';
 import { because } from '../reason.js';

@@ -12,7 +12,7 @@ import type { HeadlineSubject } from '../subject.js';
 import { findLastFact, recentFacts } from '../../explain/recent-facts.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
 import { majorityReason } from './obstacle-reasons.js';
-import { outcomesSince } from '../../../core/history/outcomes/run-outcomes.js';
+import { outcomesSince } from '../../../core/history/record/run-record.js';
 import { type RunPoint, compareRunPoints } from '../../../core/history/run-point.js';
 import type { NodeId } from '../../../core/raft/configuration.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
@@ -86,7 +86,7 @@ export function listCoveringReasons(
       return [isPlain && others.length > 0 && because('has-rivals', { ...fact, others })];
     }
     case 'became-leader': {
-      const win = [...outcomesSince(moment.outcomes, world.events - 1)].find(
+      const win = [...outcomesSince(moment.record, world.events - 1)].find(
         ({ kind }) => kind === 'won-election',
       );
       const voters = win?.kind === 'won-election' ? win.voters : [];

@@ -125,7 +125,9 @@ it('The step that overrules a write says so, and its row in Story opens that ste
   stepUntil(page, /leads term 2/);
   page.dispatch(write(2, findLeader(page.playhead().moment.world)!.id));
   stepToRest(page);
-  page.seekOutcome([...page.branch().tip.outcomes.list].find(({ kind }) => kind === 'lost-write')!);
+  page.seekOutcome(
+    [...page.branch().tip.record.outcomes].find(({ kind }) => kind === 'lost-write')!,
+  );
   expect(titleOf(page)).toMatch(/commits entry 1/);
   expect(headlineOf(page).why).toMatch(/x\s=\s1 is lost/);
 });
@@ -152,7 +154,7 @@ describe('A split vote', () => {
     const page = pageAfterCrash();
     stepToRest(page);
     page.seekOutcome(
-      [...page.branch().tip.outcomes.list].find(({ kind }) => kind === 'split-election')!,
+      [...page.branch().tip.record.outcomes].find(({ kind }) => kind === 'split-election')!,
     );
     expect(titleOf(page)).toMatch(/^Split vote in term 2/);
   });

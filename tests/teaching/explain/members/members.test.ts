@@ -21,7 +21,7 @@ import {
   momentFromNextWorld,
   type Moment,
 } from '../../../../src/core/history/moment.js';
-import { findSplitOfTerm } from '../../../../src/core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../../../src/core/history/record/term-outcomes.js';
 import {
   withRequiredCapabilities,
   type CapabilityName,

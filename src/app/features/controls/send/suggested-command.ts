@@ -24,7 +24,10 @@ export function suggestCommand(run: Run, moment: Moment, lastSent: string = ''):
 }
 
 /** Collects the last commands of the script, the initial disks, all branches, the clients and the logs. */
-function recentCommands({ origin, branches }: Run, { world, calls }: Moment): ReadonlySet<string> {
+function recentCommands(
+  { origin, branches }: Run,
+  { world, record: { calls } }: Moment,
+): ReadonlySet<string> {
   const actions = branches.flatMap((branch) =>
     branch.actions.slice(-RECENT_COUNT).map(({ timed }) => timed),
   );

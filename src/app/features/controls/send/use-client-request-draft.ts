@@ -179,7 +179,11 @@ interface SuggestionSource {
 function createSourceSelector(raftarium: Raftarium): (state: AppState) => SuggestionSource {
   let cached: (SuggestionSource & { readonly inputs: readonly unknown[] }) | undefined;
   return ({ moment, branch }: AppState): SuggestionSource => {
-    const { world, calls, isObserved } = moment;
+    const {
+      world,
+      record: { calls },
+      isObserved,
+    } = moment;
     const run = raftarium.run();
     // Only real servers get entries without a known request, and automatic requests cannot change the suggestion.
     const logs =

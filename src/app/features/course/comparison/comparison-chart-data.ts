@@ -9,7 +9,7 @@ import type { NodeId } from '../../../../core/raft/node.js';
 import type { Fact } from '../../../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../../../core/simulation/partition-groups.js';
 import type { World } from '../../../../core/simulation/world.js';
-import { recentCalls } from '../../../../core/history/client-calls.js';
+import { recentCalls } from '../../../../core/history/record/client-calls.js';
 
 /** A client's call. Times in ms. */
 export interface ChartClientRequest {
@@ -99,8 +99,8 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
 }
 
 /** Lists the calls. Open ones last until the time `now`. */
-function callsOf({ calls }: Moment, now: number): readonly ChartClientRequest[] {
-  return recentCalls(calls, Infinity).map(({ request: { command }, at, end }) => ({
+function callsOf({ record }: Moment, now: number): readonly ChartClientRequest[] {
+  return recentCalls(record.calls, Infinity).map(({ request: { command }, at, end }) => ({
     command,
     from: at,
     to: end?.at ?? now,

@@ -15,7 +15,7 @@ import { type SummaryRow, withSummaryRows, listSummaryRows } from './summary-row
 import { historyOfBranch } from '../../../store/state/playhead.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Moment } from '../../../../core/history/moment.js';
-import type { RunOutcome } from '../../../../core/history/outcomes/outcome-types.js';
+import type { RunOutcome } from '../../../../core/history/record/outcome-types.js';
 import { activeStops, isFollowingScenarioStops } from '../../../store/playback/scenario-stops.js';
 import { shallow } from 'zustand/vanilla/shallow';
 
@@ -45,9 +45,9 @@ const listedMomentOf = (state: AppState): Moment =>
 
 /** Lists the failed elections whose replies are still under way. They are among the latest outcomes. */
 function listUnannounced(moment: Moment): readonly RunOutcome[] {
-  const { outcomes, world } = moment;
-  return outcomes.list
-    .slice(Math.max(1, outcomes.list.length - 2 * world.servers.length))
+  const { record, world } = moment;
+  return record.outcomes
+    .slice(Math.max(1, record.outcomes.length - 2 * world.servers.length))
     .filter((outcome) => !isAnnounced(outcome, moment));
 }
 
@@ -76,7 +76,7 @@ const hasWrittenStops = (state: AppState): boolean =>
 
 function MainEvents({ follows }: Props) {
   const events = useMainEvents();
-  const outcomes = useAppState((state) => listedMomentOf(state).outcomes.list);
+  const outcomes = useAppState((state) => listedMomentOf(state).record.outcomes);
   const unannounced = useAppState((state) => listUnannounced(listedMomentOf(state)), shallow);
   const summaries = useSummaryRows();
   const rows = useMemo(() => {

@@ -13,7 +13,7 @@ import type { MainRow } from '../../../../teaching/story/outcome-rows.js';
 import { findSummaryStep } from '../../../store/playback/summary-steps.js';
 import { conclusionOf } from '../../../../teaching/episodes/episode-types.js';
 import type { Moment } from '../../../../core/history/moment.js';
-import type { LogRepair } from '../../../../core/history/outcomes/outcome-types.js';
+import type { LogRepair } from '../../../../core/history/record/outcome-types.js';
 
 export interface SummaryRow extends SubjectAtMoment {
   readonly kind: 'summary';

@@ -1,11 +1,11 @@
 import type { Moment } from '../../../../src/core/history/moment.js';
-import type { RunOutcome } from '../../../../src/core/history/outcomes/outcome-types.js';
+import type { RunOutcome } from '../../../../src/core/history/record/outcome-types.js';
 import { crash, cutOneWay, restart, write, type Move } from '../../../support/short-runs.js';
 
 export const FIVE = { nodes: 5 };
 
 /** The outcomes after the election of S1, with which `playWithLeader` begins. */
-export const outcomesOf = ({ outcomes }: Moment): RunOutcome[] => [...outcomes.list].slice(1);
+export const outcomesOf = ({ record }: Moment): RunOutcome[] => [...record.outcomes].slice(1);
 export const kindsOf = (moment: Moment): RunOutcome['kind'][] =>
   outcomesOf(moment).map(({ kind }) => kind);
 

@@ -2,7 +2,7 @@ import type { NodeId } from '../../raft/node.js';
 import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import type { Fact } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
-import type { ClientCalls } from '../client-calls.js';
+import type { ClientCalls } from './client-calls.js';
 import { findEntryQualifier } from '../equal-commands.js';
 import type { EventTime } from '../event-age.js';
 import { factTrait } from '../fact-traits.js';

@@ -4,7 +4,7 @@ import {
   isRefusedCandidate,
   outcomesSince,
   repairsSince,
-} from '../../../../src/core/history/outcomes/run-outcomes.js';
+} from '../../../../src/core/history/record/run-record.js';
 import {
   crash,
   isolate,
@@ -31,11 +31,11 @@ it.each<[string, Move[], Parameters<typeof playWithLeader>[1]]>([
   expect(stepDowns).toMatchObject([{ leader: 'S1', reason }]);
 });
 
-it('The outcomes since an event are listed from the newest, without that event’s own', () => {
-  const { outcomes } = playWithLeader([crash('S3'), write(1), 30, restart('S3'), 200]);
-  const since = [...outcomesSince(outcomes, outcomes.list.at(1).event)];
+it('The record since an event are listed from the newest, without that event’s own', () => {
+  const { record } = playWithLeader([crash('S3'), write(1), 30, restart('S3'), 200]);
+  const since = [...outcomesSince(record, record.outcomes.at(1).event)];
   expect(since.map(({ kind }) => kind)).toEqual(['log-repair', 'committed-write']);
-  expect(repairsSince(outcomes, 0)).toEqual([since[0]]);
+  expect(repairsSince(record, 0)).toEqual([since[0]]);
 });
 
 it.each([
@@ -52,15 +52,15 @@ it.each([
   },
 );
 
-it('The outcomes remain the same object after an event that does not affect them', () => {
+it('The record remain the same object after an event that does not affect them', () => {
   const moment = playWithLeader([write(1)]);
   const next = momentAfterCommand(moment, {
     at: 50,
     command: { do: 'clock', node: 'S2', rate: 2 },
   });
-  expect(next.outcomes).toBe(moment.outcomes);
+  expect(next.record).toBe(moment.record);
 });
 
 it('A winner is not a refused candidate', () => {
-  expect(isRefusedCandidate(playWithLeader([]).outcomes.list.at(1))).toBe(false);
+  expect(isRefusedCandidate(playWithLeader([]).record.outcomes.at(1))).toBe(false);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../../src/core/history/moment.js';
-import { repairsSince } from '../../../../src/core/history/outcomes/run-outcomes.js';
+import { repairsSince } from '../../../../src/core/history/record/run-record.js';
 import {
   crash,
   heal,
@@ -14,7 +14,7 @@ import {
 } from '../../../support/short-runs.js';
 import { FIVE, kindsOf, missWrite, outcomesOf, slow } from './examples.js';
 
-const repairsOf = ({ outcomes }: Moment) => repairsSince(outcomes, 0);
+const repairsOf = ({ record }: Moment) => repairsSince(record, 0);
 
 /** S3 misses the first write because one message is dropped, so no crash or cut reveals the gap. */
 function lostAppend(): Move[] {
@@ -25,8 +25,8 @@ function lostAppend(): Move[] {
 describe('A log repair', () => {
   it('has one outcome for all followers that delete entries', () => {
     const diverged = [isolate('S1', 'S2'), write(1), 30, timeOut('S3'), 50, write(2, 'S3'), 30];
-    const outcomes = outcomesOf(playWithLeader([...diverged, heal, 300], FIVE));
-    expect(outcomes.filter(({ kind }) => kind === 'log-repair')).toMatchObject([
+    const record = outcomesOf(playWithLeader([...diverged, heal, 300], FIVE));
+    expect(record.filter(({ kind }) => kind === 'log-repair')).toMatchObject([
       { leader: 'S3', followers: ['S1', 'S2'], deletions: [{ node: 'S1' }, { node: 'S2' }] },
     ]);
   });
@@ -47,12 +47,12 @@ describe('A log repair', () => {
 
   it('begins when a new leader has an entry that a follower lacks', () => {
     const moves = [...lostAppend(), timeOut('S2'), 20];
-    expect(playWithLeader(moves).outcomes.repairs).toMatchObject([
+    expect(playWithLeader(moves).record.repairs).toMatchObject([
       { follower: 'S3', hasStored: false },
     ]);
-    const { outcomes } = playWithLeader([...moves, 300]);
-    expect(repairsSince(outcomes, 0)).toMatchObject([{ leader: 'S2', followers: ['S3'] }]);
-    expect(outcomes.repairs).toEqual([]);
+    const { record } = playWithLeader([...moves, 300]);
+    expect(repairsSince(record, 0)).toMatchObject([{ leader: 'S2', followers: ['S3'] }]);
+    expect(record.repairs).toEqual([]);
   });
 
   it('begins when a follower rejects entries, and includes only that follower', () => {
@@ -87,12 +87,12 @@ describe('A log repair', () => {
   it('is dropped if the follower crashes again', () => {
     const moment = playWithLeader([...missWrite('S3'), crash('S3')]);
     expect(repairsOf(moment)).toEqual([]);
-    expect(moment.outcomes.repairs).toEqual([]);
+    expect(moment.record.repairs).toEqual([]);
   });
 
   it('leaves out a repaired follower that crashes before the others are done', () => {
     const moves = [slow('S1', 'S5'), ...missWrite('S4', 'S5'), 160];
-    expect(playWithLeader(moves, FIVE).outcomes.repairs).toMatchObject([
+    expect(playWithLeader(moves, FIVE).record.repairs).toMatchObject([
       { hasStored: true },
       { hasStored: false },
     ]);

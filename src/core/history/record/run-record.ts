@@ -7,6 +7,7 @@ import type { Fact } from '../../simulation/facts.js';
 import { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
 import type { MissingMajority } from '../majority-outlook.js';
+import { NO_CLIENT_CALLS, type ClientCalls } from './client-calls.js';
 import { updateElections, withLateRefusals, type OpenElection } from './election-outcomes.js';
 import type { EventContext } from './event-context.js';
 import type { LogRepair, LostElection, RunOutcome, StepDown } from './outcome-types.js';
@@ -15,14 +16,16 @@ import type { OutcomeLists } from './term-outcomes.js';
 import { updateWrites, type OpenWrite } from './write-outcomes.js';
 
 /** The outcomes so far, oldest first, and the stories that have not ended yet. */
-export interface RunOutcomes extends OutcomeLists {
+export interface RunRecord extends OutcomeLists {
+  readonly calls: ClientCalls;
   readonly elections: readonly OpenElection[];
   readonly writes: readonly OpenWrite[];
   readonly repairs: readonly FollowerRepair[];
 }
 
-export const NO_OUTCOMES: RunOutcomes = {
-  list: PersistentList.empty,
+export const EMPTY_RECORD: RunRecord = {
+  calls: NO_CLIENT_CALLS,
+  outcomes: PersistentList.empty,
   folded: PersistentList.empty,
   elections: [],
   writes: [],
@@ -30,7 +33,7 @@ export const NO_OUTCOMES: RunOutcomes = {
 };
 
 /** Returns the outcomes after an event. It is the same object if nothing has changed. */
-export function updateOutcomes(known: RunOutcomes, context: EventContext): RunOutcomes {
+export function updateRecord(known: RunRecord, context: EventContext): RunRecord {
   const { world } = context;
   const now = { at: world.time, event: world.events };
   const elections = updateElections(known, context, now);
@@ -41,16 +44,23 @@ export function updateOutcomes(known: RunOutcomes, context: EventContext): RunOu
     ...elections.ended,
     ...repairs.ended,
     ...writes.ended,
-  ].reduce((all, one) => all.append(one), withLateRefusals(known.list, world));
+  ].reduce((all, one) => all.append(one), withLateRefusals(known.outcomes, world));
   const folded = elections.folded.reduce((all, one) => all.append(one), known.folded);
   const isSame =
-    list === known.list &&
+    list === known.outcomes &&
     elections.open === known.elections &&
     writes.open === known.writes &&
     repairs.open === known.repairs;
   return isSame
     ? known
-    : { list, folded, elections: elections.open, writes: writes.open, repairs: repairs.open };
+    : {
+        ...known,
+        outcomes: list,
+        folded,
+        elections: elections.open,
+        writes: writes.open,
+        repairs: repairs.open,
+      };
 }
 
 function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
@@ -64,12 +74,15 @@ function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
 }
 
 /** Yields the outcomes of the events after `afterEvent`, newest first. */
-export function* outcomesSince({ list }: RunOutcomes, afterEvent: number): Generator<RunOutcome> {
+export function* outcomesSince(
+  { outcomes: list }: RunRecord,
+  afterEvent: number,
+): Generator<RunOutcome> {
   for (let i = list.length; i > 0 && list.at(i).event > afterEvent; i--) yield list.at(i);
 }
 
 /** Lists the log repairs that ended after an event, newest first. */
-export const repairsSince = (outcomes: RunOutcomes, afterEvent: number): readonly LogRepair[] =>
+export const repairsSince = (outcomes: RunRecord, afterEvent: number): readonly LogRepair[] =>
   [...outcomesSince(outcomes, afterEvent)].filter((outcome) => outcome.kind === 'log-repair');
 
 /** True if a candidate lost although it could reach a majority. A candidate without one cannot disturb the cluster. */

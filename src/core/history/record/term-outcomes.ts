@@ -9,25 +9,25 @@ import type { ElectionOutcome, RunOutcome, SplitElection } from './outcome-types
 
 /** The outcomes of a run, oldest first. */
 export interface OutcomeLists {
-  readonly list: PersistentList<RunOutcome>;
+  readonly outcomes: PersistentList<RunOutcome>;
   /** The failures of elections that only repeat earlier ones. They are no news, but still explain their terms. */
   readonly folded: PersistentList<RunOutcome>;
 }
 
 interface RunRecords {
-  readonly outcomes: OutcomeLists;
+  readonly record: OutcomeLists;
   readonly votes: VoteHistory;
 }
 
 /** Lists the outcomes of a term's elections, oldest first. Pre-votes are left out. */
 export function outcomesOfTerm(
-  { outcomes, votes }: RunRecords,
+  { record, votes }: RunRecords,
   term: number,
 ): readonly ElectionOutcome[] {
   // The outcomes of an earlier cluster are older than the term's first ballot.
   const since = Math.min(...(findTermVotes(votes, term)?.ballots ?? []).map(({ at }) => at));
   const found: ElectionOutcome[] = [];
-  for (const list of [outcomes.list, outcomes.folded])
+  for (const list of [record.outcomes, record.folded])
     for (let i = list.length; i > 0 && list.at(i).at >= since; i--) {
       const one = list.at(i);
       if ('term' in one && one.term === term && !(one.kind === 'lost-election' && one.isPreVote))

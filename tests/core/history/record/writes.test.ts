@@ -30,7 +30,7 @@ describe('A write', () => {
 
   it('is no longer stuck after a repair, and is stuck again at the next cut', () => {
     const moves = [isolate('S1'), write(1), heal];
-    expect(playWithLeader(moves).outcomes.writes).toMatchObject([{ stuckBy: null }]);
+    expect(playWithLeader(moves).record.writes).toMatchObject([{ stuckBy: null }]);
     expect(kindsOf(playWithLeader([...moves, isolate('S1')]))).toEqual([
       'stuck-write',
       'stuck-write',
@@ -39,7 +39,7 @@ describe('A write', () => {
 
   it('is no longer stuck once its leader has stepped down', () => {
     const moment = playWithLeader([...mute('S1'), write(1), timeOut('S2'), 10]);
-    expect(moment.outcomes.writes).toMatchObject([{ stuckBy: null }]);
+    expect(moment.record.writes).toMatchObject([{ stuckBy: null }]);
   });
 
   it('is not stuck at a leader that has crashed', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findSplitOfTerm } from '../../../../src/core/history/outcomes/term-outcomes.js';
+import { findSplitOfTerm } from '../../../../src/core/history/record/term-outcomes.js';
 import {
   crash,
   cutOneWay,
@@ -147,12 +147,12 @@ describe('A split vote', () => {
       timeOut('S5'),
       timeOut('S5'),
     ];
-    expect(playWithLeader(moves, FIVE).outcomes.elections).toMatchObject([{ term: 3 }]);
+    expect(playWithLeader(moves, FIVE).record.elections).toMatchObject([{ term: 3 }]);
   });
 
   it('is folded if it keeps repeating', () => {
     const moment = playMoves([3100], { settings: { electionTimeout: [500, 500] } });
-    expect([...moment.outcomes.list]).toMatchObject([{ term: 1 }, { term: 2 }]);
+    expect([...moment.record.outcomes]).toMatchObject([{ term: 1 }, { term: 2 }]);
     expect(findSplitOfTerm(moment, 6)).toMatchObject({ counts: [1, 1, 1] });
   });
 });

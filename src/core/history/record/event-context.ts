@@ -1,7 +1,7 @@
 import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import type { World } from '../../simulation/world.js';
 import type { Activity } from '../activity.js';
-import type { ClientCalls } from '../client-calls.js';
+import type { ClientCalls } from './client-calls.js';
 import type { VoteHistory } from '../vote-history.js';
 import type { RunOutcome } from './outcome-types.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { BUG_EDITS } from '../../../../src/core/edits/bugs.js';
 import type { Moment } from '../../../../src/core/history/moment.js';
-import { isRefusedCandidate } from '../../../../src/core/history/outcomes/run-outcomes.js';
-import { outcomesOfTerm } from '../../../../src/core/history/outcomes/term-outcomes.js';
+import { isRefusedCandidate } from '../../../../src/core/history/record/run-record.js';
+import { outcomesOfTerm } from '../../../../src/core/history/record/term-outcomes.js';
 import {
   crash,
   cutOneWay,
@@ -22,7 +22,7 @@ const lossesOf = (moment: Moment) =>
 
 describe('An election', () => {
   it('is won with the votes that the candidate counted', () => {
-    expect([...playWithLeader([]).outcomes.list]).toMatchObject([
+    expect([...playWithLeader([]).record.outcomes]).toMatchObject([
       { kind: 'won-election', at: 20, candidate: 'S1', term: 1, voters: ['S1', 'S2'] },
     ]);
   });
@@ -61,7 +61,7 @@ describe('An election', () => {
   it('is not split if the other votes were cast before the run began', () => {
     const voted = { currentTerm: 2, votedFor: 'S2', log: [] };
     const disks = [{ currentTerm: 1, votedFor: null, log: [] }, voted, voted];
-    expect([...playWithLeader([], { disks }).outcomes.list]).toMatchObject([
+    expect([...playWithLeader([], { disks }).record.outcomes]).toMatchObject([
       { kind: 'lost-election', candidate: 'S1', reason: 'already-voted' },
     ]);
   });
@@ -80,7 +80,7 @@ describe('An election', () => {
   });
 
   it('is won at once by a single server', () => {
-    expect([...playWithLeader([], { nodes: 1 }).outcomes.list]).toMatchObject([
+    expect([...playWithLeader([], { nodes: 1 }).record.outcomes]).toMatchObject([
       { at: 0, voters: ['S1'], regained: [] },
     ]);
   });
@@ -91,20 +91,20 @@ describe('An election', () => {
   });
 
   it('takes the place of the pre-vote that it follows', () => {
-    const { outcomes } = playMoves([timeOut('S1'), 20], { capabilities: ['pre-vote'] });
-    expect(outcomes.elections).toMatchObject([{ candidate: 'S1', isPreVote: false }]);
-    expect([...outcomes.list]).toEqual([]);
+    const { record } = playMoves([timeOut('S1'), 20], { capabilities: ['pre-vote'] });
+    expect(record.elections).toMatchObject([{ candidate: 'S1', isPreVote: false }]);
+    expect([...record.outcomes]).toEqual([]);
   });
 
   it('stays open when its rival crashes', () => {
-    const { outcomes } = playWithLeader([timeOut('S2'), timeOut('S3'), crash('S2')]);
-    expect(outcomes.elections).toMatchObject([{ candidate: 'S3' }]);
+    const { record } = playWithLeader([timeOut('S2'), timeOut('S3'), crash('S2')]);
+    expect(record.elections).toMatchObject([{ candidate: 'S3' }]);
   });
 
   it('stays open when an earlier term is won', () => {
     const moment = playWithLeader([timeOut('S2'), 15, timeOut('S3'), 5]);
     expect(outcomesOf(moment).at(-1)).toMatchObject({ kind: 'won-election', term: 2 });
-    expect(moment.outcomes.elections).toMatchObject([{ candidate: 'S3', term: 3 }]);
+    expect(moment.record.elections).toMatchObject([{ candidate: 'S3', term: 3 }]);
   });
 });
 
@@ -272,7 +272,7 @@ describe('A lost election', () => {
 
   it('does not follow from refusals in the candidate’s previous term', () => {
     const moves = [...missWrite('S3'), timeOut('S3'), 5, timeOut('S3'), 5];
-    expect(playWithLeader(moves).outcomes.elections).toMatchObject([{ term: 3, refusals: [] }]);
+    expect(playWithLeader(moves).record.elections).toMatchObject([{ term: 3, refusals: [] }]);
   });
 });
 
@@ -309,12 +309,12 @@ describe('A candidate that learns of a higher term', () => {
   });
 });
 
-describe('The outcomes of a term', () => {
+describe('The record of a term', () => {
   it('leave out a pre-vote that failed during its election', () => {
     const moment = playMoves([isolate('S3'), timeOut('S1'), 25, timeOut('S3'), 25], {
       capabilities: ['pre-vote'],
     });
-    expect(moment.outcomes.list.at(1)).toMatchObject({ term: 1, isPreVote: true });
+    expect(moment.record.outcomes.at(1)).toMatchObject({ term: 1, isPreVote: true });
     expect(outcomesOfTerm(moment, 1)).toMatchObject([{ kind: 'won-election' }]);
   });
 

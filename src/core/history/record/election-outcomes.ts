@@ -50,7 +50,7 @@ export function updateElections(
     // A split vote is news even after other failures, unless the term before was split too.
     const isNewSplit =
       outcome.kind === 'split-election' &&
-      findSplitOfTerm({ outcomes: known, votes: context.votes }, outcome.term - 1) === null;
+      findSplitOfTerm({ record: known, votes: context.votes }, outcome.term - 1) === null;
     (elections.every(({ isFolded }) => isFolded) && !isNewSplit ? folded : ended).push(outcome);
     open = open.filter((one) => !elections.includes(one));
   }
@@ -226,7 +226,7 @@ const logEndOf = ({ log }: RaftNode): { index: number; term: number } => ({
 
 function winOf(
   { node: candidate, term }: FactOfKind<'became-leader'>,
-  outcomes: OutcomeLists,
+  record: OutcomeLists,
   { votes, world }: EventContext,
   now: EventTime,
 ): WonElection {
@@ -235,7 +235,7 @@ function winOf(
     .map(({ voter }) => voter)
     .toSorted();
   const absent = new Set(
-    outcomesOfTerm({ outcomes, votes }, term).flatMap((one) => {
+    outcomesOfTerm({ record, votes }, term).flatMap((one) => {
       if (one.kind === 'split-election')
         return one.candidates.includes(candidate) ? one.absent : [];
       return one.kind === 'lost-election' && one.candidate === candidate ? one.absent : [];

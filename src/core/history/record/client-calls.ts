@@ -2,13 +2,13 @@
  * Pairs each client's request with what became of it. Every view reads this record. The safety check keeps its own, so
  * that a mistake here cannot hide a violation.
  */
-import { parseKvCommand } from '../kv/command.js';
-import type { NodeId } from '../raft/node.js';
-import type { Fact, FactOfKind } from '../simulation/facts.js';
-import { PersistentList } from '../util/persistent-list.js';
-import { keyReadBy } from './read-results.js';
-import { ageOf, type EventTime, type Present } from './event-age.js';
-import { rulesOf } from '../simulation/world.js';
+import { parseKvCommand } from '../../kv/command.js';
+import type { NodeId } from '../../raft/node.js';
+import type { Fact, FactOfKind } from '../../simulation/facts.js';
+import { PersistentList } from '../../util/persistent-list.js';
+import { keyReadBy } from '../read-results.js';
+import { ageOf, type EventTime, type Present } from '../event-age.js';
+import { rulesOf } from '../../simulation/world.js';
 
 /** One attempt by a client, with the time at which it was sent. */
 export interface ClientCall extends EventTime {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Fact, FactOfKind } from '../../../src/core/simulation/facts.js';
+import type { Fact, FactOfKind } from '../../../../src/core/simulation/facts.js';
 import {
   hasFailed,
   isUnanswered,
   NO_CLIENT_CALLS,
   recentCalls,
   withClientFact,
-} from '../../../src/core/history/client-calls.js';
+} from '../../../../src/core/history/record/client-calls.js';
 import {
   crash,
   isolate,
@@ -15,7 +15,7 @@ import {
   timeOut,
   write,
   type Move,
-} from '../../support/short-runs.js';
+} from '../../../support/short-runs.js';
 
 const send = (command: string, to = 'S1', more = {}): Move => ({
   do: 'request',
@@ -26,7 +26,7 @@ const send = (command: string, to = 'S1', more = {}): Move => ({
 const READ = send('GET x', 'S3', { read: 'local' });
 const SESSIONS = { capabilities: ['sessions'] } as const;
 const lastCall = (...run: Parameters<typeof playWithLeader>) =>
-  recentCalls(playWithLeader(...run).calls).at(-1)!;
+  recentCalls(playWithLeader(...run).record.calls).at(-1)!;
 const by = (client: string, sequence = 1) => ({ client, sequence });
 
 describe('A read at a server that has only the first write', () => {
@@ -89,7 +89,7 @@ it('A forwarded call names the leader, and ends when the follower replies', () =
 });
 
 it('Only the forwarded call names the leader', () => {
-  const { open } = playWithLeader([write(1), write(2, 'S2')]).calls;
+  const { open } = playWithLeader([write(1), write(2, 'S2')]).record.calls;
   expect(open.map(({ forwardedTo }) => forwardedTo)).toEqual([null, 'S1']);
 });
 
