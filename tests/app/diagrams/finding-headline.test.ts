@@ -106,7 +106,7 @@ describe.each([
 });
 
 const isShown = (page: Raftarium): boolean =>
-  headlineSourceOf(page.store.getState()).remark?.kind === 'finding';
+  headlineSourceOf(page.store.getState()).kind === 'finding';
 
 describe('A finding', () => {
   it('is not the headline of the event before it', async () => {
@@ -117,7 +117,7 @@ describe('A finding', () => {
 
   it('is not the headline during playback', async () => {
     const { store } = await openSample('half');
-    expect(headlineSourceOf({ ...store.getState(), playing: true }).remark).toBeNull();
+    expect(headlineSourceOf({ ...store.getState(), playing: true }).kind).toBe('episode');
   });
 
   it('is not the headline of the same event on the corrected branch', async () => {

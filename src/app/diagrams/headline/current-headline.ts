@@ -22,7 +22,7 @@ import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.
 import { counterexampleHeadline, demonstrationEndHeadline } from './counterexample-headline.js';
 import { findingHeadline } from './finding-headline.js';
 import { formatSubject, type HeadlineContent } from './headline-content.js';
-import { headlineSourceOf, type HeadlineRemark } from './headline-source.js';
+import { headlineSourceOf } from './headline-source.js';
 import { leaderAttemptHeadline } from './leader-attempt-headline.js';
 import { loggedHeadline } from './logged-headline.js';
 import { skippedHeadline } from './quiet-headline.js';
@@ -40,12 +40,40 @@ export function currentHeadline(state: AppState, words: Words): HeadlineContent 
 }
 
 function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
-  const { remark, events } = headlineSourceOf(state);
-  if (remark !== null) return describeRemark(remark, state, words);
-  const headline =
-    events.kind === 'fold'
-      ? skippedHeadline(events.skipped, words)
-      : formatSubject(currentSubjectOf(state)!, words, state.cellsShowCommands);
+  const { moment, playing } = state;
+  const source = headlineSourceOf(state);
+  switch (source.kind) {
+    case 'greeting':
+      return greetingHeadline(currentGreetingStep(state)!, playing, words);
+    case 'finding':
+      return findingHeadline(source.finding, words.language);
+    case 'logged':
+      return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
+    case 'counterexample':
+      return counterexampleHeadline(moment.world, words);
+    case 'demonstration-end':
+      return demonstrationEndHeadline(source.end, words);
+    case 'make-leader':
+      return leaderAttemptHeadline(source.status, state, words);
+    case 'deviation':
+      return deviationHeadline(source.step, state, words);
+    case 'edited-stop':
+      return typedTextOfStop(source.stop, words.language);
+    case 'hint':
+      return { title: hintBeforeStop(source.stop, words.language) };
+    case 'fold':
+      return withRestNote(skippedHeadline(source.skipped, words), state, words);
+    case 'episode':
+    case 'cycle':
+    case 'span':
+    case 'between-events': {
+      const headline = formatSubject(currentSubjectOf(state)!, words, state.cellsShowCommands);
+      return withRestNote(headline, state, words);
+    }
+  }
+}
+
+function withRestNote(headline: HeadlineContent, state: AppState, words: Words): HeadlineContent {
   if (!state.isAtRest || state.playing) return headline;
   return {
     ...headline,
@@ -53,14 +81,14 @@ function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
   };
 }
 
-/** Returns the subject of the run's own headline, or null if a remark or a skipped stretch takes its place. */
+/** Returns the subject of the run's own headline, or null if its source has a text of its own. */
 export function currentSubjectOf(state: AppState): SubjectAtMoment | null {
-  const { remark, events } = headlineSourceOf(state);
   const { moment } = state;
-  if (remark !== null || events.kind === 'fold') return null;
-  if (state.namesCycle) return { subject: findCycleSubject(moment)!, moment };
-  if (events.kind === 'span') return chooseStepSubject(events.span);
-  if (events.kind === 'between-events') return { subject: chooseEventSubject(moment, []), moment };
+  const source = headlineSourceOf(state);
+  if (source.kind === 'span') return chooseStepSubject(source.span);
+  if (source.kind === 'cycle') return { subject: findCycleSubject(moment)!, moment };
+  if (source.kind === 'between-events') return { subject: chooseEventSubject(moment, []), moment };
+  if (source.kind !== 'episode') return null;
   const report = currentEpisode(state);
   return {
     subject: choosePlayingSubject(report, !pausesForAnimations(state)),
@@ -87,30 +115,6 @@ function deviationHeadline(
     true,
     firstReason(listSideDeviationReasons(deviation), moment),
   );
-}
-
-function describeRemark(remark: HeadlineRemark, state: AppState, words: Words): HeadlineContent {
-  const { moment, playing } = state;
-  switch (remark.kind) {
-    case 'greeting':
-      return greetingHeadline(currentGreetingStep(state)!, playing, words);
-    case 'finding':
-      return findingHeadline(remark.finding, words.language);
-    case 'logged':
-      return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
-    case 'counterexample':
-      return counterexampleHeadline(moment.world, words);
-    case 'demonstration-end':
-      return demonstrationEndHeadline(remark.end, words);
-    case 'make-leader':
-      return leaderAttemptHeadline(remark.status, state, words);
-    case 'deviation':
-      return deviationHeadline(remark.step, state, words);
-    case 'edited-stop':
-      return typedTextOfStop(remark.stop, words.language);
-    case 'hint':
-      return { title: hintBeforeStop(remark.stop, words.language) };
-  }
 }
 
 function greetingHeadline(step: GreetingStep, playing: boolean, words: Words): HeadlineContent {

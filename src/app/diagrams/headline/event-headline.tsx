@@ -17,7 +17,7 @@ export function CurrentEventHeadline() {
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
   const isWarning = useAppState((state) => timerResetToWarnOf(state, isRecorded) !== null);
-  const isAuthored = useAppState((state) => headlineSourceOf(state).remark?.kind === 'edited-stop');
+  const isAuthored = useAppState((state) => headlineSourceOf(state).kind === 'edited-stop');
   return (
     <HeadlineText
       title={title}

@@ -31,83 +31,141 @@ import { latestLoggedFact } from './logged-headline.js';
 import { isAtMoment } from '../../store/state/moment-id.js';
 import { predictionAtPlayhead } from '../../store/state/prediction-at-playhead.js';
 
-export interface HeadlineSource {
-  /** What the headline area shows: a notice, a tool, an author's text, or the run's own headline. */
-  readonly kind: HeadlineKind;
-  /** What the run's own headline says instead of describing its events, or null. */
-  readonly remark: HeadlineRemark | null;
-  readonly events: HeadlineEvents;
+/** A notice, a tool or an author's text that takes the place of the run's own headline. */
+type CoverName =
+  | ('load-progress' | 'load-problems' | 'load-warnings' | 'sender-note')
+  | ('tool' | 'members' | 'question' | 'node-view' | 'entry' | 'broken')
+  | ('class-slide' | 'lesson' | 'stop' | 'description' | 'greeting');
+
+/** What the headline area shows. */
+export type HeadlineKind = CoverName | 'run';
+
+/** What the run's own headline is about. */
+export type HeadlineSource =
+  | { readonly kind: 'greeting' | 'logged' | 'counterexample' }
+  | { readonly kind: 'finding'; readonly finding: RecordingFinding }
+  | { readonly kind: 'demonstration-end'; readonly end: DemonstrationEnd }
+  | { readonly kind: 'make-leader'; readonly status: LeaderAttemptStatus }
+  | { readonly kind: 'deviation'; readonly step: RecentDeviation }
+  | { readonly kind: 'edited-stop' | 'hint'; readonly stop: StoryStop }
+  | { readonly kind: 'fold'; readonly skipped: QuietSummary }
+  | { readonly kind: 'span'; readonly span: SpanSummary }
+  | { readonly kind: 'episode' | 'cycle' | 'between-events' };
+
+type Candidate = HeadlineSource | { readonly kind: 'cover'; readonly name: CoverName };
+
+const cover = (name: CoverName): Candidate => ({ kind: 'cover', name });
+
+/**
+ * Lists what the headline could be about, in order of priority. The page shows the first entry. Announcements and
+ * pictures need the run's own headline even while it is covered, so they take the first entry that is not a cover.
+ */
+function* listHeadlineSources(state: AppState): Generator<Candidate, void> {
+  const { moment, playing, tool, viewpoint, causalChain, skipped, span } = state;
+  if (state.loadProgress !== null) yield cover('load-progress');
+  if (state.problems.length > 0) yield cover('load-problems');
+  if (state.loadNotes !== null) yield cover('load-warnings');
+  if (visibleSenderNote(state) !== null) yield cover('sender-note');
+
+  const slide = state.activeClass?.slideAt(state);
+  if (slide === 'end') yield cover('class-slide');
+  const isInvestigating = viewpoint !== null || causalChain !== null;
+  if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating)
+    yield cover('lesson');
+  const stop = currentStop(state);
+  // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
+  if ((stop?.title ?? stop?.why) !== undefined && !isInvestigating) yield cover('stop');
+
+  const { violations } = moment.safety;
+  const finding = currentFinding(state);
+  // A recording's finding replaces the report of a violation, because it names the step that was wrong.
+  const harm: Candidate = finding === null ? cover('broken') : { kind: 'finding', finding };
+  if (violations.some(({ event }) => event === moment.world.events)) yield harm;
+  if (tool?.name === 'partition') yield cover('tool');
+  if (predictionAtPlayhead(state)?.answer === null) yield cover('question');
+  if (viewpoint !== null) yield cover('node-view');
+  if (causalChain?.entry?.events === moment.world.events) yield cover('entry');
+  if (violations.length > 0) yield stop?.explains ? cover('stop') : harm;
+  if (tool?.name === 'members') yield cover('members');
+  if (!playing && (isUnscriptedPanic(state, moment) || isAtDemonstrationEnd(state, moment)))
+    yield harm;
+
+  if (followsLessonStep(state) && !isInvestigating) {
+    if (isTeachersStepPlaying(state) !== true) yield cover('lesson');
+  } else {
+    if (slide === 'title') yield cover('description');
+    if (stop !== null && stop.place !== 'start') yield cover('stop');
+    if (!playing && tool === null && isAtDescription(state)) yield cover('description');
+    if (state.showsGreeting && tool?.name !== 'by-hand') yield cover('greeting');
+  }
+
+  if (state.showsGreeting) yield { kind: 'greeting' };
+  if (finding !== null) yield { kind: 'finding', finding };
+  if (latestLoggedFact(moment) !== null) yield { kind: 'logged' };
+  if (isAtCounterexampleStart(state)) yield { kind: 'counterexample' };
+  const end = playing ? null : reachedDemonstrationEnd(state, moment);
+  if (end?.event === moment.world.events) yield { kind: 'demonstration-end', end };
+  const status = findLeaderAttemptStatus(state);
+  if (status !== null) yield { kind: 'make-leader', status };
+
+  if (followsEpisode(state)) {
+    const step = explainsEditedRules(state) && !state.isAtStop ? deviationToTell(state) : null;
+    if (step !== null) yield { kind: 'deviation', step };
+    const edited = editedStopToKeep(state);
+    if (edited !== null) yield { kind: 'edited-stop', stop: edited };
+    const next = stopToHintAt(state);
+    if (next !== null) yield { kind: 'hint', stop: next };
+    yield { kind: 'episode' };
+  }
+  if (skipped !== null) yield { kind: 'fold', skipped };
+  if (state.namesCycle) yield { kind: 'cycle' };
+  if (span !== null) yield { kind: 'span', span };
 }
 
-export type HeadlineKind = ReturnType<typeof chooseKind>;
+interface HeadlineChoice {
+  readonly kind: HeadlineKind;
+  readonly source: HeadlineSource;
+}
 
-/** While playing, the headline follows an episode. While paused, it explains the move that led there. */
-export type HeadlineEvents =
-  | { readonly kind: 'episode' | 'between-events' }
-  | { readonly kind: 'fold'; readonly skipped: QuietSummary }
-  | { readonly kind: 'span'; readonly span: SpanSummary };
-
-export type HeadlineRemark =
-  | { readonly kind: 'greeting' | 'logged' | 'counterexample' }
-  | { readonly kind: 'demonstration-end'; readonly end: DemonstrationEnd }
-  | { readonly kind: 'deviation'; readonly step: RecentDeviation }
-  | { readonly kind: 'finding'; readonly finding: RecordingFinding }
-  | { readonly kind: 'make-leader'; readonly status: LeaderAttemptStatus }
-  | { readonly kind: 'edited-stop' | 'hint'; readonly stop: StoryStop };
+function chooseHeadline(state: AppState): HeadlineChoice {
+  let kind: HeadlineKind = 'run';
+  for (const source of listHeadlineSources(state)) {
+    if (source.kind !== 'cover') return { kind, source };
+    if (kind === 'run') kind = source.name;
+  }
+  return { kind, source: { kind: 'between-events' } };
+}
 
 /** Many components and the animation loop ask about the same state. */
-const cache = new WeakMap<AppState, HeadlineSource>();
+const cache = new WeakMap<AppState, HeadlineChoice>();
 
-export function headlineSourceOf(state: AppState): HeadlineSource {
-  let source = cache.get(state);
-  if (source === undefined) {
-    const events = chooseEvents(state);
-    const kind = chooseKind(state);
-    const remark = chooseRemark(state, events);
-    // A finding replaces the report of a violation, because it names the step that was wrong.
-    source = {
-      kind: kind === 'broken' && remark?.kind === 'finding' ? 'run' : kind,
-      remark,
-      events,
-    };
-    cache.set(state, source);
-  }
-  return source;
+function choiceOf(state: AppState): HeadlineChoice {
+  const choice = cache.get(state) ?? chooseHeadline(state);
+  cache.set(state, choice);
+  return choice;
 }
 
-export const headlineKindOf = (state: AppState): HeadlineKind => headlineSourceOf(state).kind;
+export const headlineKindOf = (state: AppState): HeadlineKind => choiceOf(state).kind;
+
+/** Returns what the run's own headline is about, whether or not it is covered. */
+export const headlineSourceOf = (state: AppState): HeadlineSource => choiceOf(state).source;
 
 /** Returns true if the headline area shows a recording's finding. */
-export function showsFinding(state: AppState): boolean {
-  const { kind, remark } = headlineSourceOf(state);
-  return kind === 'run' && remark?.kind === 'finding';
-}
+export const showsFinding = (state: AppState): boolean =>
+  headlineKindOf(state) === 'run' && headlineSourceOf(state).kind === 'finding';
 
-function chooseEvents(state: AppState): HeadlineEvents {
-  const { playing, keepsConclusion, skipped, span } = state;
-  if ((playing || keepsConclusion) && !showsEventsOfStop(state)) return { kind: 'episode' };
-  if (skipped !== null) return { kind: 'fold', skipped };
-  return span === null ? { kind: 'between-events' } : { kind: 'span', span };
-}
+/** While playing, the page follows an episode. While paused, it explains the move that led there. */
+export const followsEpisode = (state: AppState): boolean =>
+  (state.playing || state.keepsConclusion) && !showsEventsOfStop(state);
 
-function chooseRemark(state: AppState, events: HeadlineEvents): HeadlineRemark | null {
-  if (state.showsGreeting) return { kind: 'greeting' };
-  const finding = currentFinding(state);
-  if (finding !== null) return { kind: 'finding', finding };
-  if (latestLoggedFact(state.moment) !== null) return { kind: 'logged' };
-  if (isAtCounterexampleStart(state)) return { kind: 'counterexample' };
-  const end = state.playing ? null : reachedDemonstrationEnd(state, state.moment);
-  if (end?.event === state.moment.world.events) return { kind: 'demonstration-end', end };
-  const status = findLeaderAttemptStatus(state);
-  if (status !== null) return { kind: 'make-leader', status };
-  if (events.kind !== 'episode') return null;
-  const step = explainsEditedRules(state) && !state.isAtStop ? deviationToTell(state) : null;
-  if (step !== null) return { kind: 'deviation', step };
-  const edited = editedStopToKeep(state);
-  if (edited !== null) return { kind: 'edited-stop', stop: edited };
-  const next = stopToHintAt(state);
-  return next && { kind: 'hint', stop: next };
-}
+/** Returns the events that the picture and the announcements explain, even if the headline is about something else. */
+export const explainedSpanOf = (state: AppState): SpanSummary | null =>
+  followsEpisode(state) || state.skipped !== null ? null : state.span;
+
+/** A counterexample has stops, but no description. */
+const isAtDescription = (state: AppState): boolean =>
+  (currentStop(state) !== null && state.runDescription !== null) ||
+  (isAtMoment(state, state.describedMoment) && state.lastStop === null);
 
 /** A repeated deviation is no news, unless playback pauses at it because it leads to a violation. */
 function deviationToTell(state: AppState): RecentDeviation | null {
@@ -118,38 +176,4 @@ function deviationToTell(state: AppState): RecentDeviation | null {
     currentEpisode(state).deviation ??
     (decisive && { event: world.events, deviation: decisive, facts: world.event.facts })
   );
-}
-
-/** The conditions are checked in order of priority. */
-function chooseKind(state: AppState) {
-  const { loadProgress, problems, loadNotes, moment, tool, viewpoint, causalChain } = state;
-  if (loadProgress !== null) return 'load-progress';
-  if (problems.length > 0) return 'load-problems';
-  if (loadNotes !== null) return 'load-warnings';
-  if (visibleSenderNote(state) !== null) return 'sender-note';
-  const slide = state.activeClass?.slideAt(state);
-  if (slide === 'end') return 'class-slide';
-  const isInvestigating = viewpoint !== null || causalChain !== null;
-  if (tool?.name === 'lesson' && hidesRunHeadlines(state) && !isInvestigating) return 'lesson';
-  const stop = currentStop(state);
-  // A scenario stop takes priority over a safety violation, because its author's text explains the violation.
-  if ((stop?.title ?? stop?.why) !== undefined && !isInvestigating) return 'stop';
-  if (moment.safety.violations.some(({ event }) => event === moment.world.events)) return 'broken';
-  if (tool?.name === 'partition') return 'tool';
-  if (predictionAtPlayhead(state)?.answer === null) return 'question';
-  if (viewpoint !== null) return 'node-view';
-  if (causalChain?.entry?.events === moment.world.events) return 'entry';
-  if (moment.safety.violations.length > 0) return stop?.explains ? 'stop' : 'broken';
-  if (tool?.name === 'members') return 'members';
-  const showsHarm = isUnscriptedPanic(state, moment) || isAtDemonstrationEnd(state, moment);
-  if (!state.playing && showsHarm) return 'broken';
-  if (followsLessonStep(state) && !isInvestigating)
-    return isTeachersStepPlaying(state) === true ? 'run' : 'lesson';
-  if (slide === 'title') return 'description';
-  if (stop !== null && stop.place !== 'start') return 'stop';
-  const isAtDescription = isAtMoment(state, state.describedMoment) && state.lastStop === null;
-  // A counterexample has stops, but no description.
-  const isAtStart = (stop !== null && state.runDescription !== null) || isAtDescription;
-  if (isAtStart && !state.playing && tool === null) return 'description';
-  return state.showsGreeting && tool?.name !== 'by-hand' ? 'greeting' : 'run';
 }

@@ -16,7 +16,7 @@ import { currentHeadline, hasSameHeadline } from './current-headline.js';
 import { formatSubject, headlineForMoment } from './headline-content.js';
 import { userActionLabel } from '../../ui/user-action-label.js';
 import { mainViewOf } from '../../store/modes/authored-picture.js';
-import { headlineSourceOf } from './headline-source.js';
+import { explainedSpanOf } from './headline-source.js';
 import { chooseStepSubject } from '../../../teaching/headline/step-subject.js';
 
 /** The page's texts, and those for screen readers only. */
@@ -47,12 +47,12 @@ export function describeMomentChange(now: AppState, before: AppState, words: Wor
 
 /** Says what the servers did in a step besides what its title says, which sighted users see in the picture. */
 export function describeOtherDecisions(state: AppState, words: Words): readonly string[] {
-  const { events } = headlineSourceOf(state);
-  if (events.kind !== 'span') return [];
-  const { subject, otherChanges } = events.span;
+  const span = explainedSpanOf(state);
+  if (span === null) return [];
+  const { subject, otherChanges } = span;
   const choices = subject === null || namesEachChoice(subject.changes) ? [] : subject.changes;
   return [
-    ...(state.namesCycle ? [formatSubject(chooseStepSubject(events.span), words).title] : []),
+    ...(state.namesCycle ? [formatSubject(chooseStepSubject(span), words).title] : []),
     ...[...choices, ...otherChanges].map((change) =>
       formatPhrase(words.facts, changeTitle(change)),
     ),
@@ -160,11 +160,7 @@ export function describeNewClientReply(
 
 /** Returns true if the announcement of the current step already reports a reply to a client. */
 export function reportsClientReplies(state: AppState): boolean {
-  const { events } = headlineSourceOf(state);
-  return (
-    events.kind === 'span' &&
-    events.span.events.some(({ after }) =>
-      after.event.facts.some(({ kind }) => kind === 'client-answered'),
-    )
+  return (explainedSpanOf(state)?.events ?? []).some(({ after }) =>
+    after.event.facts.some(({ kind }) => kind === 'client-answered'),
   );
 }

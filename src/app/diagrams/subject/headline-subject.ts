@@ -11,7 +11,7 @@ import { type SideEffect, findSideEffects } from '../../../teaching/episodes/sid
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
-import { headlineSourceOf } from '../headline/headline-source.js';
+import { explainedSpanOf, followsEpisode } from '../headline/headline-source.js';
 
 /** What a text needs in the picture, in addition to the highlight. */
 export interface TextSubject {
@@ -25,11 +25,10 @@ export interface TextSubject {
 /** Returns the subject of the run's own headline, from the span or the episode that the headline describes. */
 export function headlineSubjectOf(state: AppState): TextSubject {
   const { moment } = state;
-  const { events } = headlineSourceOf(state);
-  if (events.kind === 'episode') return subjectOfEpisode(currentEpisode(state));
-  if (events.kind !== 'span')
+  if (followsEpisode(state)) return subjectOfEpisode(currentEpisode(state));
+  const span = explainedSpanOf(state);
+  if (span === null)
     return subjectOfEpisode({ ...currentEpisode(state), episode: findClosedEpisode(moment) });
-  const { span } = events;
   const subjectEvents = span.subject?.events ?? [];
   const facts = [
     ...subjectEvents.flatMap(({ fact, after }) => [fact, ...after.event.facts]),

@@ -8,7 +8,7 @@ import { currentLessonStep } from '../../store/modes/lesson-view.js';
 import { currentStop, showsEventsOfStop } from '../../store/playback/scenario-stops.js';
 import { visibleHighlight } from '../../store/playback/visible-highlight.js';
 import { lessonToolOf, predictionStateOf, type AppState } from '../../store/state/app-state.js';
-import { headlineSourceOf } from '../headline/headline-source.js';
+import { explainedSpanOf, followsEpisode, headlineKindOf } from '../headline/headline-source.js';
 import { senderAndReceiver } from '../message-text/message-labels.js';
 import { pictureNeedsOf } from './authored-subject.js';
 import { findRoundMessages } from './round-messages.js';
@@ -70,9 +70,8 @@ function messagesOfSpan(span: SpanSummary, main: AnnotatedEvent): readonly Excha
 /** Lists the messages of the events that the headline explains, or those between the servers that a text names. */
 function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   const { span, isAtStop, moment } = state;
-  const { kind, events: described } = headlineSourceOf(state);
   // An opening text is about the whole run.
-  if (kind === 'description') return [];
+  if (headlineKindOf(state) === 'description') return [];
   const highlight = visibleHighlight(state);
   // Several messages that brought no news have a headline, but no highlight.
   if (highlight === null)
@@ -87,11 +86,11 @@ function highlightedMessagesOf(state: AppState): readonly Exchange[] {
   }
   if (latest.fact.kind === 'entry-named' || highlight.splitCandidates || isAboutViolation(state))
     return [];
-  const step = described.kind === 'span' ? findSpanOfHighlight(state) : null;
+  const step = explainedSpanOf(state) && findSpanOfHighlight(state);
   if (step !== null) return messagesOfSpan(step, latest);
   // Playback pauses only for the first of several equal decisions.
   const first = events.find(({ fact }) => fact.kind === latest.fact.kind) ?? latest;
-  const main = !isAtStop && described.kind === 'episode' ? first : latest;
+  const main = !isAtStop && followsEpisode(state) ? first : latest;
   return [...new Set([main, ...events.toReversed()])].flatMap(messagesOfEvent);
 }
 

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { findCycleCure, type CycleCure } from '../../../teaching/episodes/cycle-cure.js';
-import { headlineSourceOf } from '../../diagrams/headline/headline-source.js';
+import { headlineKindOf, headlineSourceOf } from '../../diagrams/headline/headline-source.js';
 import { loadScenarios } from '../../features/course/scenarios/lazy.js';
 import { isFreePlay } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
@@ -9,9 +9,8 @@ import { useApp, useWords } from '../../ui/app-context.js';
 
 /** Returns the cure to offer beside the headline. Only free play offers one, because it leaves the run. */
 export function offeredCureOf(state: AppState): CycleCure | null {
-  const { kind, remark, events } = headlineSourceOf(state);
-  const showsEpisode =
-    kind === 'run' && remark === null && (events.kind === 'episode' || state.namesCycle);
+  const { kind } = headlineSourceOf(state);
+  const showsEpisode = headlineKindOf(state) === 'run' && (kind === 'episode' || kind === 'cycle');
   return showsEpisode && isFreePlay(state) && state.embedding === 'none'
     ? findCycleCure(state.moment, currentEpisode(state))
     : null;

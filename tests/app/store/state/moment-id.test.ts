@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { headlineSourceOf } from '../../../../src/app/diagrams/headline/headline-source.js';
+import { headlineKindOf } from '../../../../src/app/diagrams/headline/headline-source.js';
 import { stopHeadlineOf } from '../../../../src/app/diagrams/headline/stop-headline.js';
 import { togglePredictionMode } from '../../../../src/app/features/controls/predict/prediction-mode.js';
 import { openScenario } from '../../../../src/app/features/course/scenarios/open-scenario.js';
@@ -44,7 +44,7 @@ describe('A moment that is simulated again', () => {
     }
     const state = afterReplay(page);
     expect(hasOpenQuestion(state)).toBe(true);
-    expect(headlineSourceOf(state).kind).toBe('question');
+    expect(headlineKindOf(state)).toBe('question');
     expect(hasOpenQuestion({ ...state, branch: { ...state.branch, id: 1 } })).toBe(false);
   });
 
@@ -53,7 +53,7 @@ describe('A moment that is simulated again', () => {
     page.stepEvent();
     page.setRunDescription({ name: null, title: 'Mine', watch: null, expect: null });
     page.showDescription();
-    expect(headlineSourceOf(afterReplay(page)).kind).toBe('description');
+    expect(headlineKindOf(afterReplay(page))).toBe('description');
   });
 
   it('gives each stop of a scenario the same text', () => {
@@ -90,11 +90,7 @@ it('A note, a description and the end of a link’s run belong to one branch', (
   const sharedEnd = { ...momentIdOf(here), pauses: false };
   const shown = [0, 1].map((id) => {
     const state = { ...here, sharedEnd, branch: { ...here.branch, id } };
-    return [
-      visibleSenderNote(state),
-      headlineSourceOf(state).kind,
-      isSharedEnd(state, state.moment),
-    ];
+    return [visibleSenderNote(state), headlineKindOf(state), isSharedEnd(state, state.moment)];
   });
   expect(shown).toEqual([
     ['Look', 'sender-note', true],
