@@ -36,6 +36,12 @@ it('Only the scheduled workflow runs the tests at full size', () => {
   ]);
 });
 
+it('All jobs at full size use the seed that one job has chosen', () => {
+  expect(
+    namesOfJobsWith(/needs: choose-seed\n[^]*SEED: \$\{\{ needs\.choose-seed\.outputs\.seed \}\}/),
+  ).toEqual(namesOfJobsWith(/SOAK: /));
+});
+
 it('The type check runs once in CI, and once before the page is published', () => {
   expect(namesOfJobsWith(/npm run typecheck/)).toEqual([
     'types-and-lint in ci.yml',

@@ -4,12 +4,30 @@ on:
   schedule:
     - cron: '17 2 * * 0'
   workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of the random tests, from 0 to 200000. Leave it empty for a new one.
 
 permissions:
   contents: read
 
 jobs:
+  choose-seed:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      seed: ${{ steps.choose.outputs.seed }}
+    steps:
+      - id: choose
+        env:
+          GIVEN_SEED: ${{ inputs.seed }}
+        run: |
+          seed=${GIVEN_SEED:-$(shuf -i 2-200000 -n 1)}
+          echo "seed=$seed" >> "$GITHUB_OUTPUT"
+          echo "The seed is $seed. To repeat the unit tests, run: SEED=$seed SOAK=0 npm run test:unit" | tee -a "$GITHUB_STEP_SUMMARY"
+
   unit-test:
+    needs: choose-seed
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
@@ -18,6 +36,7 @@ jobs:
         shard: [1, 2, 3, 4]
     env:
       SOAK: '0'
+      SEED: ${{ needs.choose-seed.outputs.seed }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -33,6 +52,7 @@ jobs:
       - run: npm run test:unit -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   browser-test:
+    needs: choose-seed
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
@@ -41,6 +61,7 @@ jobs:
         shard: [1, 2, 3, 4]
     env:
       SOAK: '0'
+      SEED: ${{ needs.choose-seed.outputs.seed }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -99,7 +99,7 @@ function parseWithoutCommands(text: string) {
   return 'problem' in parsed ? parsed : { ...parsed.question, commands: undefined };
 }
 
-const settings = { seed: Number(process.env['SEED'] ?? 1), numRuns: 1000 };
+const settings = { numRuns: 1000 };
 
 it('parses logs correctly in every style', async () => {
   await fc.assert(
