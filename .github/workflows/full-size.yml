@@ -24,7 +24,7 @@ jobs:
         run: |
           seed=${GIVEN_SEED:-$(shuf -i 2-200000 -n 1)}
           echo "seed=$seed" >> "$GITHUB_OUTPUT"
-          echo "The seed is $seed. To repeat the unit tests, run: SEED=$seed SOAK=0 npm run test:unit" | tee -a "$GITHUB_STEP_SUMMARY"
+          echo "The seed is $seed. To repeat the unit tests, run: SEED=$seed SOAK=0 npx vitest run" | tee -a "$GITHUB_STEP_SUMMARY"
 
   unit-test:
     needs: choose-seed
