@@ -83,6 +83,7 @@ const LINES_BY_REASON = {
   'first-read-rule': ['knows-committed'],
   'handover-rule': ['commands-in-transfer'],
   'overwrites-uncommitted': 'all',
+  'overwritten-too': 'all',
   'older-write-lost': 'all',
   'older-writes-lost': 'all',
   'older-write-committed': 'all',

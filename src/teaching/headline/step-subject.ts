@@ -26,10 +26,12 @@ import { isClientEntry } from '../explain/leader-log.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { isAction, isInitialSetupCrash, recentFacts } from '../explain/recent-facts.js';
 import { listRevivedElections } from '../explain/revived-election.js';
+import { deletesSameEntry } from '../spans/span-changes.js';
 import type { SpanSummary } from '../spans/summarize-span.js';
 import type { HeadlineSubject, Replacement, SubjectOf, SubjectAtMoment } from './subject.js';
 
-export function chooseStepSubject({ events, subject, obstacle }: SpanSummary): SubjectAtMoment {
+export function chooseStepSubject(span: SpanSummary): SubjectAtMoment {
+  const { events, subject, otherChanges, obstacle } = span;
   const main = subject?.events.at(-1);
   const { moment } = events.at(-1)!;
   if (subject === null || main === undefined) return { subject: noNewsSubject(events), moment };
@@ -37,12 +39,24 @@ export function chooseStepSubject({ events, subject, obstacle }: SpanSummary): S
   if (failure !== null) return { subject: { kind: 'failed-election', failure, obstacle }, moment };
   const [first, ...others] = changes;
   const { facts } = main.after.event;
+  const otherDeleters = otherChanges
+    .flatMap((change) => change.facts)
+    .filter((other) => facts.some((own) => deletesSameEntry(own, other)))
+    .flatMap((other) => nodeOf(other) ?? [])
+    .toSorted();
   if (first !== undefined) {
     const own = facts.find(({ kind }) => kind === first.fact.kind) ?? main.fact;
     const event = summarizeEvent(own, facts, main.moment);
     const replacement = findReplacement(first.facts, main.moment);
     return {
-      subject: { kind: 'decision', changes: [first, ...others], event, replacement },
+      subject: {
+        kind: 'decision',
+        changes: [first, ...others],
+        event,
+        replacement,
+        otherDeleters,
+        obstacle,
+      },
       moment: main.moment,
     };
   }
@@ -50,7 +64,7 @@ export function chooseStepSubject({ events, subject, obstacle }: SpanSummary): S
   if (single.kind !== 'event') return { subject: single, moment: main.moment };
   const revived = listRevivedElections(main.before, main.moment);
   const asks = findQuestionOfAction(main.moment);
-  return { subject: { ...single, obstacle, revived, asks }, moment: main.moment };
+  return { subject: { ...single, otherDeleters, obstacle, revived, asks }, moment: main.moment };
 }
 
 /** Returns the subject of a moment's event. Without any facts, it is the last outcome or the cluster's situation. */
@@ -132,6 +146,7 @@ function eventSubject(mainFact: Fact, facts: readonly Fact[], moment: Moment): S
       (fact) => fact !== mainFact && fact.kind === 'term-adopted' && fact.role === 'leader',
     ),
     replacement: findReplacement([mainFact], moment),
+    otherDeleters: [],
     deviation: null,
     obstacle: null,
     revived: [],

@@ -32,6 +32,8 @@ export type HeadlineSubject =
       readonly kind: 'decision';
       readonly changes: readonly [SpanChange, ...SpanChange[]];
       readonly replacement: Replacement | null;
+      readonly otherDeleters: readonly NodeId[];
+      readonly obstacle: Obstacle | null;
       /** The last of these events. */
       readonly event: EventSummary;
     }
@@ -71,6 +73,8 @@ interface EventSubject {
   /** True if a leader steps down before it does what the main fact says. */
   readonly stepsDown: boolean;
   readonly replacement: Replacement | null;
+  /** The servers that delete the same entry in this step, but another range. The title leaves them out. */
+  readonly otherDeleters: readonly NodeId[];
   /** Something else that the server does in this event, and that correct Raft would not do. */
   readonly deviation: DeviationFact | null;
   readonly obstacle: Obstacle | null;

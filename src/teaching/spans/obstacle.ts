@@ -49,7 +49,7 @@ export type Obstacle =
       readonly isNew: boolean;
     });
 
-/** Finds what keeps an event's request from succeeding, or the majority that a fault has just ended. */
+/** Finds what keeps an event's request or vote from succeeding, or the majority that a fault has just ended. */
 export function findObstacle(event: RunEvent): Obstacle | null {
   const { before, after } = event;
   if (!canCountMajorities(after)) return null;
@@ -57,10 +57,27 @@ export function findObstacle(event: RunEvent): Obstacle | null {
   if (facts.some(isFaultOrRepair)) return findEndedMajority(before, after);
   for (const fact of facts) {
     if (fact.kind === 'command-refused' && fact.reason === 'no-leader') return noMajority(after);
-    if (fact.kind === 'client-asked' || (fact.kind === 'client-answered' && 'error' in fact.answer))
+    if (fact.kind === 'client-asked' || (fact.kind === 'client-answered' && isUnserved(fact)))
       return obstacleOfRequest(event, fact);
+    if (fact.kind === 'vote-granted' || fact.kind === 'pre-vote-granted')
+      return obstacleOfVote(event, fact);
   }
   return null;
+}
+
+/** True if a client gets an error or gives up. A refused or broken connection has a crash as its cause. */
+const isUnserved = ({ answer }: FactOfKind<'client-answered'>): boolean =>
+  'error' in answer || ('failure' in answer && answer.failure === 'timed-out');
+
+/** Finds that a candidate cannot hear this vote, or enough others. If a leader steps down to vote, that matters more. */
+function obstacleOfVote(
+  { before, after }: RunEvent,
+  { node, candidate, term }: FactOfKind<'vote-granted' | 'pre-vote-granted'>,
+): Obstacle | null {
+  const isWaiting = findServer(after, candidate)?.node.candidacy?.term === term;
+  if (!isWaiting || findServer(before, node)?.node.leadership !== null) return null;
+  const obstacle = minority(after, candidate);
+  return obstacle?.reason === 'no-replies' && obstacle.unheard.includes(node) ? obstacle : null;
 }
 
 /** Finds what keeps one server from exchanging messages with a majority. */
@@ -114,7 +131,7 @@ const stoppedAmong = (world: World, ids: readonly NodeId[]): StoppedServers => (
 const missingVotersOf = (world: World, node: RaftNode): readonly NodeId[] =>
   votersExcept(node, nodesConnectedTo(world, node.id));
 
-function minority(world: World, id: NodeId): Obstacle | null {
+function minority(world: World, id: NodeId): Extract<Obstacle, { kind: 'minority' }> | null {
   const server = findServer(world, id);
   if (server?.status !== 'up' || !canLead(server.node) || !isMajorityOutOfReach(world, id))
     return null;

@@ -166,6 +166,14 @@ function listNews(events: readonly RunEvent[]): readonly ReportedFact[] {
 const isSecondVote = (fact: Fact): fact is FactOfKind<'vote-refused'> =>
   fact.kind === 'vote-refused' && fact.reason === 'already-voted';
 
+/** True if two different servers delete their logs from the same entry on. */
+export const deletesSameEntry = (a: Fact, b: Fact): boolean =>
+  a.kind === 'entries-deleted' &&
+  b.kind === a.kind &&
+  a.node !== b.node &&
+  a.from === b.from &&
+  a.ownTerm === b.ownTerm;
+
 /** True if a server's log ends differently in two worlds. A snapshot alone changes nothing. */
 export function hasLogChanged(id: NodeId, before: World, after: World): boolean {
   const [a, b] = [before, after].map((world) => findServer(world, id)?.node.log);

@@ -12,6 +12,7 @@ const decisionOf = (fact: object, refusesSecondVotes = false): object => ({
   kind: 'decision',
   changes: [{ fact, facts: [fact], nodes: ['S2'], refusesSecondVotes }],
   event: { restraints: [] },
+  obstacle: null,
 });
 
 it.each([

@@ -5,6 +5,8 @@ import type { Fact } from '../../../src/core/simulation/facts.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
+import { choosePageReason } from '../../../src/teaching/headline/choose-page-reason.js';
+import { originOfLogs } from '../../support/staged-run.js';
 import { chooseReason } from '../../../src/teaching/headline/choose-reason.js';
 import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
 import { chooseStepSubject } from '../../../src/teaching/headline/step-subject.js';
@@ -34,6 +36,7 @@ const wipe = (node: string): Move => ({ do: 'wipe', node });
 const read: Move = { do: 'request', to: 'leader', command: 'GET x' };
 const bug = (node: string, mistake: string) => ({ do: 'mistake', node, mistake }) as Move;
 const COMMITTED: readonly Move[] = [write(1), 150];
+const S3_HEARS_NOBODY: readonly Move[] = [cutOneWay('S1', 'S3'), cutOneWay('S2', 'S3')];
 const S2_TAKES_OVER: readonly Move[] = [setTimer('S2', 20), 50];
 
 describe('The subject and reason of a playing run', () => {
@@ -179,6 +182,30 @@ describe('The subject and reason of the last event with a fact', () => {
       'event: timer-was-forced',
     ],
     ['vote-granted', 'by a follower', [], 'event: vote-was-free'],
+    [
+      'vote-granted',
+      'for a candidate that hears nobody',
+      [...S3_HEARS_NOBODY, timeOut('S3'), 10],
+      'event: hears-minority',
+    ],
+    [
+      'vote-granted',
+      'by the leader, for a candidate that hears nobody',
+      [crash('S2'), ...S3_HEARS_NOBODY, timeOut('S3'), 10],
+      'event: own-term-ended',
+    ],
+    [
+      'client-answered',
+      'when the client gives up on a leader in a minority',
+      [isolate('S1'), write(1), 1100],
+      'event: in-minority',
+    ],
+    [
+      'client-answered',
+      'when the client gives up just after a repair',
+      [isolate('S1'), write(1), 995, heal, 10],
+      'event: client-cannot-know',
+    ],
     ['vote-granted', 'by the leader', [crash('S3'), timeOut('S2'), 10], 'event: own-term-ended'],
     [
       'vote-refused',
@@ -273,6 +300,16 @@ describe('The subject and reason of the last round', () => {
   it.each<[string, readonly Move[], string]>([
     ['two votes', [crash('S1'), restart('S1'), timeOut('S2'), 10], 'decision: voters-rule'],
     [
+      'two votes that the candidate cannot hear',
+      [crash('S1'), restart('S1'), ...S3_HEARS_NOBODY, timeOut('S3'), 10],
+      'decision: hears-minority',
+    ],
+    [
+      'two votes, of which the candidate hears one',
+      [crash('S1'), restart('S1'), cutOneWay('S1', 'S3'), timeOut('S3'), 10],
+      'decision: voters-rule',
+    ],
+    [
       'two refusals',
       [crash('S3'), ...COMMITTED, crash('S1'), restart('S1'), restart('S3'), timeOut('S3'), 10],
       'decision: empty-log-is-behind',
@@ -290,5 +327,35 @@ describe('The subject and reason of the last round', () => {
     const round = events.filter(({ after }) => after.time === events.at(-1)!.after.time);
     const { subject, moment } = chooseStepSubject(summarizeSpan(round));
     expect(kindsOf(subject, moment)).toBe(expected);
+  });
+});
+
+describe('Servers that delete the same entry', () => {
+  /** S1 wins, and its first write makes S2 and S3 delete entries at the same time. */
+  const deletionsIn = (logs: string) => {
+    const moments = [...momentsOfMoves([timeOut('S1'), 25, write(4), 60], originOfLogs(logs))];
+    return moments
+      .slice(1)
+      .flatMap((moment, i) => annotateEvent(moments[i]!.world, moment) ?? [])
+      .filter(({ fact }) => fact.kind === 'entries-deleted');
+  };
+
+  it.each([
+    ['are all in the title if they delete the same range', '1,3/1,2/1,2', undefined],
+    ['are named by the reason if they delete different ranges', '1,3/1,2/1,2,2', ['S2']],
+    ['are not confused with those that delete another entry', '1,4/1,2/1,3,3', undefined],
+  ])('%s', (_, logs, others) => {
+    const { subject, moment } = chooseStepSubject(summarizeSpan(deletionsIn(logs)));
+    expect(chooseReason(subject, moment)).toMatchObject(
+      others ? { kind: 'overwritten-too', values: { others } } : { kind: 'overwrites-uncommitted' },
+    );
+  });
+
+  it('are named on a page, unless an earlier page has shown their deletion', () => {
+    const [first, last] = deletionsIn('1,3/1,2/1,2');
+    const { subject, moment } = chooseStepSubject(summarizeSpan([last!]));
+    expect(choosePageReason(subject, moment)?.values).toMatchObject({ others: ['S2'] });
+    const previous = { at: first!.after.time, events: first!.after.events };
+    expect(choosePageReason(subject, moment, previous)?.kind).toBe('overwrites-uncommitted');
   });
 });

@@ -46,6 +46,14 @@ function hasCauses(scene: Scene, item: Phrase | string, node = ''): boolean {
   }
 }
 
+const overwritesUncommitted = (
+  scene: Scene,
+  { index, fromTerm }: { readonly index: number; readonly fromTerm: number },
+): boolean =>
+  !scene.isCommitted(index, fromTerm) &&
+  termIn(scene.was(scene.titleNode).log, index) === fromTerm &&
+  appendRequest(scene).entries[index - appendRequest(scene).prevLogIndex - 1]?.term !== fromTerm;
+
 const canAnyLead = (scene: Scene) =>
   idsIn(scene).some(
     (id) => reachesMajority(scene, id) && configurationIn(scene.is(id)).voters.flat().includes(id),
@@ -116,14 +124,17 @@ export const stepClaims: readonly Claim[] = [
       scene.received('/request_vote', 'request')?.request.term === term &&
       scene.is(scene.titleNode).votedFor !== candidate,
   ),
-  claim(
-    'overwrites-uncommitted',
-    (scene, { index, fromTerm }) =>
-      !scene.isCommitted(index, fromTerm) &&
-      termIn(scene.was(scene.titleNode).log, index) === fromTerm &&
-      appendRequest(scene).entries[index - appendRequest(scene).prevLogIndex - 1]?.term !==
-        fromTerm,
-  ),
+  claim('overwrites-uncommitted', overwritesUncommitted),
+  claim('overwritten-too', (scene, values) => {
+    const hasDeleted = (id: string): boolean => {
+      const terms = scene.history.logsOf(id).map((log) => termIn(log, values.index));
+      return terms.some((term, i) => terms[i - 1] === values.fromTerm && term !== values.fromTerm);
+    };
+    return (
+      overwritesUncommitted(scene, values) &&
+      values.others.every((id) => id !== scene.titleNode && hasDeleted(id))
+    );
+  }),
   claim('awaits-copies', ({ is }, { leader, from }) => is(leader).commitIndex < from),
   claim('counted-copies', countsCopies),
   claim(

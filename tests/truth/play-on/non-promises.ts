@@ -67,6 +67,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   'is played on by rounds.test.ts': ['cannot-win', 'cannot-win-for-now'],
   'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
   'has the text of a sentence that is checked': ['lost-no-majority'],
+  'says the same of its entry as overwrites-uncommitted': ['overwritten-too'],
   'describes a bug or its harm': [
     'snapshot-old-wrong',
     'too-few-copies-wrong',

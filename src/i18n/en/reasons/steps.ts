@@ -33,6 +33,8 @@ export const enStepReasons = {
     '{leader} has not committed entry {from} yet, because it must first hear that a majority has it.',
   'overwrites-uncommitted':
     '{command} was never committed. The leader has a different entry in its place, and its log decides.',
+  'overwritten-too':
+    '{others} deleted {command} too. It was never committed, and the leader has a different entry in its place.',
   'returns-wiped':
     '{node}’s disk was wiped, so it starts as a follower without its term, vote or log.',
   'was-lost': '{node}’s {parts} did not survive the crash. It starts as a follower.',

@@ -25,6 +25,8 @@ export const zhStepReasons = {
   'awaits-copies': '{leader} 还没有提交条目 {from}，因为它必须先得知多数派存有这个条目。',
   'overwrites-uncommitted':
     '{command} 从未提交。领导者在这个位置上有另一个条目，以领导者的日志为准。',
+  'overwritten-too':
+    '{others} 也删除了 {command}。这个条目从未提交，领导者在同一位置上是另一个条目。',
   'returns-wiped': '{node} 的磁盘已被清空，所以它作为跟随者启动时没有任期、投票和日志。',
   'was-lost': '{node} 的{parts}在宕机时丢失了。它作为跟随者启动。',
   'returns-in-term': '{node} 在任期 {term} 作为跟随者启动。',

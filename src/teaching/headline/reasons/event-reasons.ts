@@ -4,6 +4,7 @@
  * only together with an entry of its own" if that is so, and otherwise the number of copies.
  */
 import type { Moment } from '../../../core/history/moment.js';
+import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
@@ -41,12 +42,12 @@ export const listEventReasons = (subject: SubjectOf<'event'>, moment: Moment) =>
   ...(subject.event.mainFact.kind === 'term-adopted'
     ? []
     : subject.event.restraints.map(restraintReason)),
-  ...listContextReasons(subject.event, moment),
+  ...listContextReasons(subject, moment),
   ...listFactReasons(subject.event.mainFact),
 ];
 
 /** Lists the reasons that need more than the event's main fact. */
-function listContextReasons(event: EventSummary, moment: Moment) {
+function listContextReasons({ event, otherDeleters }: SubjectOf<'event'>, moment: Moment) {
   const { mainFact: fact, facts } = event;
   switch (fact.kind) {
     case 'election-started':
@@ -83,7 +84,7 @@ function listContextReasons(event: EventSummary, moment: Moment) {
     case 'append-refused':
       return [event.needsSnapshot && because('needs-snapshot', fact)];
     case 'entries-deleted':
-      return listOverwriteReasons(fact, moment);
+      return listOverwriteReasons(fact, otherDeleters, moment);
     case 'append-accepted':
       return listAcceptanceReasons(fact, event, moment);
     case 'append-acknowledged':
@@ -172,12 +173,18 @@ export function listFirstCopyReasons(fact: FactOfKind<'append-accepted'>, { worl
   return [fact.from === 1 && fact.stored > 0 && isOwn && because('awaits-copies', fact)];
 }
 
-export function listOverwriteReasons(fact: FactOfKind<'entries-deleted'>, moment: Moment) {
+/** `others` have deleted the same entry, but are not in the title. */
+export function listOverwriteReasons(
+  fact: FactOfKind<'entries-deleted'>,
+  others: readonly NodeId[],
+  moment: Moment,
+) {
   const deletion = findDeletion(moment, fact);
+  if (!deletion?.isUncommitted || !deletion.hadConflict) return [];
+  const entry = namedEntries([deletion.first]);
   return [
-    deletion?.isUncommitted &&
-      deletion.hadConflict &&
-      because('overwrites-uncommitted', namedEntries([deletion.first])),
+    others.length > 0 && because('overwritten-too', { ...entry, others }),
+    because('overwrites-uncommitted', entry),
   ];
 }
 

@@ -11,6 +11,8 @@ import { because } from '../reason.js';
 import type { HeadlineSubject } from '../subject.js';
 import { findLastFact, recentFacts } from '../../explain/recent-facts.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
+import { deletesSameEntry } from '../../spans/span-changes.js';
+import { listOverwriteReasons } from './event-reasons.js';
 import { majorityReason } from './obstacle-reasons.js';
 import { outcomesSince } from '../../../core/history/record/run-record.js';
 import { type RunPoint, compareRunPoints } from '../../../core/history/run-point.js';
@@ -76,6 +78,10 @@ export function listCoveringReasons(
       const others = othersWith(({ status }, { at }) => status === 'up' && at === world.time);
       const isPlain = own === 'returns-with-vote' || own === 'returns-without-vote';
       return [isPlain && others.length > 0 && because('restarted-too', { ...fact, others })];
+    }
+    case 'entries-deleted': {
+      const others = othersWith((_, timed) => deletesSameEntry(fact, timed.fact));
+      return own === 'overwrites-uncommitted' ? listOverwriteReasons(fact, others, moment) : [];
     }
     case 'election-started': {
       const others = othersWith(

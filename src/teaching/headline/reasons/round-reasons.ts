@@ -15,7 +15,8 @@ import { listRejectionReasons } from './log-reasons.js';
 import { listObstacleReasons, lossReason } from './obstacle-reasons.js';
 
 /** Lists the reasons for a decision that was made in several events, usually by several servers. */
-export function listDecisionReasons({ changes, event }: SubjectOf<'decision'>, moment: Moment) {
+export function listDecisionReasons(subject: SubjectOf<'decision'>, moment: Moment) {
+  const { changes, event, otherDeleters, obstacle } = subject;
   const [{ fact, facts, nodes, refusesSecondVotes }] = changes;
   if (refusesSecondVotes) return [because('vote-rule')];
   const restraints = event.restraints.map(restraintReason);
@@ -28,15 +29,15 @@ export function listDecisionReasons({ changes, event }: SubjectOf<'decision'>, m
     case 'election-started':
       return [...listRetryReasons(moment), because('candidate-rule')];
     case 'vote-granted':
-      return [because('voters-rule'), ...listFactReasons(fact)];
+      return [...listObstacleReasons(obstacle), because('voters-rule'), ...listFactReasons(fact)];
     case 'pre-vote-granted':
-      return [because('pre-vote-rule'), ...listFactReasons(fact)];
+      return [...listObstacleReasons(obstacle), because('pre-vote-rule'), ...listFactReasons(fact)];
     case 'term-adopted':
       return [because('new-term-rule')];
     case 'leader-recognised':
       return [because('follow-rule')];
     case 'entries-deleted':
-      return [...listOverwriteReasons(fact, moment), ...listFactReasons(fact)];
+      return [...listOverwriteReasons(fact, otherDeleters, moment), ...listFactReasons(fact)];
     case 'append-accepted':
       return [
         ...restraints,
@@ -53,6 +54,8 @@ export function listDecisionReasons({ changes, event }: SubjectOf<'decision'>, m
       return [because('send-snapshot-rule')];
     case 'snapshot-taken':
       return [because('snapshot-rule')];
+    case 'client-answered':
+      return [...listObstacleReasons(obstacle), ...listFactReasons(fact)];
     case 'configured':
       return listFactReasons(fact);
     default:
