@@ -1,5 +1,4 @@
 import type { Fact } from '../core/simulation/facts.js';
-import { demonstrationEndPhrases } from './describe/demonstration-end.js';
 import { lossReasonPhrases, splitCountPhrase } from './describe/election-outcomes.js';
 import { type FactTitle, factTitle } from './describe/fact-titles.js';
 import {
@@ -17,7 +16,6 @@ export type HeadlinePhrase =
   | PhrasesReturnedBy<{
       subject: typeof subjectTitle;
       reason: typeof reasonPhrase;
-      demonstrationEnd: typeof demonstrationEndPhrases;
       loss: typeof lossReasonPhrases;
       split: typeof splitCountPhrase;
       entry: typeof entryByIndexPhrase;

@@ -26,7 +26,6 @@ import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
-import { enDemonstrationEndHeadlines } from '../../src/i18n/en/headlines/demonstration-ends.js';
 import { enPanicHeadlines } from '../../src/i18n/en/headlines/panics.js';
 import { enSituationHeadlines } from '../../src/i18n/en/headlines/situations.js';
 import { languages } from '../support/languages.js';
@@ -51,7 +50,6 @@ describe('The headline texts', () => {
       enBugNames,
       enDeviationHeadlines,
       enPanicHeadlines,
-      enDemonstrationEndHeadlines,
       enSpanHeadlines,
       enBugReasons,
       enCapabilityReasons,

@@ -90,7 +90,7 @@ beforeAll(() => {
       for (const text of [...storyTexts(scene, moment, votes), ...bandTexts(scene, moment, votes)])
         texts.push({ ...text, run });
       for (const [verdict, values] of verdictsIn(scene))
-        if (verdict?.text.startsWith('forbidden') && values) valuesUnderBugs.add(values.text);
+        if (verdict?.text === 'has-bug' && values) valuesUnderBugs.add(values.text);
     }
   }
 }, 120_000);

@@ -67,7 +67,7 @@ describe.each(Object.keys(BUG_EDITS) as BugName[])(
         visibleVerdicts(page.store.getState())
           .map(({ phrase }) => phrase.text)
           .join(),
-      ).not.toContain('forbidden');
+      ).not.toContain('has-bug');
     });
   },
 );
@@ -76,7 +76,7 @@ describe('A deviation', () => {
   it('says that a reply was a rejection, if the leader has counted it as a copy', () => {
     const bug = 'reply-success-ignored';
     const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));
-    expect(stepTo(page, 'S2 had rejected the request')).toBe(true);
+    expect(stepTo(page, 'although S2 rejected the request')).toBe(true);
     expect(page.playhead().moment.world.event).toMatchObject({
       exchange: { to: 'S2', reply: { body: { success: false } } },
     });
@@ -95,11 +95,16 @@ describe('A deviation', () => {
   it.each([
     [
       'log-from-zero',
-      'S2 replies with matchIndex 0, whereas correct Raft would reply with matchIndex 1.',
+      'S2 replies with matchIndex 0 as it accepts S1’s entries. In correct Raft, it would reply with matchIndex 1.',
     ],
     ['one-majority', 'wait for a majority of S1, S2 and S3 to confirm entry 2'],
     ['removed-leader-counts-itself', 'wait for a majority of S2, S3 and S4 to confirm entry 2'],
     ['match-is-last-index', 'S1 counts'],
+    ['vote-forgotten', 'S3 forgets that it voted for S1 as it crashes.'],
+    [
+      'late-acks-counted',
+      'a reply from term 2. S2 meant entry 1 from term 1, but S1’s entry 1 is now from term 3',
+    ],
   ] as const)('names the server and the cause at the first faulty step of %s', (bug, text) => {
     const page = open(runSetupOfRepro(bug, BUG_REPROS[bug]));
     stepTo(page, 'correct Raft');

@@ -232,9 +232,6 @@ const servesRead = (scene: Scene, id: NodeId) =>
 const readsAlone = (scene: Scene, { node }: { node: NodeId }) =>
   servesRead(scene, node) && !asksFollowers(scene, node);
 
-const hasBug = ({ before: { edits, oddities, preset } }: Scene) =>
-  preset !== 'figure-2' || Object.keys({ ...edits, ...oddities.mistakes }).length > 0;
-
 const electionClaims = [
   claim(
     'votes-yes',
@@ -539,13 +536,7 @@ export const verdictClaims: readonly Claim[] = [
     'marks-it-committed',
     ({ was, is }, { node, to }) => was(node).commitIndex < to && to <= is(node).commitIndex,
   ),
-  claim('forbidden', hasBug),
-  claim('forbidden-vote', (scene) => hasBug(scene) && grants('/request_vote')(scene)),
-  claim(
-    'forbidden-commit',
-    (scene) =>
-      hasBug(scene) && scene.is(scene.actor).commitIndex > scene.was(scene.actor).commitIndex,
-  ),
+  claim('has-bug', ({ before, actor }, { bug }) => before.oddities.mistakes[actor] === bug.text),
   ...electionClaims,
   ...logClaims,
   ...clientClaims,

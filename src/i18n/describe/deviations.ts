@@ -1,4 +1,6 @@
 import type { ServerBehaviour, DeviationFact } from '../../core/simulation/deviation-fact.js';
+import type { SubjectOf } from '../../teaching/headline/subject.js';
+import type { WrongStepContext } from '../../teaching/headline/wrong-step-context.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { entryRangePhrase } from './phrase-parts.js';
 
@@ -34,6 +36,19 @@ export const deviationParts = ({ node, actual, correct }: DeviationFact) => ({
 
 export const deviationTitle = (deviation: DeviationFact) =>
   phrase('deviates', deviationParts(deviation));
+
+type ContextPhrase<C = Exclude<WrongStepContext, { kind: 'stores-but' }>> =
+  C extends WrongStepContext ? Phrase<C['kind'], C['values']> : never;
+
+/** Names the mistake: what the server does, and the circumstance that makes it wrong. */
+export function wrongStepTitle({ deviation, context }: SubjectOf<'deviation'>) {
+  if (context === null) return deviationTitle(deviation);
+  if (context.kind === 'stores-but')
+    return phrase(context.kind, { ...deviationParts(deviation), index: context.values.index });
+  const clause = phrase(context.kind, context.values) as ContextPhrase;
+  const key = context.kind.startsWith('as-it-') ? 'deviates-as' : 'deviates-with';
+  return phrase(key, { ...deviationParts(deviation), clause });
+}
 
 /** Says what the server would have done, and names the bug if it is a known one. */
 export function correctConductPhrase(deviation: DeviationFact) {

@@ -10,7 +10,7 @@ import { phrase, type Phrase } from '../phrases.js';
 import { commandInSentence } from '../short-command-formats.js';
 import { actionPhrase } from './actions.js';
 import { conclusionTitle, splitTitle, noOpTitle } from './conclusion-titles.js';
-import { deviationTitle } from './deviations.js';
+import { wrongStepTitle } from './deviations.js';
 import { briefFactTitle, factTitle } from './fact-titles.js';
 import { openQuestionPhrases } from './open-questions.js';
 import { entryRangePhrase } from './phrase-parts.js';
@@ -31,7 +31,7 @@ export function subjectTitle(subject: HeadlineSubject) {
     case 'violation':
       return [violationTitle(subject.violation)];
     case 'deviation':
-      return [deviationTitle(subject.deviation)];
+      return [wrongStepTitle(subject)];
     case 'event':
       return [
         eventTitle(subject),

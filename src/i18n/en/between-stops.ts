@@ -2,8 +2,6 @@
 export const enBetweenStops = {
   next: (stopName: string) => `Next: ${stopName}`,
   unnamed: 'Watch what happens next.',
-  beforeWrongStep: 'Watch for the first wrong step.',
-  beforeHarm: 'Watch for the harm that follows.',
   fastForward: 'Fast-forward',
 };
 

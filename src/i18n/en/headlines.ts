@@ -14,7 +14,6 @@ import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enActionHeadlines } from './headlines/actions.js';
 import { enSideEffectHeadlines } from './headlines/side-effects.js';
-import { enDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSpanHeadlines } from './headlines/spans.js';
@@ -40,7 +39,6 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enMembershipHeadlines,
   ...enBugAndRealNodeHeadlines,
   ...enDeviationHeadlines,
-  ...enDemonstrationEndHeadlines,
   ...enPanicHeadlines,
   ...enViolationHeadlines,
   ...enReasons,

@@ -1,4 +1,5 @@
 import type { VerdictPhrase } from '../describe/verdicts.js';
+import { enBugNames } from './bug-names.js';
 import { defineEnglishTemplates } from './grammar.js';
 
 /**
@@ -80,9 +81,8 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase & { values: { ser
     // Bugs
     'follows-edit': '{servers|follows|follow} an edited rule',
     'marks-it-committed': '{servers|marks|mark} entry {to} as committed',
-    forbidden: 'bug: breaks a rule',
-    'forbidden-vote': 'bug: must not vote',
-    'forbidden-commit': 'bug: must not commit',
+    'has-bug': 'bug: {bug}',
+    ...enBugNames,
 
     // The two conflicting actions of a violation
     'entry-with-term': '{command} (t{term})',

@@ -331,6 +331,7 @@ export const en = {
   safety: {
     title: 'Safety rules',
     hold: 'Safety holds',
+    panicked: 'Safe, but the code crashed',
     staleRead: 'A read was stale',
     impossibleDisks: 'Started from impossible disks',
     broken: (properties: readonly string[]) =>

@@ -14,7 +14,6 @@ import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhActionHeadlines } from './headlines/actions.js';
 import { zhSideEffectHeadlines } from './headlines/side-effects.js';
-import { zhDemonstrationEndHeadlines } from './headlines/demonstration-ends.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSpanHeadlines } from './headlines/spans.js';
@@ -37,7 +36,6 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhMembershipHeadlines,
   ...zhBugAndRealNodeHeadlines,
   ...zhDeviationHeadlines,
-  ...zhDemonstrationEndHeadlines,
   ...zhPanicHeadlines,
   ...zhViolationHeadlines,
   ...zhReasons,

@@ -1,4 +1,5 @@
 import type { VerdictPhrase } from '../describe/verdicts.js';
+import { zhBugNames } from './bug-names.js';
 import { defineChineseTemplates } from './grammar.js';
 
 /**
@@ -74,9 +75,8 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
 
   'follows-edit': '按改动后的规则执行',
   'marks-it-committed': '把条目 {to} 标为已提交',
-  forbidden: '违反 Raft 规则',
-  'forbidden-vote': '错误：不该投票',
-  'forbidden-commit': '错误：不该提交',
+  'has-bug': '错误：{bug}',
+  ...zhBugNames,
 
   'entry-with-term': '{command}（t{term}）',
   'won-term': '在任期 {term} 当选',

@@ -314,6 +314,7 @@ export const zh: Words = {
   safety: {
     title: '安全性质',
     hold: '安全性质都成立',
+    panicked: '安全，但程序崩溃了',
     staleRead: '读到了旧值',
     impossibleDisks: '初始磁盘内容不可能出现',
     broken: (properties) =>

@@ -1,12 +1,22 @@
 import type { BugName } from '../../core/edits/bugs.js';
 import { nextEventAt } from '../../core/simulation/world.js';
+import type { LocalizedText } from '../scenarios/localized-text.js';
 import { MEASURED_PERIOD_MS, MeasuredRun, type RunMetrics } from './measure-run.js';
 import { runSetupOfRepro } from './repro-builders.js';
 import { BUG_REPROS } from './repros.js';
 
-/** The event at which the harm of a bug is plain, if that bug neither breaks a safety property nor crashes a server. */
+/** The last event of a bug's demonstration, with what the page says there. */
 export interface DemonstrationEnd {
-  readonly bug: BugName;
+  readonly event: number;
+  /** How the bug has led to the harm. */
+  readonly why: LocalizedText;
+  /** A violation or a crash has its own title and its own note beside the logs. */
+  readonly title?: LocalizedText;
+  readonly badge?: LocalizedText;
+}
+
+/** The event at which the harm of a bug is plain, if that bug neither breaks a safety property nor crashes a server. */
+export interface MeasuredHarm {
   readonly event: number;
   readonly metric: keyof RunMetrics;
   /** The metric at the time of that event, in this run and in the same run with correct Raft. */
@@ -26,7 +36,7 @@ const PLAIN_DIFFERENCE: Readonly<Record<keyof RunMetrics, number>> = {
 };
 
 /** Plays a bug's demonstration beside correct Raft, until its script has ended and the two runs plainly differ. */
-export function findDemonstrationEnd(bug: BugName): DemonstrationEnd | null {
+export function findMeasuredHarm(bug: BugName): MeasuredHarm | null {
   const repro = BUG_REPROS[bug];
   if (!(repro.breaks in PLAIN_DIFFERENCE)) return null;
   const metric = repro.breaks as keyof RunMetrics;
@@ -40,7 +50,7 @@ export function findDemonstrationEnd(bug: BugName): DemonstrationEnd | null {
     const withoutBug = correct.metricsAt(time)[metric];
     const harm = metric === 'committed' ? withoutBug - withBug : withBug - withoutBug;
     if (agenda.length === 0 && harm >= PLAIN_DIFFERENCE[metric])
-      return { bug, event, metric, withBug, withoutBug };
+      return { event, metric, withBug, withoutBug };
   }
   return null;
 }

@@ -17,7 +17,11 @@ import type { Fact } from '../../core/simulation/facts.js';
 import { findLeaseBreakingTimeouts } from '../explain/violations/lease-breaking-timeouts.js';
 import { isRuleIntact } from './intact-rules.js';
 import { because, type ReasonIn } from './reason.js';
-import { listBugReasons, listSideDeviationReasons } from './reasons/bug-reasons.js';
+import {
+  listBugReasons,
+  listSideDeviationReasons,
+  listWrongStepReasons,
+} from './reasons/bug-reasons.js';
 import { listConclusionReasons, readReason } from './reasons/conclusion-reasons.js';
 import { listEventReasons } from './reasons/event-reasons.js';
 import { listFactReasons } from './reasons/fact-reasons.js';
@@ -57,7 +61,7 @@ function listReasons(subject: HeadlineSubject, moment: Moment) {
     case 'violation':
       return listViolationReasons(subject, moment);
     case 'deviation':
-      return listDeviationReasons(subject);
+      return listWrongStepReasons(subject, moment.world);
     case 'event':
       return listEventReasons(subject, moment);
     case 'decision':
@@ -99,14 +103,6 @@ function listViolationReasons({ violation }: SubjectOf<'violation'>, moment: Mom
     ...listSideDeviationReasons(moment.deviations.current),
     brokenRuleReason(violation),
   ];
-}
-
-/** A counted rejection needs its own reason, because the title alone does not say that the follower had refused. */
-function listDeviationReasons({ deviation, facts }: SubjectOf<'deviation'>) {
-  const rejection = facts.find(
-    (fact) => fact.kind === 'append-acknowledged' && fact.despite === 'refused',
-  );
-  return [...(rejection ? listBugReasons(rejection) : []), ...listBugReasons(deviation)];
 }
 
 function listReadReasons({ facts, result }: SubjectOf<'read'>, { safety }: Moment) {

@@ -3,17 +3,13 @@
  * the subject is that decision of two servers. If a vote also breaks a safety property, the subject is the violation.
  */
 import { isRefusal } from '../episodes/latest-action.js';
-import {
-  representativeFact,
-  isTriggerFact,
-  mostImportantFact,
-} from '../../core/history/fact-priority.js';
+import { isTriggerFact, mostImportantFact } from '../../core/history/fact-priority.js';
 import { isAtDuplicatedMessage, isAtViolation, type Moment } from '../../core/history/moment.js';
 import { isUnnamedEntry, shownEntryOf } from '../../core/history/placeholder-command.js';
 import { readResultOf } from '../../core/history/read-results.js';
 import type { Entry } from '../../core/raft/log.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { DeviationFact, ServerBehaviour } from '../../core/simulation/deviation-fact.js';
+import type { DeviationFact } from '../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
 import { updatesVoteCount } from '../annotations/annotate-event.js';
@@ -29,6 +25,7 @@ import { listRevivedElections } from '../explain/revived-election.js';
 import { deletesSameEntry } from '../spans/span-changes.js';
 import type { SpanSummary } from '../spans/summarize-span.js';
 import type { HeadlineSubject, Replacement, SubjectOf, SubjectAtMoment } from './subject.js';
+import { findWrongStepContext } from './wrong-step-context.js';
 
 export function chooseStepSubject(span: SpanSummary): SubjectAtMoment {
   const { events, subject, otherChanges, obstacle } = span;
@@ -86,52 +83,16 @@ export function chooseEventSubject(
   return eventSubject(mainFact, facts, moment);
 }
 
-/** What a server does in passing, such as adopting a term. If a bug changes only that, the event's main fact stays the subject. */
-const SIDE_EFFECTS: ReadonlySet<ServerBehaviour['does']> = new Set([
-  'lose-term',
-  'adopt-term',
-  'lose',
-  'forget-vote',
-  'delete',
-  'remember-copies',
-  'report-match',
-  'hint',
-  'give-no-hint',
-  'send-entries',
-  'hold-value',
-  'lack-value',
-  'save-value',
-  'omit-value',
-  'save-sessions',
-  'record-no-request',
-  'set-timer',
-  'keep-timer',
-  'set-heartbeat',
-  'date-contact',
-  'track-no-contact',
-  'assume-no-leader',
-] as const);
-
 /** Returns the subject of an event in which a bug or an edited rule has changed what a server does. */
 export function chooseDeviationSubject(
   deviation: DeviationFact,
   facts: readonly Fact[],
   moment: Moment,
 ): HeadlineSubject {
-  const { does } = deviation.actual;
-  const find = (kind: Fact['kind']): Fact | undefined => facts.find((fact) => fact.kind === kind);
-  const panic = find('panicked');
+  const panic = facts.find((fact) => fact.kind === 'panicked');
   if (panic !== undefined) return eventSubject(panic, facts, moment);
-  const main = representativeFact(facts.filter((fact) => fact !== deviation));
-  const isInPassing =
-    SIDE_EFFECTS.has(does) && !(does === 'delete' && main?.kind === 'entries-deleted');
-  // A leader checks the commit rule for every new entry, but the entry is the news.
-  const write = does === 'store' || find('committed') ? undefined : find('entry-stored');
-  const commit = does === 'count-copies' ? find('committed') : undefined;
-  const occasion = commit ?? write ?? (isInPassing ? main : undefined);
-  return occasion === undefined
-    ? { kind: 'deviation', deviation, facts }
-    : { ...eventSubject(occasion, facts, moment), deviation };
+  const context = findWrongStepContext(deviation, facts, moment.world);
+  return { kind: 'deviation', deviation, facts, context };
 }
 
 const nodeOf = (fact: Fact): NodeId | null => ('node' in fact ? fact.node : null);
@@ -147,7 +108,6 @@ function eventSubject(mainFact: Fact, facts: readonly Fact[], moment: Moment): S
     ),
     replacement: findReplacement([mainFact], moment),
     otherDeleters: [],
-    deviation: null,
     obstacle: null,
     revived: [],
     asks: null,

@@ -17,6 +17,7 @@ import type { FailedElection } from '../explain/failed-election.js';
 import type { RevivedElection } from '../explain/revived-election.js';
 import type { Obstacle } from '../spans/obstacle.js';
 import type { SpanChange } from '../spans/span-changes.js';
+import type { WrongStepContext } from './wrong-step-context.js';
 
 export type HeadlineSubject =
   | { readonly kind: 'violation'; readonly violation: SafetyViolation }
@@ -25,6 +26,7 @@ export type HeadlineSubject =
       readonly kind: 'deviation';
       readonly deviation: DeviationFact;
       readonly facts: readonly Fact[];
+      readonly context: WrongStepContext | null;
     }
   | EventSubject
   /** The same decision in several events. Votes have one change for each candidate. */
@@ -75,8 +77,6 @@ interface EventSubject {
   readonly replacement: Replacement | null;
   /** The servers that delete the same entry in this step, but another range. The title leaves them out. */
   readonly otherDeleters: readonly NodeId[];
-  /** Something else that the server does in this event, and that correct Raft would not do. */
-  readonly deviation: DeviationFact | null;
   readonly obstacle: Obstacle | null;
   readonly revived: readonly RevivedElection[];
   /** The question that playback asks after this event, if the event is an action. */

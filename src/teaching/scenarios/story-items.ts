@@ -5,6 +5,7 @@ import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import { readResultOf, type ReadResult } from '../../core/history/read-results.js';
 import type { NodeId } from '../../core/raft/node.js';
+import type { LocalizedText } from './localized-text.js';
 import type { ScenarioStop } from './scenario-stops.js';
 
 /** A line of the Story, which is also a marker on the timeline. */
@@ -53,6 +54,8 @@ export interface StoryStop extends ScenarioStop {
   readonly event?: StoryEvent;
   /** True if Play pauses here, as it does in a bug's demonstration. At other stops, it only lingers. */
   readonly pauses?: boolean;
+  /** The line under `watch`, which only a demonstration has. */
+  readonly watchReason?: LocalizedText;
 }
 
 export interface ScenarioOutline {

@@ -63,7 +63,6 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'again-by-cut-link',
     'again-by-lost-heartbeat',
   ],
-  'is played on by demonstrations.test.ts': ['harm-committed'],
   'is played on by rounds.test.ts': ['cannot-win', 'cannot-win-for-now'],
   'says why a command was refused': ['has-no-timer', 'not-applied', 'unreadable-line'],
   'has the text of a sentence that is checked': ['lost-no-majority'],

@@ -1,12 +1,12 @@
 import { EDITABLE_LINES, type EditableLineName } from '../../../core/edits/editable-lines.js';
+import type { Moment } from '../../../core/history/moment.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Words } from '../../../i18n/en/words.js';
-import { demonstrationEndPhrases } from '../../../i18n/describe/demonstration-end.js';
-import { formatHeadline } from '../../../i18n/phrases.js';
+import { localizeText } from '../../../i18n/localized-text.js';
 import type { DemonstrationEnd } from '../../../teaching/bug-lab/demonstration-end.js';
 import { findMode } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
-import type { HeadlineContent } from './headline-content.js';
+import { headlineForMoment, type HeadlineContent } from './headline-content.js';
 
 const findScheduledBug = ({ agenda }: World) =>
   agenda.flatMap(({ command }) => (command.do === 'mistake' && command.mistake) || [])[0];
@@ -31,8 +31,14 @@ export function counterexampleHeadline(
   return { title: texts.ofEdits(rules.length), why: texts.editsSay(rules) + texts.howToGoOn };
 }
 
-/** Names the harm that a bug has done, what correct Raft does in the same run, and the bug. */
-export const demonstrationEndHeadline = (
-  end: DemonstrationEnd,
-  { facts }: Words,
-): HeadlineContent => formatHeadline(facts, demonstrationEndPhrases(end));
+/** Names the harm at the end of a bug's demonstration, and says how the bug has led to it. */
+export function demonstrationEndHeadline(
+  { title, why }: DemonstrationEnd,
+  moment: Moment,
+  words: Words,
+): HeadlineContent {
+  return {
+    title: localizeText(title ?? headlineForMoment(moment, words).title, words.language),
+    why: localizeText(why, words.language),
+  };
+}

@@ -18,7 +18,7 @@ import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
-import { hintBeforeStop, typedTextOfStop } from '../../store/playback/stop-hint.js';
+import { hintHeadline, typedTextOfStop } from '../../store/playback/stop-hint.js';
 import { counterexampleHeadline, demonstrationEndHeadline } from './counterexample-headline.js';
 import { findingHeadline } from './finding-headline.js';
 import { formatSubject, type HeadlineContent } from './headline-content.js';
@@ -52,7 +52,7 @@ function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
     case 'counterexample':
       return counterexampleHeadline(moment.world, words);
     case 'demonstration-end':
-      return demonstrationEndHeadline(source.end, words);
+      return demonstrationEndHeadline(source.end, state.moment, words);
     case 'make-leader':
       return leaderAttemptHeadline(source.status, state, words);
     case 'deviation':
@@ -60,7 +60,7 @@ function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
     case 'edited-stop':
       return typedTextOfStop(source.stop, words.language);
     case 'hint':
-      return { title: hintBeforeStop(source.stop, words.language) };
+      return hintHeadline(source.stop, words.language);
     case 'fold':
       return withRestNote(skippedHeadline(source.skipped, words), state, words);
     case 'episode':

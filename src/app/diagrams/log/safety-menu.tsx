@@ -1,23 +1,20 @@
 import { Check, TriangleAlert, X } from 'lucide-react';
-import { visibleClientRequests } from '../../../core/history/tracked-client-requests.js';
 import { checkedProperties } from '../../../core/safety/safety-state.js';
 import { useAppState, useWords } from '../../ui/app-context.js';
 import { MenuButton } from '../../ui/menu.js';
 import { useLogLayers } from './log-layers.js';
+import { findSafetyWarning } from './safety-warning.js';
 
 /** Says whether the safety properties of Figure 3, and those that capabilities add, have held. Opens their list. */
 export function SafetyMenu() {
-  const { safety } = useWords();
+  const words = useWords();
+  const { safety } = words;
   const { SafetyPropertyList } = useLogLayers();
   const violations = useAppState((state) => state.moment.safety.violations);
   const properties = checkedProperties(useAppState(({ moment }) => moment.world.capabilities));
   const broken = properties.filter((name) => violations.some(({ property }) => property === name));
   const holds = broken.length === 0;
-  const warning = useAppState(({ moment }) => {
-    if (moment.safety.hasImpossibleDisks) return safety.impossibleDisks;
-    // Warn about a stale read. Figure 3 says nothing about reads, but a tick would suggest that all is well.
-    return visibleClientRequests(moment).some(({ end }) => end?.isStale) ? safety.staleRead : null;
-  });
+  const warning = useAppState((state) => findSafetyWarning(state, words));
   const holding = { Icon: warning === null ? Check : TriangleAlert, text: warning ?? safety.hold };
   const { Icon, text } = holds
     ? holding

@@ -53,6 +53,8 @@ interface Stretch {
 const MAX_EVENTS_PLANNED = 3000;
 /** Real time to notice a new headline. */
 const NOTICING_MS = 300;
+/** A demonstration's text describes what is playing, so it is read along instead of beforehand. */
+const MAX_SET_UP_WAIT_MS = 1400;
 /** The longest that playback takes to cross a recorded fold, in real ms. */
 const CROSSING_MS = 2000;
 
@@ -124,7 +126,9 @@ export class PlaybackPacer {
     const stretch = this.#stretchOf(state);
     if (stretch === null || stretch.stop.explains) return playhead;
     const { language } = state.preferences;
-    const neededMs = NOTICING_MS + readingTimeMs(hintBeforeStop(stretch.stop, language), language);
+    const hintMs = readingTimeMs(hintBeforeStop(stretch.stop, language), language);
+    const neededMs =
+      NOTICING_MS + Math.min(hintMs, stretch.stop.pauses ? MAX_SET_UP_WAIT_MS : Infinity);
     const freeMs =
       this.#fastForwardAt(state, playhead.time) === null
         ? (stretch.untilFirstHighlightMs * DEFAULT_PLAYBACK_SPEED) / state.speed

@@ -16,6 +16,12 @@ export function hintBeforeStop({ watch, name }: StoryStop, language: Language): 
   return name === undefined ? words.unnamed : words.next(localizeText(name, language));
 }
 
+/** Returns the whole headline before a stop. Only a demonstration has a second line there. */
+export const hintHeadline = (stop: StoryStop, language: Language): Headline => ({
+  title: hintBeforeStop(stop, language),
+  ...(stop.watchReason !== undefined && { why: localizeText(stop.watchReason, language) }),
+});
+
 /** Returns the next stop while the run plays to it. Returns null if the run's own headline may show. */
 export function stopToHintAt(state: AppState): StoryStop | null {
   const stop = state.playing && !currentStop(state)?.explains ? nextStop(state) : null;

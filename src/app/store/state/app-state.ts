@@ -316,7 +316,7 @@ export type StackedMode =
 /** Where a counterexample pauses. It is worked out when the run opens, and is not saved. */
 export interface CounterexamplePlan {
   readonly outline?: ScenarioOutline | undefined;
-  readonly end?: DemonstrationEnd | null;
+  readonly end?: DemonstrationEnd;
 }
 
 /** The sheet that started a demonstration run, and that Exit reopens. */

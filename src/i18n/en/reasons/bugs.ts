@@ -35,6 +35,8 @@ export const enBugReasons = {
   'refused-wrong':
     '{follower} had rejected the request: correct Raft would retry from an earlier index.',
   'older-reply-wrong': 'The reply belongs to an earlier term: correct Raft would not count it.',
+  'entry-replaced-wrong':
+    '{follower} meant entry {index} from term {oldTerm}, but {node}’s entry {index} is now from term {term}: correct Raft would not count this reply.',
   'vouches-for-less-wrong':
     'The reply only confirms entries up to index {vouched}: correct Raft would not count later entries.',
   'earlier-term-wrong':

@@ -23,6 +23,8 @@ export const zhBugReasons = {
   'stores-in-transfer-wrong': '它正在转移领导权；正确的 Raft 这时不接受请求。',
   'refused-wrong': '{follower} 其实拒绝了请求；按论文的规则，{node} 应当从更早的条目重试。',
   'older-reply-wrong': '这个应答属于更早的任期；正确的 Raft 不会计入它。',
+  'entry-replaced-wrong':
+    '{follower} 确认的是任期 {oldTerm} 的条目 {index}，而 {node} 现在的条目 {index} 属于任期 {term}。正确的 Raft 不会计入这个应答。',
   'vouches-for-less-wrong': '应答只确认到索引 {vouched}；按论文的规则，之后的条目不能计入。',
   'earlier-term-wrong': '该条目属于更早的任期；按论文的规则，它只能随当前任期的条目一起提交。',
   'too-few-copies-wrong': '副本没有过半数；正确的 Raft 还不会把它标记为已提交。',

@@ -4,7 +4,10 @@
  */
 import type { DeviationFact } from '../../../core/simulation/deviation-fact.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
+import { findServer, type World } from '../../../core/simulation/world.js';
 import { because } from '../reason.js';
+import type { SubjectOf } from '../subject.js';
+import { findDeliveredExchange } from '../wrong-step-context.js';
 
 /** Lists what is wrong with a fact. The list is empty if the server followed Raft. */
 export function listBugReasons(fact: Fact) {
@@ -89,6 +92,25 @@ export function listBugReasons(fact: Fact) {
     default:
       return [];
   }
+}
+
+/** Lists the reasons under a title that names a wrong step. */
+export const listWrongStepReasons = (subject: SubjectOf<'deviation'>, world: World) => [
+  replacedEntryReason(subject, world),
+  ...listDeviationReasons(subject.deviation),
+];
+
+/** Says which entry a counted reply was really about, if the leader now has another one at that index. */
+function replacedEntryReason({ deviation, facts }: SubjectOf<'deviation'>, world: World) {
+  const [{ node, actual, bug }, exchange] = [deviation, findDeliveredExchange(facts, world)];
+  if (bug === null || actual.does !== 'count-copies' || exchange?.path !== '/append_entries')
+    return null;
+  const { prevLogIndex, prevLogTerm, entries } = exchange.request;
+  const [index, oldTerm] = [prevLogIndex + entries.length, entries.at(-1)?.term ?? prevLogTerm];
+  const log = findServer(world, node)?.node.log;
+  if (index !== actual.index || !log?.has(index) || log.at(index).term === oldTerm) return null;
+  const { term } = log.at(index);
+  return because('entry-replaced-wrong', { node, follower: actual.peer, index, oldTerm, term });
 }
 
 /** Says what correct Raft would have done, for a title that tells the wrong step. */

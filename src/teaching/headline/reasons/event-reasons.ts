@@ -17,7 +17,7 @@ import { findLastFact } from '../../explain/recent-facts.js';
 import type { Restraint } from '../../explain/restraints.js';
 import { because, entryRange, namedEntries } from '../reason.js';
 import type { SubjectOf } from '../subject.js';
-import { listBugReasons, listSideDeviationReasons } from './bug-reasons.js';
+import { listBugReasons } from './bug-reasons.js';
 import {
   listLateWinReasons,
   listMissedHeartbeatReasons,
@@ -33,7 +33,6 @@ import { startsElection } from '../../../core/history/news.js';
 
 /** Lists the reasons for what one server did in one event. */
 export const listEventReasons = (subject: SubjectOf<'event'>, moment: Moment) => [
-  ...listSideDeviationReasons(subject.deviation),
   ...listBugReasons(subject.event.mainFact),
   ...listLostDiskReasons(subject.event.mainFact),
   ...listObstacleReasons(subject.obstacle),

@@ -319,7 +319,7 @@ describe('The decision of the receiver', () => {
       'a vote with a bug',
       [{ do: 'mistake', mistake: 'no-up-to-date-check', node: null }, ...ELECTION, 10],
       withLogs('1', '11'),
-      accepts({ reason: 'bug: must not vote' }),
+      accepts({ reason: 'bug: no up-to-date check' }),
     ],
     [
       'a snapshot',

@@ -94,6 +94,7 @@ class SearchController {
     const stall = search?.broken ? null : search?.stall;
     const outline = outlineDemonstration(
       found.origin,
+      null,
       stall ? createStallTest(stall.event) : undefined,
     );
     this.#raftarium.showCounterexample(found.origin, { outline });

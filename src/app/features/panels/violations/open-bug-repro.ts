@@ -1,4 +1,11 @@
-import { findDemonstrationEnd } from '../../../../teaching/bug-lab/demonstration-end.js';
+import { demonstrationWords } from '../../../../i18n/catalogs/demonstrations.js';
+import { inAllLanguages } from '../../../../i18n/catalogs/in-all-languages.js';
+import type { DemonstrationWords } from '../../../../i18n/en/demonstrations.js';
+import {
+  findMeasuredHarm,
+  type DemonstrationEnd,
+  type MeasuredHarm,
+} from '../../../../teaching/bug-lab/demonstration-end.js';
 import { runSetupOfRepro } from '../../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../../teaching/bug-lab/repros.js';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
@@ -9,10 +16,25 @@ import { outlineDemonstration } from './demonstration-outline.js';
 /** Opens the shortest run that shows a bug. */
 export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
   raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, BUG_EDITS[bug]);
-  const [origin, end] = [runSetupOfRepro(bug, BUG_REPROS[bug]), findDemonstrationEnd(bug)];
-  const outline = outlineDemonstration(origin, ({ world }) => world.events === end?.event);
+  const [origin, harm] = [runSetupOfRepro(bug, BUG_REPROS[bug]), findMeasuredHarm(bug)];
+  const outline = outlineDemonstration(origin, bug, ({ world }) => world.events === harm?.event);
+  const end = describeEnd(bug, outline!.stops.at(-1)!.events!, harm);
   raftarium.showCounterexample(origin, { outline, end });
   playFromStart(raftarium);
+}
+
+function describeEnd(bug: BugName, event: number, harm: MeasuredHarm | null): DemonstrationEnd {
+  const cause = (words: DemonstrationWords): string => words.bugs[bug][1];
+  if (harm === null) return { event, why: inAllLanguages(demonstrationWords, cause) };
+  const textsOf = (words: DemonstrationWords) => words.harms[harm.metric](harm);
+  return {
+    event,
+    title: inAllLanguages(demonstrationWords, (words) => textsOf(words)[0]),
+    why: inAllLanguages(demonstrationWords, (words) =>
+      `${cause(words)}${words.gap}${textsOf(words)[1]}`.trim(),
+    ),
+    badge: inAllLanguages(demonstrationWords, (words) => textsOf(words)[2]),
+  };
 }
 
 /** Plays the run that was just opened, unless the user prefers reduced motion. */
