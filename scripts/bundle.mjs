@@ -33,6 +33,8 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
     logLevel: 'warn',
     // For Node.js, this entry would add 90 kB of tables for East Asian encodings, which we never decode.
     resolve: { alias: { '@exodus/bytes/encoding-browser.js': '@exodus/bytes/encoding-lite.js' } },
+    // As object literals, the scenarios would be printed with one indented line for each value.
+    json: { stringify: true, namedExports: false },
     ssr: includeLibraries ? { noExternal: true } : {},
     plugins: [
       includeLibraries && licencesPlugin('programs'),

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { argv, stderr, stdout } from 'node:process';
-import { version } from '../../../package.json';
+import packageJson from '../../../package.json';
 import { parseCommandLine, parseIntegerFlag } from '../http/cli-options.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { printError, printLine } from '../terminal/terminal-output.js';
@@ -110,7 +110,7 @@ async function runDefaultCommand(args: readonly string[]): Promise<number> {
   });
   const [unknown] = positionals;
   if (values.help) printLine(help);
-  else if (values.version) printLine(version);
+  else if (values.version) printLine(packageJson.version);
   else if (unknown !== undefined) {
     const names = Object.keys(SUBCOMMANDS).join(', ');
     throw new UsageError(
