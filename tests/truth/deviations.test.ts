@@ -8,14 +8,15 @@ import { replayEvent, withoutEdits } from '../../src/core/simulation/replay-even
 import type { Origin } from '../../src/core/simulation/world.js';
 import { en, type Words } from '../../src/i18n/en/words.js';
 import { zh } from '../../src/i18n/zh/words.js';
-import { runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
+import { ELECT_S1_COMMAND, runSetupOfRepro } from '../../src/teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../src/teaching/bug-lab/repros.js';
 import { mainEventsOf } from '../../src/teaching/story/main-events.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { runCount } from '../support/sample-size.js';
 import { showsConduct } from './conduct.js';
-import { runsOfEveryKind } from './runs.js';
+import { runsOfEveryKind, scriptedWorlds, type NamedRun } from './runs.js';
 import { Scene, scenesOf } from './scene.js';
+import { checkWrongStepClauses, WRONG_STEP_CLAUSES } from './wrong-step-clauses.js';
 
 const RUNS = runCount(10, 40);
 const FRAME_MS = 200;
@@ -41,6 +42,30 @@ function play(page: Raftarium, look: () => void): void {
     page.tick(FRAME_MS, now);
     look();
   }
+}
+
+/** Adds two wrong steps that the other runs lack. */
+function* runsWithWrongSteps(): Generator<NamedRun> {
+  const bug = 'late-acks-counted';
+  const agenda = [
+    ...BUG_REPROS[bug].agenda!,
+    { at: 170, do: 'deliver', exchange: 5 } as const,
+  ].toSorted((a, b) => a.at - b.at);
+  const byHand = runSetupOfRepro(bug, { ...BUG_REPROS[bug], agenda });
+  yield { name: 'an old reply by hand', worlds: scriptedWorlds(byHand, 0) };
+  const edits = { commit: 'count(matchIndex[i] ≥ N) ≥ n and log[N].term = currentTerm' };
+  const writes = [60, 100].map(
+    (at) => ({ at, do: 'request', to: 'S1', command: 'SET x = 1' }) as const,
+  );
+  const withoutS3 = runSetupOfRepro(null, {
+    breaks: 'committed',
+    agenda: [{ at: 0, do: 'kill', node: 'S3' }, ELECT_S1_COMMAND, ...writes],
+  });
+  yield {
+    name: 'a write after a withheld commit',
+    worlds: scriptedWorlds({ ...withoutS3, edits }, 0),
+  };
+  yield* runsOfEveryKind(RUNS);
 }
 
 describe.each(Object.keys(BUG_EDITS) as BugName[])(
@@ -141,7 +166,8 @@ describe('A deviation', () => {
     { tags: 'slow', timeout: 0 },
     () => {
       const untrue = new Map<string, string>();
-      for (const { name, worlds } of runsOfEveryKind(RUNS)) {
+      const seen = new Set<string>();
+      for (const { name, worlds } of runsWithWrongSteps()) {
         for (const scene of scenesOf(worlds)) {
           const { before, after, history, moment } = scene;
           if (!moment?.deviations.current) continue;
@@ -150,9 +176,14 @@ describe('A deviation', () => {
           const place = `${name}, event ${after.events}`;
           if (!showsConduct(scene, node, actual)) untrue.set(`does ${actual.does}`, place);
           if (!showsConduct(unedited, node, correct)) untrue.set(`would ${correct.does}`, place);
+          for (const [key, isTrue] of checkWrongStepClauses(scene, moment)) {
+            seen.add(key);
+            if (!isTrue) untrue.set(key, place);
+          }
         }
       }
       expect([...untrue]).toEqual([]);
+      expect(WRONG_STEP_CLAUSES.filter((key) => !seen.has(key))).toEqual([]);
     },
   );
 });

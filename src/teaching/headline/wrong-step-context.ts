@@ -69,8 +69,6 @@ function flawOf(fact: Fact, { actual, correct }: DeviationFact, exchange: Exchan
       return exchange?.path === '/append_entries'
         ? because('by-reply-from', { term: exchange.request.term })
         : because('by-old-reply');
-    case 'next-index-lowered':
-      return does === 'resend' && correct.does === 'keep-position' && because('after-rejection');
     case 'committed':
       if (does !== 'commit' || !fact.despite) return null;
       return because(fact.despite === 'too-few' ? 'without-majority' : 'although-earlier-term');
@@ -84,7 +82,8 @@ function flawOf(fact: Fact, { actual, correct }: DeviationFact, exchange: Exchan
 }
 
 /** Says what a server has overlooked, if no fact reports it. What correct Raft does instead gives it away. */
-function skippedRuleOf({ node, actual: { does }, correct }: DeviationFact, world: World) {
+function skippedRuleOf({ node, actual, correct }: DeviationFact, world: World) {
+  const { does } = actual;
   const server = findServer(world, node);
   const isVoter = !server || configurationOf(server.node).voters.flat().includes(node);
   const term = findReplyTerm(world) ?? 0;
@@ -93,6 +92,10 @@ function skippedRuleOf({ node, actual: { does }, correct }: DeviationFact, world
     return because('although-higher-term', { term });
   if ((does === 'set-timer' && correct.does === 'run-no-timer') || does === 'campaign')
     return !isVoter && because('although-non-voter');
+  if (does === 'resend') {
+    const confirmed = server?.node.leadership?.matchIndex[actual.peer] ?? 0;
+    return actual.index <= confirmed && because('although-confirmed', actual);
+  }
   if (does === 'use-voters' && correct.does === 'use-joint') return because('in-one-step');
   if (does === 'use-voters' && correct.does === 'keep-voters') return because('too-early');
   if (does === 'confirm-read' && correct.does === 'delay-read') return because('not-for-commit');

@@ -7,6 +7,9 @@ import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { searchForCounterexample } from '../../../src/teaching/model-check/find-counterexample.js';
 import { openBugRepro } from '../../../src/app/features/panels/violations/open-bug-repro.js';
 import { openRerunWithoutBug } from '../../../src/app/features/panels/violations/rerun-without-bug.js';
+import { findSafetyWarning } from '../../../src/app/diagrams/log/safety-warning.js';
+import { readingTimeMs } from '../../../src/app/store/playback/stop-reading-time.js';
+import { demonstrationWords } from '../../../src/i18n/catalogs/demonstrations.js';
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { findAllLeaders, type World } from '../../../src/core/simulation/world.js';
@@ -117,6 +120,15 @@ async function expectEndingOf(bug: BugName): Promise<void> {
   expect([second.hasPaused, headlineKindOf(state)]).toEqual([true, 'broken']);
 
   const faulty = worldsOf(page);
+  const [setUp, cause] = demonstrationWords.en.bugs[bug];
+  expect(first.headlines.map((shown) => shown.title)).toEqual([setUp]);
+  expect(first.playedMs).toBeGreaterThan(readingTimeMs(setUp, 'en'));
+  expect(why).toContain(cause);
+  // The red banner never stands above a plain "Safety holds".
+  expect(state.moment.safety.violations.length > 0 || findSafetyWarning(state, en) !== null).toBe(
+    true,
+  );
+  expect(findSafetyWarning({ ...state, moment: before }, en)).toBeNull();
   await openRerunWithoutBug(page, state.moment, 'correct');
   const { world, safety } = page.playhead().moment;
   expect([world.oddities.mistakes, safety.violations]).toEqual([{}, []]);
@@ -127,9 +139,12 @@ async function expectEndingOf(bug: BugName): Promise<void> {
 }
 
 describe('A bug’s demonstration soon pauses at the first wrong step and at the harm, and runs again without it', () => {
-  it('for a leader that ignores the term in replies', async () => {
+  it.each([
+    ['a leader that ignores the term in replies', 'reply-term-ignored'],
+    ['a follower that crashes', 'no-bounds-check'],
+  ] as const)('for %s', async (_, bug) => {
     expect.hasAssertions();
-    await expectEndingOf('reply-term-ignored');
+    await expectEndingOf(bug);
   });
 
   it.each(Object.keys(BUG_EDITS) as BugName[])('for %s', { tags: 'slow' }, expectEndingOf);

@@ -98,7 +98,7 @@ export const enDeviationHeadlines = {
   'although-refused': ', although {follower} rejected the request',
   'by-reply-from': ', trusting a reply from term {term}',
   'by-old-reply': ', trusting a reply from an earlier term',
-  'after-rejection': ', because of an outdated rejection',
+  'although-confirmed': ', although {peer} has already confirmed that entry',
   'although-earlier-term': ', although it is from an earlier term',
   'although-behind': ', although {to} has not confirmed every entry',
   'although-higher-term': ', although it gets a reply from term {term}',

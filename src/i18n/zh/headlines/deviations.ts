@@ -97,7 +97,7 @@ export const zhDeviationHeadlines = {
   'although-refused': '，尽管 {follower} 拒绝了请求',
   'by-reply-from': '，依据的却是任期 {term} 的应答',
   'by-old-reply': '，依据的却是更早任期的应答',
-  'after-rejection': '，依据的却是过期的拒绝',
+  'although-confirmed': '，尽管 {peer} 已经确认过该条目',
   'although-earlier-term': '，尽管该条目属于更早的任期',
   'although-behind': '，尽管 {to} 还没有确认全部条目',
   'although-higher-term': '，尽管收到了任期 {term} 的应答',
