@@ -275,6 +275,8 @@ function withTerm(one: Statement, all: readonly Statement[], account: Account): 
   const marked = all.filter(isMarker).flatMap(({ text }) => serversIn(text).slice(0, 1));
   const terms = account.candidacies
     .map(({ term }) => term)
+    // A server that is cut off can start an election in an old term much later.
+    .toSorted((a, b) => a - b)
     .filter((term) =>
       marked.every((id) =>
         account.rivalsIn(term, one.event).some(({ candidate }) => candidate === id),
