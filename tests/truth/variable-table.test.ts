@@ -104,7 +104,7 @@ function paperChecks(message: ReceivedMessage, before: World): Record<string, bo
     ({ id }) => id === (message.leg === 'reply' ? message.from : message.to),
   );
   if (receiver === undefined || message.path === '/request') return {};
-  const { currentTerm, votedFor, log, commitIndex } = receiver.node;
+  const { currentTerm, votedFor, commitIndex, leadership } = receiver.node;
   const isPreVote = message.path === '/pre_vote';
   if (message.leg === 'reply') {
     const { reply } = message;
@@ -116,18 +116,26 @@ function paperChecks(message: ReceivedMessage, before: World): Record<string, bo
     };
   }
   const { request } = message;
-  const ownLastTerm = termIn(log, log.length) ?? 0;
+  // With this bug, a leader that steps down has lost its uncommitted entries before it compares logs.
+  const isCut =
+    before.oddities.mistakes[receiver.id] === 'log-cut-on-stepping-down' &&
+    leadership !== null &&
+    request.term > currentTerm &&
+    !isPreVote;
+  const { log } = receiver.node;
+  const lastIndex = isCut ? commitIndex : log.length;
+  const ownLastTerm = termIn(log, lastIndex) ?? 0;
   return {
     term: request.term >= currentTerm + Number(isPreVote),
     ...('candidateId' in request && {
       candidateId: request.term > currentTerm || [null, request.candidateId].includes(votedFor),
       lastLogTerm: request.lastLogTerm >= ownLastTerm,
       ...(request.lastLogTerm === ownLastTerm && {
-        lastLogIndex: request.lastLogIndex >= log.length,
+        lastLogIndex: request.lastLogIndex >= lastIndex,
       }),
     }),
     ...('prevLogIndex' in request && {
-      prevLogIndex: request.prevLogIndex <= log.length,
+      prevLogIndex: request.prevLogIndex <= lastIndex,
       prevLogTerm: termIn(log, request.prevLogIndex) === request.prevLogTerm,
     }),
     ...('lastIncludedIndex' in request && {
@@ -147,9 +155,7 @@ it(
       if (exchange === null) continue;
       const message = receivedMessage(before, after);
       const expected = message === null ? {} : paperChecks(message, before);
-      for (const [field, holds] of Object.entries(
-        fieldChecksOf(exchange, after.event.facts, before),
-      )) {
+      for (const [field, holds] of Object.entries(fieldChecksOf(exchange, before, after))) {
         seen.add(`${field} ${holds}`);
         if (holds !== expected[field]) wrong.push(`${place}: ${exchange.path} ${field} ${holds}`);
       }

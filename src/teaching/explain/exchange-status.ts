@@ -75,7 +75,7 @@ class ExchangeTracker {
       this.#recordArrival(arrived, {
         at: time,
         facts: event.facts,
-        checks: fieldChecksOf(arrived, event.facts, before),
+        checks: fieldChecksOf(arrived, before, world),
       });
     this.#lastWorld = world;
     const current = exchanges.find((one) => isSameExchange(one, this.exchange));

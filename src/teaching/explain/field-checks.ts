@@ -12,17 +12,18 @@ import { findRpcDecision, listRpcRuleChecks, type RpcRuleCheck } from './rpc-rul
  */
 export type FieldChecks = Readonly<Record<string, boolean>>;
 
-/** The checks of the request or reply that arrived in an event with these facts. */
-export function fieldChecksOf(
-  arrived: Exchange,
-  facts: readonly Fact[],
-  before: World,
-): FieldChecks {
-  return (arrived.phase === 'reply' ? replyChecks : requestChecks)(arrived, facts, before);
+/** The checks of the request or reply that arrived in the event between two worlds. */
+export function fieldChecksOf(arrived: Exchange, before: World, after: World): FieldChecks {
+  return arrived.phase === 'reply'
+    ? replyChecks(arrived, after.event.facts, before)
+    : requestChecks(arrived, before, after);
 }
 
-function requestChecks(exchange: Exchange, facts: readonly Fact[], before: World): FieldChecks {
-  const log = findServer(before, exchange.to)?.node.log;
+function requestChecks(exchange: Exchange, before: World, after: World): FieldChecks {
+  const { facts } = after.event;
+  // A bug can cut the log of a leader that steps down, before it compares. Only an accepted request changes it later.
+  const isAccepted = facts.some(({ kind }) => kind === 'append-accepted');
+  const log = findServer(isAccepted ? before : after, exchange.to)?.node.log;
   if (log === undefined) return {};
   if (exchange.path === '/pre_vote') return preVoteChecks(exchange.request, facts, log);
   return Object.fromEntries(

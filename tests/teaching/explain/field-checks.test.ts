@@ -30,5 +30,24 @@ it.each<[string, Move[], object]>([
 ])('The checked fields of %s', (_, moves, checks) => {
   const before = playWithLeader(moves);
   const [reply] = before.world.exchanges;
-  expect(fieldChecksOf(reply!, nextMoment(before).world.event.facts, before.world)).toEqual(checks);
+  expect(fieldChecksOf(reply!, before.world, nextMoment(before).world)).toEqual(checks);
+});
+
+it('A vote is checked against the log that a bug has left to a leader that steps down', () => {
+  const before = playWithLeader([
+    { do: 'mistake', mistake: 'log-cut-on-stepping-down', node: 'S1' },
+    { do: 'kill', node: 'S3' },
+    { do: 'cut', from: 'S1', to: 'S2' },
+    write(1),
+    5,
+    timeOut('S2'),
+    9,
+  ]);
+  const request = before.world.exchanges.find(({ from, to }) => from === 'S2' && to === 'S1');
+  expect(fieldChecksOf(request!, before.world, nextMoment(before).world)).toEqual({
+    term: true,
+    candidateId: true,
+    lastLogTerm: true,
+    lastLogIndex: true,
+  });
 });
