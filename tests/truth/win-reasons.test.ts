@@ -117,6 +117,14 @@ describe('The reasons why a server won', () => {
     expect(sentences.filter(({ isTrue }) => !isTrue)).toEqual([]);
   });
 
+  it('are true when the winner never heard of the previous leader', () => {
+    expect(
+      checkWins(runWithManyElections(370_004))
+        .flat()
+        .filter(({ isTrue }) => !isTrue),
+    ).toEqual([]);
+  });
+
   /** S3 leads, and S1 misses a write. Then S3 crashes. */
   const S1_BEHIND = [
     cutOff(220, 'S1'),

@@ -59,16 +59,26 @@ export function findTimerRace(
 const electionTimerOf = (world: World, id: NodeId): Timer | null =>
   findServer(world, id)?.node.electionTimer ?? null;
 
+/** Returns the event that set the election timer which a server has at `event`, or null if that is unknown. */
+export function findTimerStart(
+  history: BranchWorldCache,
+  event: number,
+  id: NodeId,
+): number | null {
+  const timer = electionTimerOf(history.worldAt(event), id);
+  return history.findStartOfCondition(event, (world) => {
+    const earlier = electionTimerOf(world, id);
+    return earlier?.deadline === timer?.deadline && earlier?.duration === timer?.duration;
+  });
+}
+
 /** True if a server drew its timer's duration at random, and no command has moved that timer up to an event. */
 function hasRandomTimeout(
   history: BranchWorldCache,
   event: number,
   { id, timer }: ServerTimer,
 ): boolean {
-  const setIn = history.findStartOfCondition(event, (world) => {
-    const earlier = electionTimerOf(world, id);
-    return earlier?.deadline === timer.deadline && earlier.duration === timer.duration;
-  });
+  const setIn = findTimerStart(history, event, id);
   if (setIn === null) return false;
   const { time, settings, oddities, event: cause } = history.worldAt(setIn);
   const [min, max] = settings.electionTimeout;

@@ -9,7 +9,7 @@ import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { startsNewCluster } from '../../../core/simulation/world.js';
 import type { BranchWorldCache } from '../branch-world-cache.js';
-import { findTimerRace, type TimerRace } from './timer-race.js';
+import { findTimerRace, findTimerStart, type TimerRace } from './timer-race.js';
 
 /** One reason why a server won. `rivals` are other servers that asked for votes. */
 export type WinReason =
@@ -65,14 +65,10 @@ export function findWinReasons(
   );
   const explained = earlier?.kind === 'rival-log-behind' ? earlier.rivals : [];
   const own = explainStart(history, start, win, explained);
-  // A server that timed out earlier without starting a term, as in a failed pre-vote, would make the sentence false.
   const wasNotFirst =
     own?.kind === 'timed-out-first' &&
     earlier === null &&
-    facts.some(
-      ({ event, fact }) =>
-        event < start.event && isCampaignStart(fact) && own.others.includes(fact.node),
-    );
+    hasEarlierCampaign(history, facts[0]!.event, start.event, win.node, own.others);
   return [earlier, wasNotFirst ? null : own, explainRivals(moment, win, facts, explained)].filter(
     (reason) => reason !== null,
   );
@@ -81,6 +77,25 @@ export function findWinReasons(
 const isCampaignStart = (fact: Fact): fact is FactOfKind<'election-started' | 'pre-vote-started'> =>
   fact.kind === 'pre-vote-started' ||
   (fact.kind === 'election-started' && fact.rule !== 'pre-vote');
+
+/**
+ * True if one of `others` timed out before the winner's campaign began at `start`, as in a failed pre-vote. The search
+ * goes back to the event `first`, or further if the winner's timer was already running then.
+ */
+function hasEarlierCampaign(
+  history: BranchWorldCache,
+  first: number,
+  start: number,
+  winner: NodeId,
+  others: readonly NodeId[],
+): boolean {
+  const timerStart = findTimerStart(history, start - 1, winner) ?? first;
+  for (let event = Math.min(first, timerStart + 1); event < start; event++) {
+    const { facts } = history.worldAt(event).event;
+    if (facts.some((fact) => isCampaignStart(fact) && others.includes(fact.node))) return true;
+  }
+  return false;
+}
 
 /** Returns the facts since the previous leader was elected, oldest first. They end with those of event `last`. */
 function factsSincePreviousWin(history: BranchWorldCache, last: number): readonly NumberedFact[] {
