@@ -79,7 +79,9 @@ export function chooseEventSubject(
   if (mainFact === undefined || isInitialSetupCrash(mainFact, moment.world.time))
     return { kind: 'conclusion', episode: findClosedEpisode(moment) };
   const result = facts.flatMap((fact) => readResultOf(fact) ?? []).at(-1);
-  if (result !== undefined) return { kind: 'read', result, facts };
+  // A former leader answers an old read in passing, while it follows the new leader's AppendEntries.
+  const isFollowing = facts.some(({ kind }) => kind === 'append-accepted');
+  if (result !== undefined && !isFollowing) return { kind: 'read', result, facts };
   return eventSubject(mainFact, facts, moment);
 }
 

@@ -242,6 +242,23 @@ describe('The subject and reason of the last event with a fact', () => {
     ],
     ['committed', 'of a read', [read, 50], 'read: read-was-logged'],
     [
+      'commit-learned',
+      'by a former leader that answers an old read',
+      [
+        read,
+        11,
+        cutOneWay('S3', 'S1'),
+        cutOneWay('S2', 'S1'),
+        timeOut('S2'),
+        25,
+        write(1, 'S2'),
+        25,
+        heal,
+        200,
+      ],
+      'event: logs-agree',
+    ],
+    [
       'entries-deleted',
       'on an old leader',
       [isolate('S1'), write(1), timeOut('S2'), 50, write(2, 'S2'), 50, heal, 300],
