@@ -8,6 +8,7 @@ import type { Claim, TextSource } from './claims.js';
 import { formatReport } from './report.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
+import { stagedRuns } from './staged-runs.js';
 import { TEXT_SOURCES } from './text-sources.js';
 
 /**
@@ -38,7 +39,7 @@ const sources = TEXT_SOURCES.map((source) => ({
 
 // All sources share one pass, because playing the runs takes long. Its length depends on `RUNS`, so it has no time limit.
 beforeAll(() => {
-  for (const { name, worlds } of runsOfEveryKind(RUNS)) {
+  for (const { name, worlds } of [...stagedRuns(), ...runsOfEveryKind(RUNS)]) {
     for (const scene of scenesOf(worlds)) {
       const isSampled = isThorough || scene.after.events % 7 === 0;
       if (!isSampled && scene.after.event.facts.every(isIdle)) continue;

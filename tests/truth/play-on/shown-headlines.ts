@@ -1,5 +1,5 @@
 import { originOfLogs } from '../../support/staged-run.js';
-import { cutOneWay, timeOut, write } from '../../support/short-runs.js';
+import { crash, cutOneWay, restart, timeOut, write } from '../../support/short-runs.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
@@ -166,6 +166,8 @@ export function* shownHeadlines(seed: number): Generator<ShownHeadline> {
   if (seed % 10 === 2) yield* play({ seed, nodes }, false, true, true);
 }
 
+const STEADY = { settings: { latency: [10, 10] } } as const;
+
 /** The headlines of runs with what random runs rarely show. */
 export function* scriptedHeadlines(): Generator<ShownHeadline> {
   const start = [0, timeOut('S1')] as const;
@@ -176,6 +178,27 @@ export function* scriptedHeadlines(): Generator<ShownHeadline> {
     ],
     [{}, [start, [100, { do: 'stream', to: 'leader', every: 100 }], [150, write(77)]]],
     [originOfLogs('1,4/1,4/1,4/1,2/1,3,3'), [start]],
+    // A new leader overwrites one entry, or two.
+    ...['1,3/1,3/1,2', '1,3/1,3/1,2,2'].flatMap((logs) => [
+      [originOfLogs(logs), [start]] as const,
+      [originOfLogs(logs), [[0, crash('S3')], start, [100, restart('S3')]]] as const,
+    ]),
+    [{}, [start, [100, write(1)], [250, crash('S1')], [250, restart('S1')], [250, timeOut('S1')]]],
+    // S1 crashes before it commits a write, or before the others learn of the commit.
+    ...[130, 140, 150].map(
+      (at) =>
+        [
+          STEADY,
+          [start, [100, write(1)], [at, crash('S1')], [at, timeOut('S2')], [200, write(2)]],
+        ] as const,
+    ),
+    [{}, [start, [100, cutOneWay('S1', 'S2')], [100, cutOneWay('S3', 'S2')], [100, timeOut('S2')]]],
+    [{}, [start, [100, cutOneWay('S2', 'S1')], [100, cutOneWay('S3', 'S1')], [300, write(1)]]],
+    [{ ...originOfLogs('1/1/1/1,1/1,1'), capabilities: ['pre-vote'] }, [start]],
+    [
+      { capabilities: ['single-server', 'no-op'] },
+      [start, [100, { do: 'reconfigure', voters: ['S1', 'S2'] }]],
+    ],
   ];
   for (const [origin, script] of runs)
     yield* play({ seed: 1, ...origin }, false, false, false, script);
