@@ -104,6 +104,11 @@ const hasToBeginEarlier = (scene: Scene, leader: string) => {
 const sentNewest = (scene: Scene, leader: string) =>
   scene
     .sentBy(leader, '/append_entries')
+    // A retried command is in the log twice, so the index must match too.
+    .filter(
+      ({ request }) =>
+        request.prevLogIndex + request.entries.length === scene.is(leader).log.length,
+    )
     .filter(({ request }) => isSameEntry(request.entries.at(-1), scene.is(leader).log.last()));
 
 /** The followers that have not been sent the leader's newest entry, if all of them must first confirm earlier ones. */

@@ -43,11 +43,13 @@ const ofEntry =
     // A read does not identify its entry.
     if (command === undefined && number === undefined) return null;
     const index = Number(number);
+    // After "S4 deletes its entry 3", the server has another entry at that index.
+    const isDeleted = sentence.context.includes(`deletes its entry ${index}. `);
     const named = sentence.entries.filter((entry) =>
       command === undefined
         ? entry.index === index &&
           (term === undefined
-            ? has(sentence, actorOf(sentence), entry)
+            ? has(sentence, actorOf(sentence), entry) !== isDeleted
             : entry.term === Number(term))
         : entry.command === `SET ${command}`,
     );

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../src/core/raft/node.js';
 import type { RaftServer } from '../../../src/core/server/raft-server.js';
 import type { World } from '../../../src/core/simulation/world.js';
 import { termIn } from '../paper-rules.js';
+import { receivedMessage } from '../received-message.js';
 
 /** What can happen to a server, with the words that say so. Lower tiers matter more. */
 export const CHANGES = {
@@ -55,8 +56,17 @@ function changesOf({ node: was, status }: RaftServer, after: RaftServer): readon
 }
 
 /** A rejection changes no state, so it is read from the reply that the server has sent. */
-const rejectionsBy = ({ node }: RaftServer, before: World, after: World): readonly Rejection[] =>
-  after.exchanges.flatMap(({ id, path, from, to, request, reply }) => {
+function rejectionsBy({ node }: RaftServer, before: World, after: World): readonly Rejection[] {
+  // If the sender no longer waits for the reply, the world does not keep it. An old term is always rejected.
+  const message = receivedMessage(before, after);
+  if (
+    message?.leg === 'request' &&
+    message.path === '/append_entries' &&
+    message.to === node.id &&
+    message.request.term < node.currentTerm
+  )
+    return ['rejects'];
+  return after.exchanges.flatMap(({ id, path, from, to, request, reply }) => {
     const { success, voteGranted } = Object(reply?.body) as Record<string, unknown>;
     const isNew = before.exchanges.some((earlier) => earlier.id === id && earlier.reply === null);
     if (to !== node.id || !isNew || (success !== false && voteGranted !== false)) return [];
@@ -66,6 +76,7 @@ const rejectionsBy = ({ node }: RaftServer, before: World, after: World): readon
         (request.term === node.currentTerm && (node.votedFor ?? from) !== from));
     return isLate ? 'refuses a late candidate' : 'rejects';
   });
+}
 
 /** Lists what the servers did between consecutive worlds. It never reads an event's facts. */
 export const changesIn = (worlds: readonly World[]): readonly StateChange[] =>
