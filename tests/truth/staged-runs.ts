@@ -142,6 +142,11 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
     [{ do: 'request', to: 'S2', command: 'GET x', read: 'index' }, 80],
     { capabilities: ['no-op', 'read-index'] },
   ],
+  'an edit that deletes entries without a conflict': [
+    [on('beat', 'S1'), onFirstMessage({ do: 'delay', by: 40 }), write(1), 60],
+    { edits: { conflict: 'true' } },
+  ],
+  'an edit that refuses every candidate': [[], { edits: { 'up-to-date': 'false' } }],
   'two lost writes': [
     [isolate('S1'), write(1), write(2), timeOut('S2'), 50, write(3, 'S2'), 50, heal, 200],
   ],
