@@ -18,9 +18,9 @@ import { findComingReset } from '../../src/teaching/episodes/timer-result.js';
 import {
   chooseFactReason,
   chooseReason,
-  brokenRuleReason,
   firstReason,
 } from '../../src/teaching/headline/choose-reason.js';
+import { brokenRuleReason } from '../../src/teaching/headline/subject-reasons.js';
 import { choosePlayingSubject } from '../../src/teaching/headline/playing-subject.js';
 import { listTimerReasons } from '../../src/teaching/headline/reasons/cause-reasons.js';
 import { chooseEventSubject, chooseStepSubject } from '../../src/teaching/headline/step-subject.js';

@@ -10,7 +10,8 @@ import {
   proofStepPhrases,
 } from '../../src/i18n/describe/violation-proof.js';
 import { hasFixedMembers } from '../../src/core/raft/node.js';
-import { brokenRuleReason, chooseReason } from '../../src/teaching/headline/choose-reason.js';
+import { chooseReason } from '../../src/teaching/headline/choose-reason.js';
+import { brokenRuleReason } from '../../src/teaching/headline/subject-reasons.js';
 import { CachedRun } from '../support/cached-run.js';
 import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';

@@ -19,11 +19,8 @@ import { findRequestResult } from '../../src/teaching/episodes/request-result.js
 import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
 import { isEntryCommitted } from '../../src/teaching/explain/entry-status.js';
 import { classifySituation } from '../../src/teaching/explain/situations/classify-cluster-situation.js';
-import {
-  type Reason,
-  chooseFactReason,
-  chooseReason,
-} from '../../src/teaching/headline/choose-reason.js';
+import { chooseFactReason, chooseReason } from '../../src/teaching/headline/choose-reason.js';
+import type { Reason } from '../../src/teaching/headline/subject-reasons.js';
 import { choosePlayingSubject } from '../../src/teaching/headline/playing-subject.js';
 import { chooseStepSubject } from '../../src/teaching/headline/step-subject.js';
 import type { HeadlineSubject } from '../../src/teaching/headline/subject.js';

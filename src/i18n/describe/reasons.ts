@@ -5,7 +5,7 @@
 import type { NodeId } from '../../core/raft/configuration.js';
 import type { IndexedEntry } from '../../teaching/episodes/cluster-result.js';
 import type { entryRange } from '../../teaching/headline/reason.js';
-import type { Reason } from '../../teaching/headline/choose-reason.js';
+import type { Reason } from '../../teaching/headline/subject-reasons.js';
 import type { StoppedServers } from '../../teaching/spans/obstacle.js';
 import { phrase, type Phrase } from '../phrases.js';
 import { correctConductPhrase, deviationParts } from './deviations.js';

@@ -4,7 +4,8 @@
  */
 import type { Moment } from '../../core/history/moment.js';
 import type { RunPoint } from '../../core/history/run-point.js';
-import { chooseReason, firstReason, type Reason } from './choose-reason.js';
+import { chooseReason, firstReason } from './choose-reason.js';
+import type { Reason } from './subject-reasons.js';
 import { listFactReasons } from './reasons/fact-reasons.js';
 import { listCoveringReasons, listLeftOutReasons } from './reasons/page-reasons.js';
 import type { HeadlineSubject } from './subject.js';

@@ -8,6 +8,7 @@ import type { Moment } from '../../core/history/moment.js';
 import { COUNTING_LINES } from '../explain/counting-lines.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import { findLastFact } from '../explain/recent-facts.js';
+import type { Reason } from './subject-reasons.js';
 
 type Lines = readonly EditableLineName[];
 
@@ -28,7 +29,7 @@ const {
  * Maps each reason that states a rule to the lines of Figure 2 that the rule depends on. `all` marks a safety guarantee,
  * which depends on every line and on intact disks.
  */
-const LINES_BY_REASON = {
+const LINES_BY_REASON: Partial<Record<Reason['kind'], Lines | 'all'>> = {
   'vote-rule': ONE_VOTE,
   'one-vote': ONE_VOTE,
   'voters-rule': [...ONE_VOTE, 'up-to-date'],
@@ -96,7 +97,7 @@ const LINES_BY_REASON = {
   'commit-unknown': 'all',
   'no-op-settles': 'all',
   'write-is-safe': 'all',
-} as const satisfies Readonly<Record<string, Lines | 'all'>>;
+};
 
 /** Lists the lines that are edited now, or were when a server deviated. A lost term or vote counts as an edit too. */
 function listBreakableLines(moment: Moment): Lines {
@@ -119,8 +120,8 @@ function listBreakableLines(moment: Moment): Lines {
 }
 
 /** Returns false if a reason states a rule that a bug, an edit or a lost disk can break in this run. */
-export function isRuleIntact(kind: string, moment: Moment): boolean {
-  const needed = (LINES_BY_REASON as Partial<Record<string, Lines | 'all'>>)[kind];
+export function isRuleIntact(kind: Reason['kind'], moment: Moment): boolean {
+  const needed = LINES_BY_REASON[kind];
   if (needed === undefined) return true;
   if (needed === 'all') return moment.deviations.lines.length === 0 && areCommitsSafe(moment);
   const broken = listBreakableLines(moment);

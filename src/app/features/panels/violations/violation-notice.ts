@@ -3,7 +3,7 @@ import { reasonPhrase } from '../../../../i18n/describe/reasons.js';
 import { violationTitle } from '../../../../i18n/describe/violations.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import { type Headline, type PhraseTemplates, formatHeadline } from '../../../../i18n/phrases.js';
-import { brokenRuleReason } from '../../../../teaching/headline/choose-reason.js';
+import { brokenRuleReason } from '../../../../teaching/headline/subject-reasons.js';
 import type { Expectation } from '../../../../teaching/scenarios/expectation.js';
 import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
 import type { AppState } from '../../../store/state/app-state.js';
