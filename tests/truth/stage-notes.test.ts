@@ -107,7 +107,12 @@ function winsLater(start: World, id: string, term: number): boolean {
   return false;
 }
 
-function checkTallies(moment: Moment, highlight: Highlight | null): readonly CheckedText[] {
+/** `votes` has every vote that the run has had so far, as a term and a candidate. */
+function checkTallies(
+  moment: Moment,
+  highlight: Highlight | null,
+  votes: ReadonlySet<string>,
+): readonly CheckedText[] {
   const { world } = moment;
   const tallies = visibleTallies(world, highlight, moment);
   const missing = world.servers.filter(
@@ -134,12 +139,9 @@ function checkTallies(moment: Moment, highlight: Highlight | null): readonly Che
       const counted = (isPreVote ? tallyWords.preVotes : formatVotes)(count, size);
       return sets.length === 1 ? counted : (i === 0 ? tallyWords.ofOld : tallyWords.ofNew)(counted);
     });
-    // A rival's votes stay with it, even after its own disk is wiped.
+    // A vote for a rival has split the term, even if the voter's disk has been wiped since.
     const hasRival = world.servers.some(
-      (other) =>
-        other.node.votedFor !== null &&
-        other.node.votedFor !== server.id &&
-        other.node.currentTerm >= node.currentTerm,
+      ({ id }) => id !== server.id && votes.has(`${node.currentTerm} ${id}`),
     );
     const trueTexts =
       node.leadership !== null
@@ -184,12 +186,14 @@ beforeAll(() => {
   for (const { name, worlds } of runsOfEveryKind(RUNS)) {
     let moment: Moment | undefined;
     let recent: RecentEvents = [];
+    const votes = new Set<string>();
     for (const world of worlds) {
       const before = moment?.world;
       // The world stays the same if nothing will ever happen.
       if (world === before) continue;
       moment = moment ? momentFromNextWorld(moment, world) : firstMomentOfWorld(world);
       if (before) recent = withAnnotatedEvent(recent, before, moment);
+      for (const { node } of world.servers) votes.add(`${node.currentTerm} ${node.votedFor}`);
       const highlight = highlightAt(recent, world, world.time);
       const record = ({ kinds, untrue }: typeof findings.sides, texts: readonly CheckedText[]) => {
         for (const { kind, text, isTrue } of texts) {
@@ -198,7 +202,7 @@ beforeAll(() => {
         }
       };
       record(findings.sides, checkSides(world));
-      record(findings.tallies, checkTallies(moment, highlight));
+      record(findings.tallies, checkTallies(moment, highlight, votes));
       record(findings.events, checkEventDrawings(world, highlight));
     }
   }

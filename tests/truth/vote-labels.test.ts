@@ -13,6 +13,7 @@ import { enVotes as words } from '../../src/i18n/en/votes.js';
 import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
 import { playFor } from '../support/moments.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
+import { receivedMessage } from './received-message.js';
 import { runsOfEveryKind } from './runs.js';
 import { scenesOf } from './scene.js';
 
@@ -40,11 +41,9 @@ interface Candidacy {
   hasAlwaysSent: boolean;
 }
 
-function recordCandidacies(
-  candidacies: Map<string, Candidacy>,
-  before: World,
-  { servers, cuts }: World,
-): void {
+function recordCandidacies(candidacies: Map<string, Candidacy>, before: World, after: World): void {
+  const { servers, cuts } = after;
+  const message = receivedMessage(before, after);
   const running = servers.filter(({ status }) => status === 'up').map(({ id }) => id);
   const isOpen = (from: string, to: string) => !cuts.includes(`${from}>${to}`);
   for (const { id, node } of servers) {
@@ -63,6 +62,13 @@ function recordCandidacies(
       if (isOpen(id, other)) one.sentTo.add(other);
       if (isOpen(other, id)) one.heardFrom.add(other);
     }
+    // The user can deliver a message across a cut link.
+    if (
+      message?.path === '/request_vote' &&
+      message.from === id &&
+      message.request.term === one.term
+    )
+      (message.leg === 'request' ? one.sentTo : one.heardFrom).add(message.to);
     const hasQuorum = (ids: readonly string[]) => isQuorum(configurationIn(node), ids);
     one.mayHaveReached ||= hasQuorum([...one.sentTo].filter((other) => one.heardFrom.has(other)));
     one.mayHaveSent ||= hasQuorum([...one.sentTo]);
