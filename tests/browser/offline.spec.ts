@@ -72,7 +72,8 @@ test('The single-file build takes over when index.html is opened from disk', asy
     await expect(tab).toHaveURL(`${fileUrl('raftarium.html')}${hash}`);
   }
   await tab.close();
-  await page.goto(fileUrl('raftarium.html'));
+  // The page saves its run only once it has finished its setup, for which `open` waits.
+  await app.open(fileUrl('raftarium.html'));
   await app.openScenario(words.scenarios.descriptions['figure-7'].title);
   await expect(page.locator('.server-button')).toHaveCount(7);
   await page.reload();
