@@ -1,8 +1,4 @@
-import type {
-  LogRepair,
-  LostElection,
-  WriteOutcome,
-} from '../core/history/record/outcome-types.js';
+import type { LogRepair, LostElection, LostWrites } from '../core/history/record/outcome-types.js';
 import type { StoryOutcome } from '../teaching/story/outcome-rows.js';
 import {
   lateWinPhrases,
@@ -56,7 +52,7 @@ export function formatStoryOutcome(
         text: words.stuck(outcome.leader, nameWrites(outcome, words, facts)),
         detail: words.missingMajority[outcome.reason],
       };
-    default:
+    case 'lost-write':
       return {
         text: words.lost(nameWrites(outcome, words, facts), outcome.writes.length),
         detail: words.overruled(outcome.leader),
@@ -65,7 +61,7 @@ export function formatStoryOutcome(
 }
 
 const nameWrites = (
-  { writes }: Pick<WriteOutcome, 'writes'>,
+  { writes }: Pick<LostWrites, 'writes'>,
   words: StoryWords['outcomes'],
   facts: PhraseTemplates,
 ): string =>

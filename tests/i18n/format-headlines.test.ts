@@ -22,7 +22,7 @@ import { enDeviationHeadlines } from '../../src/i18n/en/headlines/deviations.js'
 import { enFactHeadlines } from '../../src/i18n/en/headlines/facts.js';
 import { enBugNames } from '../../src/i18n/en/bug-names.js';
 import { enActionHeadlines } from '../../src/i18n/en/headlines/actions.js';
-import { enSideEffectHeadlines } from '../../src/i18n/en/headlines/side-effects.js';
+import { enShownOutcomeHeadlines } from '../../src/i18n/en/headlines/shown-outcomes.js';
 import { enOpeningHeadlines } from '../../src/i18n/en/headlines/openings.js';
 import { enOutcomeHeadlines } from '../../src/i18n/en/headlines/outcomes.js';
 import { enSpanHeadlines } from '../../src/i18n/en/headlines/spans.js';
@@ -44,7 +44,7 @@ describe('The headline texts', () => {
       enViolationHeadlines,
       enCapabilityNames,
       enActionHeadlines,
-      enSideEffectHeadlines,
+      enShownOutcomeHeadlines,
       enOpeningHeadlines,
       enOutcomeHeadlines,
       enBugNames,

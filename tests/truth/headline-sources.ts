@@ -6,7 +6,7 @@ import { serverStateChangePhrases } from '../../src/i18n/describe/event-changes.
 import { briefFactTitle, factTitle } from '../../src/i18n/describe/fact-titles.js';
 import { reasonPhrase } from '../../src/i18n/describe/reasons.js';
 import { subjectTitle } from '../../src/i18n/describe/subject-titles.js';
-import { findSideEffects } from '../../src/teaching/episodes/side-effects.js';
+import { listTrueOutcomes } from '../../src/teaching/episodes/shown-outcome.js';
 import { CHECKED_ELSEWHERE } from './checked-elsewhere.js';
 import type { Scene } from './scene.js';
 import { enHeadlines } from '../../src/i18n/en/headlines.js';
@@ -48,7 +48,7 @@ import { wholeEventClaims } from './events/whole-events.js';
 import { openingClaims } from './openings.js';
 import { outcomeClaims } from './outcomes.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
-import { sideEffectClaims } from './side-effects.js';
+import { shownOutcomeClaims } from './shown-outcomes.js';
 import { situationClaims } from './situations.js';
 import { findCycleSubject } from '../../src/teaching/headline/cycle-subject.js';
 import { choosePageReason } from '../../src/teaching/headline/choose-page-reason.js';
@@ -57,6 +57,9 @@ import { choosePageReason } from '../../src/teaching/headline/choose-page-reason
 const JOINING_KEYS = new Set(['servers-do', 'steps-down-and', 'same-for']);
 
 function partsOf(item: Phrase): readonly Phrase[] {
+  const { fates, first, second } = item.values as Record<string, Phrase>;
+  if (item.text === 'write-fates') return partsOf(fates!);
+  if (item.text === 'two-fates') return [first!, second!].flatMap(partsOf);
   if (!JOINING_KEYS.has(item.text)) return [item];
   const {
     clause,
@@ -74,9 +77,9 @@ function partsOf(item: Phrase): readonly Phrase[] {
 }
 
 const phrasesOf = (title: readonly Phrase[], reason: Reason | null): readonly Phrase[] =>
-  [...title.flatMap(partsOf), ...(reason === null ? [] : [reasonPhrase(reason)])].filter(
-    ({ text }) => !CHECKED_ELSEWHERE.includes(text),
-  );
+  [...title, ...(reason === null ? [] : [reasonPhrase(reason)])]
+    .flatMap(partsOf)
+    .filter(({ text }) => !CHECKED_ELSEWHERE.includes(text));
 
 const headlineOf = (subject: HeadlineSubject, moment: Moment) =>
   phrasesOf(subjectTitle(subject), chooseReason(subject, moment));
@@ -119,9 +122,7 @@ function stateTextsOf({ after, moment }: Scene): readonly (readonly Phrase[])[] 
       outcome === null ? [] : ({ phase: 'decided', outcome } as const),
     ),
   ];
-  const deletion = [...findSideEffects(moment, { event: after.events })].find(
-    (one) => one.kind === 'deleted',
-  );
+  const deletion = listTrueOutcomes(moment, after.events - 1).find((one) => one.kind === 'deleted');
   const playing = choosePlayingSubject(reportEpisode(moment), false);
   const cycle = findCycleSubject(moment);
   // An action's own sentences were checked at its event.
@@ -138,7 +139,7 @@ function stateTextsOf({ after, moment }: Scene): readonly (readonly Phrase[])[] 
     }),
     cycle === null ? [] : headlineOf(cycle, moment),
     split === null ? [] : [splitCountPhrase(split)],
-    deletion === undefined ? [] : headlineOf({ kind: 'news', news: deletion }, moment),
+    deletion === undefined ? [] : headlineOf({ kind: 'outcome', outcome: deletion }, moment),
     headlineOf(playing, moment).filter(({ text }) => !own.includes(text)),
   ];
 }
@@ -170,7 +171,7 @@ const stateClaims = [
   ...actionClaims,
   ...restartClaims,
   ...openingClaims,
-  ...sideEffectClaims,
+  ...shownOutcomeClaims,
   ...episodeNoteClaims,
 ];
 

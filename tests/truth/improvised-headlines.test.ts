@@ -53,7 +53,7 @@ const RESULT_KEYS = {
     'is-leading',
     'another-leads',
   ],
-  commit: ['write-committed', 'writes-committed', 'has-committed'],
+  commit: ['write-committed', 'writes-committed'],
   stepDown: ['gave-way', 'has-stepped-down'],
   deletion: [
     'deleted-entry',

@@ -52,15 +52,19 @@ export const requestOutcomeClaims: readonly Claim[] = [
   ...(['write-committed', 'writes-committed'] as const).map((text) =>
     claim(
       text,
-      (scene, { leader, command }) =>
-        hasCommittedAll(scene, leader) &&
-        isShortFormOf(lastEntryOf(scene, leader)?.command ?? '', command),
+      (scene, { leader, command, index, term }) =>
+        scene.isMarked(index, term) &&
+        [...scene.history.logsOf(leader), scene.is(leader).log]
+          .flatMap(entriesOf)
+          .some(
+            (one) =>
+              one.index === index && one.term === term && isShortFormOf(one.command, command),
+          ),
     ),
   ),
   claim(
     'outlasts-drop',
-    (scene, { leader }) =>
-      scene.is(leader).commitIndex === scene.is(leader).log.length && hasDropped(scene),
+    (scene, { index, term }) => scene.isMarked(index, term) && hasDropped(scene),
   ),
   claim(
     'heartbeats-go-on',
@@ -73,8 +77,9 @@ export const requestOutcomeClaims: readonly Claim[] = [
   ),
   claim(
     'write-is-safe',
-    ({ is, history, after }, { leader }) =>
-      history.commitment.has(is(leader).log.length, is(leader).currentTerm) &&
+    ({ history, after }, { leader, index, term }) =>
+      history.commitment.has(index, term) &&
+      history.leadersOf(term).includes(leader) &&
       after.preset !== 'memory-only' &&
       Object.keys({ ...after.edits, ...after.oddities.mistakes }).length === 0,
   ),

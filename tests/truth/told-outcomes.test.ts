@@ -43,7 +43,11 @@ const REFUSALS: Partial<Record<Key, RefusalReason>> = {
   'lost-already-voted': 'already-voted',
   'lost-stale-term': 'stale-term',
 };
-const CANDIDATE_LACKS_MAJORITY: readonly Key[] = ['campaigns-in-vain', 'lost-no-majority'];
+const CANDIDATE_LACKS_MAJORITY: readonly Key[] = [
+  'campaigns-in-vain',
+  'lost-no-majority',
+  'in-minority',
+];
 const ALL_LACK_MAJORITY: readonly Key[] = [
   'no-majority',
   'too-few-run',
@@ -87,6 +91,7 @@ const VALUE_PATTERNS: Readonly<Record<string, string>> = {
   needed: String.raw`\d+`,
   nodes: String.raw`\d+`,
   who: '[^.]+',
+  causes: '[^.]+',
 };
 
 /** A template as a pattern, with a named group for each placeholder. */
@@ -288,8 +293,9 @@ function findFalseSentences({ seed, account, frames }: PlayedRun): readonly stri
             ),
         );
       // The same words explain why a leader's write is stuck.
-      const latest = begun.findLast(({ candidate }) => candidate === values['candidate']);
-      if (key === 'lost-no-majority' && latest?.hasWon) return false;
+      const named = values['candidate'] ?? values['node'];
+      const latest = begun.findLast(({ candidate }) => candidate === named);
+      if (['lost-no-majority', 'in-minority'].includes(key) && latest?.hasWon) return false;
       if (SPLITS.includes(key) && values['term'] !== undefined) {
         const rivals = begun.filter(({ term }) => term === Number(values['term']));
         if (key.startsWith('split') && rivals.length < 2) return true;

@@ -5,7 +5,8 @@ import { isInFlight } from '../simulation/exchange.js';
 import { initialMembersOf } from '../simulation/initial-members.js';
 import type { World } from '../simulation/world.js';
 import type { Branch } from './run-source.js';
-import type { Moment, TimedFact } from './moment.js';
+import type { Moment } from './moment.js';
+import type { TimedFact } from './timed-fact.js';
 import { mostImportantFact } from './fact-priority.js';
 import type { Run } from './run.js';
 

@@ -35,6 +35,13 @@ export function majorityOutlookOf(
   const { node } = server;
   const isMajority = (...groups: readonly (readonly NodeId[])[]): boolean =>
     hasQuorum(voterSetsOf(node), [...new Set(groups.flat())], rulesOf(world));
+  const reachable = world.servers.filter((other) => canReplyTo(world, other, id));
+  const refused = [...(node.candidacy?.refused ?? []), ...refusedBy];
+  const willing = reachable.filter(
+    (other) => other.node.currentTerm <= node.currentTerm && !refused.includes(other.id),
+  );
+  // In a working cluster, this spares the search through all messages in flight.
+  if (isMajority(idsOf(willing))) return 'possible';
   const replies = world.exchanges.filter((one) => isReplyOnItsWay(one, node));
   const supporters =
     node.leadership === null
@@ -42,11 +49,6 @@ export function majorityOutlookOf(
       : (goal === undefined ? oldestGoalsOf(node) : [goal]).map((one) =>
           confirmersOf(node, one, replies),
         );
-  const reachable = world.servers.filter((other) => canReplyTo(world, other, id));
-  const refused = [...(node.candidacy?.refused ?? []), ...refusedBy];
-  const willing = reachable.filter(
-    (other) => other.node.currentTerm <= node.currentTerm && !refused.includes(other.id),
-  );
   if (supporters.some((yes) => isMajority(yes, idsOf(willing)))) return 'possible';
   return supporters.some((yes) => isMajority(yes, refused, idsOf(reachable)))
     ? 'refused'

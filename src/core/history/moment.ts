@@ -9,7 +9,7 @@ import { applyUserCommand } from '../simulation/apply-command.js';
 import type { TimedCommand } from '../simulation/command.js';
 import type { Fact } from '../simulation/facts.js';
 import { startsNewCluster, createWorld, type Origin, type World } from '../simulation/world.js';
-import { type MissedHeartbeat, findMissedHeartbeat } from './missed-heartbeat.js';
+import { findMissedHeartbeat } from './missed-heartbeat.js';
 import { createTimeline, updateTimeline, type RunTimeline } from './timeline.js';
 import { initialCommitHistory, updateCommitHistory, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
@@ -24,27 +24,12 @@ import {
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
-import { NO_CLIENT_CALLS, withClientFact, type ClientCall } from './record/client-calls.js';
+import { withClientFact } from './record/client-calls.js';
 import { changesAnyServer } from './news.js';
-import { EMPTY_RECORD, updateRecord, type RunRecord } from './record/run-record.js';
+import type { RunRecord } from './record/run-record.js';
+import { createRecord, recordOfNewCluster, updateRecord } from './record/update-record.js';
+import type { TimedFact } from './timed-fact.js';
 import type { InitialDisks } from './placeholder-command.js';
-
-/** A fact with its time in ms and the number of its event. */
-export interface TimedFact {
-  readonly at: number;
-  readonly event: number;
-  readonly fact: Fact;
-  /** Set if the event is about a message that was duplicated on purpose. It is then worth showing, even if routine. */
-  readonly isDuplicated?: true;
-  /** Set if the event is an automatic request or a random fault. */
-  readonly isAutomatic?: true;
-  /** The client's command, if there was no leader to take it. */
-  readonly refusedRequest?: string;
-  /** The call that an answer ends. */
-  readonly call?: ClientCall;
-  /** Set if the fact is a timeout under a running leader. */
-  readonly missed?: MissedHeartbeat;
-}
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
 export interface Moment {
@@ -93,7 +78,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     duplicated: [],
     deviations: NO_DEVIATIONS,
     activity: NO_ACTIVITY,
-    record: EMPTY_RECORD,
+    record: createRecord(world),
     beforeAction: null,
   };
 }
@@ -123,12 +108,11 @@ export function momentFromWorldAndSafety(
   safety: SafetyCheckerState,
 ): Moment {
   let { votes, timeline, feed, deliveries, record } = moment;
-  let { calls } = record;
   if (startsNewCluster(world)) {
     votes = PersistentList.empty;
-    calls = { ...NO_CLIENT_CALLS, count: calls.count };
-    record = { ...EMPTY_RECORD, outcomes: record.outcomes };
+    record = recordOfNewCluster(record);
   }
+  let { calls } = record;
   const { event } = world;
   const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
   let isRoutine = true;
@@ -170,12 +154,12 @@ export function momentFromWorldAndSafety(
     deviations.current?.isRepeat === false ||
     safety.violations.length > moment.safety.violations.length;
   const activity = updateActivity(moment.activity, world, votes, isNotable);
-  if (calls !== record.calls) record = { ...record, calls };
   // A routine event can end only an election, by being the last of its requests.
-  if (!isRoutine || record.elections.length > 0)
+  if (!isRoutine || record.openElections.length > 0)
     record = updateRecord(record, {
       before: moment.world,
       world,
+      facts: feed.slice(moment.feed.length + 1),
       safety,
       votes,
       calls,

@@ -4,6 +4,7 @@ import type { ClosedEpisode, EpisodeResult } from '../../teaching/episodes/episo
 import type { CurrentSplit } from '../../teaching/explain/current-split.js';
 import type { ClusterSituation } from '../../teaching/explain/situations/situation-types.js';
 import type { SubjectOf } from '../../teaching/headline/subject.js';
+import type { CommittedWrites, ServedRead } from '../../core/history/record/outcome-types.js';
 import { phrase } from '../phrases.js';
 import { withReadCommand, withShortCommand } from './phrase-parts.js';
 import { readResultPhrase } from './read-results.js';
@@ -41,22 +42,30 @@ function outcomeTitle(outcome: EpisodeResult) {
       return outcome.caughtUp.length > 0
         ? phrase('have-stored-missing', { ...outcome, count: outcome.caughtUp.length })
         : phrase('still-leads', outcome);
-    case 'committed':
-      return phrase(
-        outcome.isLastOfSeveral ? 'writes-committed' : 'write-committed',
-        withShortCommand(outcome),
-      );
-    case 'read':
-      return outcome.result === null
-        ? phrase('read-answered', withReadCommand(outcome))
-        : readResultPhrase(outcome.result);
+    case 'committed-write':
+    case 'served-read':
+      return answerTitle(outcome);
     case 'reconfigured':
       return phrase('change-committed', { ...outcome, count: outcome.voters.length });
-    case 'blocked':
-      return outcome.key === null
-        ? phrase('write-blocked', { ...withShortCommand(outcome), isOutcome: true })
-        : phrase('read-blocked', withReadCommand({ ...outcome, key: outcome.key }));
+    case 'stuck-write': {
+      const write = withShortCommand(outcome.writes.at(-1)!);
+      return phrase('write-blocked', { ...outcome, ...write, isOutcome: true });
+    }
+    case 'stuck-read':
+      return phrase('read-blocked', withReadCommand(outcome));
   }
+}
+
+export function answerTitle(answer: CommittedWrites | ServedRead) {
+  if (answer.kind === 'served-read')
+    return answer.result === null
+      ? phrase('read-answered', withReadCommand(answer))
+      : readResultPhrase(answer.result);
+  const write = withShortCommand(answer.writes.at(-1)!);
+  return phrase(write.isOverlapping ? 'writes-committed' : 'write-committed', {
+    ...write,
+    leader: answer.leader,
+  });
 }
 
 type Takeover = Extract<ClusterResult, { kind: 'took-over' }>;

@@ -3,7 +3,6 @@
  * parts that need words themselves, such as "2 of 3 servers" or "entries 4 to 6".
  */
 import type { NodeId } from '../../core/raft/configuration.js';
-import type { IndexedEntry } from '../../teaching/episodes/cluster-result.js';
 import type { entryRange } from '../../teaching/headline/reason.js';
 import type { Reason } from '../../teaching/headline/subject-reasons.js';
 import type { StoppedServers } from '../../teaching/spans/obstacle.js';
@@ -18,8 +17,7 @@ import {
   withShortCommand,
 } from './phrase-parts.js';
 import { withVoterCount } from './voter-tallies.js';
-
-const MAX_NAMED_WRITES = 3;
+import { fatesPhrase, writeNamePhrases } from './write-fates.js';
 
 type AsPhrase<R> = R extends {
   readonly kind: infer Key extends string;
@@ -90,6 +88,8 @@ export function reasonPhrase(reason: Reason) {
         ...reason.values,
         names: writeNamePhrases(reason.values.entries),
       });
+    case 'write-fates':
+      return phrase(reason.kind, { fates: fatesPhrase(reason.values.fates) });
     case 'all-in-minority':
       return phrase(reason.kind, {
         causes: joinCauses([
@@ -120,16 +120,6 @@ const withRange = <Values extends ReturnType<typeof entryRange>>({ range, ...val
   ...values,
   range: entryRangePhrase(range.first, range.last),
 });
-
-/** Names a few writes. Of a longer list, it names the first and counts the others. */
-function writeNamePhrases(writes: readonly IndexedEntry[]) {
-  const names = writes.map((write) =>
-    phrase('listed-write', { ...withShortCommand(write), fromTerm: write.term }),
-  );
-  return names.length > MAX_NAMED_WRITES
-    ? [...names.slice(0, 1), phrase('other-entries', { count: names.length - 1 })]
-    : names;
-}
 
 const causeIfAny = <const Key extends string>(key: Key, nodes: readonly NodeId[]) =>
   nodes.length === 0 ? [] : [phrase(key, { nodes, count: nodes.length })];

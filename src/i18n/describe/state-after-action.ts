@@ -16,7 +16,8 @@ export function stateAfterActionPhrase(episode: ClosedEpisode, { fact, repeats }
       return ['client-asked', 'timed-out-by-hand', 'timer-set'].includes(fact.kind)
         ? null
         : phrase('still-leads', conclusion);
-    case 'blocked':
+    case 'stuck-write':
+    case 'stuck-read':
       return phrase('is-stuck', { ...conclusion, count: repeats.length });
     case 'no-replies':
       return phrase('gets-too-few-replies', conclusion);

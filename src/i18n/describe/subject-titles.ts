@@ -15,7 +15,7 @@ import { briefFactTitle, factTitle } from './fact-titles.js';
 import { openQuestionPhrases } from './open-questions.js';
 import { entryRangePhrase } from './phrase-parts.js';
 import { readResultPhrase } from './read-results.js';
-import { newsTitle } from './side-effects.js';
+import { shownOutcomeTitle } from './shown-outcomes.js';
 import { clausesOf } from './spans.js';
 import { stateAfterActionPhrase, unacceptedRequestPhrase } from './state-after-action.js';
 import { violationTitle } from './violations.js';
@@ -59,8 +59,8 @@ export function subjectTitle(subject: HeadlineSubject) {
       ];
     case 'question':
       return openQuestionPhrases(subject.question, null);
-    case 'news':
-      return [newsTitle(subject.news)];
+    case 'outcome':
+      return [shownOutcomeTitle(subject.outcome)];
     case 'no-op':
       return [noOpTitle(subject)];
     case 'conclusion':

@@ -13,7 +13,7 @@ import { enFactHeadlines } from './headlines/facts.js';
 import { defineEnglishTemplates } from './grammar.js';
 import { enBugNames } from './bug-names.js';
 import { enActionHeadlines } from './headlines/actions.js';
-import { enSideEffectHeadlines } from './headlines/side-effects.js';
+import { enShownOutcomeHeadlines } from './headlines/shown-outcomes.js';
 import { enOpeningHeadlines } from './headlines/openings.js';
 import { enOutcomeHeadlines } from './headlines/outcomes.js';
 import { enSpanHeadlines } from './headlines/spans.js';
@@ -31,7 +31,7 @@ export const enHeadlines = defineEnglishTemplates<HeadlinePhrase>()({
   ...enBriefHeadlines,
   ...enSituationHeadlines,
   ...enActionHeadlines,
-  ...enSideEffectHeadlines,
+  ...enShownOutcomeHeadlines,
   ...enOpeningHeadlines,
   ...enOutcomeHeadlines,
   ...enLeadershipHeadlines,

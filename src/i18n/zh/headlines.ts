@@ -13,7 +13,7 @@ import { zhFactHeadlines } from './headlines/facts.js';
 import { defineChineseTemplates } from './grammar.js';
 import { zhBugNames } from './bug-names.js';
 import { zhActionHeadlines } from './headlines/actions.js';
-import { zhSideEffectHeadlines } from './headlines/side-effects.js';
+import { zhShownOutcomeHeadlines } from './headlines/shown-outcomes.js';
 import { zhOpeningHeadlines } from './headlines/openings.js';
 import { zhOutcomeHeadlines } from './headlines/outcomes.js';
 import { zhSpanHeadlines } from './headlines/spans.js';
@@ -28,7 +28,7 @@ export const zhHeadlines = defineChineseTemplates<HeadlinePhrase>()({
   ...zhBriefHeadlines,
   ...zhSituationHeadlines,
   ...zhActionHeadlines,
-  ...zhSideEffectHeadlines,
+  ...zhShownOutcomeHeadlines,
   ...zhOpeningHeadlines,
   ...zhOutcomeHeadlines,
   ...zhLeadershipHeadlines,

@@ -3,7 +3,8 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import { wasEverCommitted } from '../../core/safety/safety-state.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isIntegerText } from '../../core/kv/command.js';
-import { recentFacts, findLastFact, isAction } from '../explain/recent-facts.js';
+import { latestActionOrWinOf } from '../../core/history/record/run-record.js';
+import { recentFacts } from '../explain/recent-facts.js';
 import { hasFailed, recentCalls, type ClientCall } from '../../core/history/record/client-calls.js';
 
 /**
@@ -88,10 +89,7 @@ function findCommittedIndexes(
 
 /** Finds an unconfirmed or repeated client write among the entries committed since the last action or election. */
 export function findLatestClientDisagreement(moment: Moment): ClientDisagreement | null {
-  const start = findLastFact(
-    moment,
-    (fact, timed) => isAction(timed) || fact.kind === 'became-leader',
-  );
-  const facts = Array.from(recentFacts(moment, (start?.event ?? 1) - 1), ({ fact }) => fact);
+  const start = latestActionOrWinOf(moment.record);
+  const facts = Array.from(recentFacts(moment, start - 1), ({ fact }) => fact);
   return findClientDisagreement(moment, facts);
 }

@@ -1,5 +1,5 @@
-import { repairsSince } from '../../core/history/record/run-record.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import { repairsSince, listOpenWrites } from '../../core/history/record/run-record.js';
+import type { Moment } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
   lastLogTerm,
@@ -25,12 +25,8 @@ import {
   nodesConnectedTo,
 } from '../../core/simulation/reachable-nodes.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
-import {
-  findLastFact,
-  isAction,
-  isImpossibleAction,
-  recentFacts,
-} from '../explain/recent-facts.js';
+import { findLastFact, isImpossibleAction, recentFacts } from '../explain/recent-facts.js';
+import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
 import { type TakeoverCause, findTakeoverCause } from './takeover-cause.js';
 
 export interface IndexedEntry extends Entry {
@@ -219,7 +215,7 @@ const countCommittedEntries = (moment: Moment) =>
 function findDroppedWrites(moment: Moment, leader: RaftNode): readonly IndexedEntry[] {
   const committed = lastCommittedEntry(moment);
   // A write is left out if it conflicts with an entry that is committed, although no server knows that yet.
-  return moment.record.writes
+  return listOpenWrites(moment.record)
     .filter(({ index, term }) => index > committed.index && term >= (committed.entry?.term ?? 0))
     .filter(
       ({ index, term }) =>

@@ -7,10 +7,14 @@ import type { EpisodeReport } from './episode.js';
 export type CycleCure = 'pre-vote' | 'split-vote' | 'slow-network';
 
 /** Returns what shows the cure for the cycle that the headline names. A cycle with a bug is cured by fixing the bug. */
-export function findCycleCure(moment: Moment, { episode, news }: EpisodeReport): CycleCure | null {
+export function findCycleCure(
+  moment: Moment,
+  { episode, outcome }: EpisodeReport,
+): CycleCure | null {
   if (!followsCorrectRules(moment)) return null;
   const hasPreVote = moment.world.capabilities.includes('pre-vote');
-  if (news?.kind === 'no-majority') return news.isCandidate && !hasPreVote ? 'pre-vote' : null;
+  if (outcome?.kind === 'no-majority')
+    return outcome.isCandidate && !hasPreVote ? 'pre-vote' : null;
   if (episode.phase !== 'open') return null;
   const { opening } = episode;
   if (opening.kind === 'leader-cycle') {

@@ -4,10 +4,12 @@ import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../core/raft/quorum.js';
 import { findLeader, findServer, latencyOf, type World } from '../../core/simulation/world.js';
+import { latestActionOrWinOf } from '../../core/history/record/run-record.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 import { isConnectedToMajority, nodesConnectedTo } from '../../core/simulation/reachable-nodes.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
-import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
 import { startsElection } from '../../core/history/news.js';
 import { MIN_HARMFUL_LOSS } from '../explain/current-split.js';
 import { isPendingRequest } from '../../core/simulation/exchange.js';
@@ -102,12 +104,10 @@ function slowestRoundTripMs(world: World): number {
  * Returns the servers that have timed out twice since the last action or win. They are sorted by name, so that the
  * headline does not alternate between them.
  */
-function listRetriers(moment: Moment): readonly NodeId[] {
-  const candidates: NodeId[] = [];
-  for (const timed of recentFacts(moment)) {
-    if (timed.fact.kind === 'became-leader' || isAction(timed)) break;
-    if (isViableElectionStart(moment.world, timed.fact)) candidates.push(timed.fact.node);
-  }
+function listRetriers({ world, record }: Moment): readonly NodeId[] {
+  const candidates = itemsSince(record.elections, latestActionOrWinOf(record) - 1).flatMap(
+    ({ fact }) => (isViableElectionStart(world, fact) ? fact.node : []),
+  );
   return [...new Set(candidates.filter((id, i) => candidates.indexOf(id) < i))].toSorted();
 }
 
@@ -118,9 +118,7 @@ function listRetriers(moment: Moment): readonly NodeId[] {
 export function findVotersHeldBack(moment: Moment, candidate: NodeId): readonly NodeId[] {
   const { world } = moment;
   const votes: NodeId[] = [];
-  for (const timed of recentFacts(moment)) {
-    const { fact } = timed;
-    if (fact.kind === 'became-leader' || isAction(timed)) break;
+  for (const { fact } of recentFacts(moment, latestActionOrWinOf(moment.record))) {
     if (isViableElectionStart(world, fact)) break;
     if (
       fact.kind === 'vote-granted' &&
@@ -137,8 +135,9 @@ export function findVotersHeldBack(moment: Moment, candidate: NodeId): readonly 
 /** Explains the latest election since an action, for as long as its candidate is still trying. */
 export function findElectionCause(moment: Moment, action: LatestAction): EarlyTimeout | null {
   const { world } = moment;
-  const facts = Array.from(recentFacts(moment, action.event - 1), ({ fact }) => fact);
-  const start = facts.find((fact) => isViableElectionStart(world, fact));
+  const start = itemsSince(moment.record.elections, action.event - 1).find(({ fact }) =>
+    isViableElectionStart(world, fact),
+  )?.fact;
   const candidate = start && findServer(world, start.node)?.node;
   if (start?.kind !== 'election-started' || candidate?.candidacy?.term !== start.term) return null;
   const { node } = start;
@@ -155,8 +154,8 @@ export function findTieBreak(moment: Moment): TieBreak | null {
   const { world } = moment;
   const [min, max] = world.settings.electionTimeout;
   if (moment.isObserved || max - min <= world.settings.latency[1]) return null;
-  const latest = findLastFact(moment, startsElection)?.fact;
-  if (latest === undefined || !startsElection(latest) || !followsCorrectRules(moment)) return null;
+  const latest = moment.record.elections.last()?.fact;
+  if (latest === undefined || !followsCorrectRules(moment)) return null;
   const { node } = latest;
   const term = latest.term - 1;
   if (findSplitOfTerm(moment, term) === null) return null;

@@ -4,7 +4,8 @@
  * the run with the cut loses its leader. Crashing a follower on a lossy network does not, even if an election follows.
  */
 import { factTrait } from '../../core/history/fact-traits.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import { lookaheadEndOf } from '../../core/history/quiet-future.js';
 import type { RaftNode } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';

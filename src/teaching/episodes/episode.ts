@@ -2,12 +2,18 @@
  * Decides what the headline reports during playback. An episode is something that takes several events, such as a write
  * or an election. While it is open, the headline asks a question (`open-question.ts`). Once it is decided, the headline gives
  * the outcome. If nothing can progress, it describes the cluster's situation.
- * Episodes are not stored, but derived from the world and its recent facts.
+ * What has happened is read from the run's record.
  */
 import type { Moment } from '../../core/history/moment.js';
-import { isRefusedCandidate, outcomesSince } from '../../core/history/record/run-record.js';
+import {
+  isRefusedCandidate,
+  outcomesSince,
+  latestActionEventOf,
+  recordUpTo,
+} from '../../core/history/record/run-record.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { type World } from '../../core/simulation/world.js';
+import type { RunOutcome } from '../../core/history/record/outcome-types.js';
 import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import { isCorrectFixedMemberCluster, isEntryCommitted } from '../explain/entry-status.js';
@@ -15,12 +21,6 @@ import {
   isCausedByNonMembers,
   type ClusterSituation,
 } from '../explain/situations/situation-types.js';
-import {
-  describesOutcome,
-  findInterimResult,
-  findNewestOutcome,
-  findNews,
-} from './effect-selection.js';
 import { type ClosedEpisode, type Episode } from './episode-types.js';
 import { findLatestAction, type LatestAction } from './latest-action.js';
 import { findLostElection, type CurrentLoss } from './lost-election.js';
@@ -32,10 +32,9 @@ import {
   type OpenQuestion,
 } from './open-question.js';
 import { findClusterResult } from './cluster-result.js';
-import { findLastFact, isAction } from '../explain/recent-facts.js';
-import { findNoOpCommitter, findRequestResult } from './request-result.js';
+import { findNoOpCommitter, findRequestResult, isStuck } from './request-result.js';
 import { findRecentDeviation, type RecentDeviation } from './recent-deviation.js';
-import { findSideEffects, type News } from './side-effects.js';
+import { findShownOutcome, listTrueOutcomes, type ShownOutcome } from './shown-outcome.js';
 
 /** What a playing run's headline can be about. `choosePlayingSubject` picks one of these. */
 export interface EpisodeReport {
@@ -43,19 +42,17 @@ export interface EpisodeReport {
   readonly moment: Moment;
   readonly episode: Episode;
   readonly action: LatestAction | null;
-  /** The run's newest outcome, if it followed the action and is not the episode's own. It takes the title. */
-  readonly news: News | null;
-  /** A win or commit that has not settled who will lead. It replaces that question once the action has left the title. */
-  readonly interimResult: News | null;
+  /** An outcome that has followed the action, and takes the title from the episode. */
+  readonly outcome: ShownOutcome | null;
   /** The leader, if the commit of its no-op entry is what ended the episode. Otherwise it is null. */
   readonly noOpCommitter: NodeId | null;
-  /** A step that correct Raft would not have taken, if it is the latest news. It replaces the whole headline. */
+  /** A step that correct Raft would not have taken, unless an outcome has followed. It replaces the whole headline. */
   readonly deviation: RecentDeviation | null;
 }
 
 /**
  * Collects what the headline can be about. For example, after "Heal" in a partition, the action is the repair, the episode
- * says that the new leader still leads, and the news is that the old leader has stepped down.
+ * says that the new leader still leads, and the outcome is that the old leader has stepped down.
  *
  * While the moment's event is being animated, the second argument is the world before that event. The earlier question is
  * then kept, so that the diagram reveals the result before the text does.
@@ -69,48 +66,33 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     opening === null ? findClosedEpisode(moment) : { phase: 'open', opening };
   const shown = earlier === null ? moment : before;
   const action = findLatestAction(shown);
-  const since = action && (action.repeats[0] ?? action);
-  const effects = [...findSideEffects(before, since)];
-  const newest = findNewestOutcome(before, action, episode);
   const deviation = [opening, current].some(isCycle) ? null : findRecentDeviation(moment, action);
   const isWorking =
     episode.phase === 'decided' ||
     (episode.phase === 'waiting' && !isCausedByNonMembers(episode.situation));
-  const noOpCommitter = isWorking ? findNoOpCommitter(moment) : null;
-  const isRepairByNoOp = noOpCommitter !== null && newest?.kind === 'log-repair';
-  // A deviation has replaced the episode's title, which must not come back for a lesser outcome.
-  const latest = deviation && findNewestOutcome(before, deviation);
-  const successors =
-    deviation && episode.phase === 'open'
-      ? [...outcomesSince(before.record, deviation.event)]
-      : [latest];
-  // A step-down answers "Can S1 stay leader?", and only an action would ask the next question.
-  const answers = action === null && newest?.kind === 'step-down' ? [newest] : [];
-  const news =
-    effects.find((effect): effect is News =>
-      (latest === null ? answers : successors).some((one) => describesOutcome(effect, one)),
-    ) ?? (isRepairByNoOp ? null : findNews(effects, newest, episode));
+  const sinceDeviation = deviation === null ? [] : outcomesSince(before.record, deviation.event);
+  // A deviation has replaced the question, which must not come back for a routine outcome.
+  const [successor] =
+    deviation !== null && episode.phase === 'open' ? listTrueOutcomes(before, deviation.event) : [];
   return {
     moment: shown,
     episode,
     action,
-    news,
-    interimResult: action && findInterimResult(effects, newest, episode, moment),
-    noOpCommitter,
-    deviation: latest === null ? deviation : null,
+    outcome: successor ?? findShownOutcome(before, episode, action),
+    noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
+    deviation: sinceDeviation.every(isRepeatedLoss) ? deviation : null,
   };
 }
 
+const isRepeatedLoss = (outcome: RunOutcome): boolean =>
+  outcome.kind === 'lost-election' && outcome.isRepeat;
+
 /** Takes back a moment's event as far as a question depends on it, so that no question appears once it is answered. */
-function momentBefore(moment: Moment, world: World): Moment {
-  const list = moment.record.outcomes;
-  const later = [...outcomesSince(moment.record, world.events)].length;
-  return {
-    ...moment,
-    world,
-    record: { ...moment.record, outcomes: list.truncate(list.length - later) },
-  };
-}
+const momentBefore = (moment: Moment, world: World): Moment => ({
+  ...moment,
+  world,
+  record: recordUpTo(moment.record, world.events),
+});
 
 /**
  * Returns the lost election that takes the title. A candidate without a majority is only a side effect, and servers
@@ -120,19 +102,18 @@ function momentBefore(moment: Moment, world: World): Moment {
 function findRefusedCandidate(moment: Moment): CurrentLoss | null {
   const loss = findLostElection(moment);
   if (loss === null || !isRefusedCandidate(loss)) return null;
-  if (findLastFact(moment, ({ kind }) => kind === 'timed-out-by-hand')?.event === loss.event)
-    return null;
+  const action = moment.record.actions.last();
+  if (action?.fact.kind === 'timed-out-by-hand' && action.event === loss.event) return null;
   if (loss.isPreVote && moment.world.servers.some(isCampaigning)) return null;
   return isCausedByNonMembers(classifySituation(moment.world)) ? null : loss;
 }
 
 /**
- * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a blocked
+ * Returns the question that the headline asks, such as "Who takes over?", if there is one. Returns null after a stuck
  * request or a lost election, because that result must be shown at once, unless it is one of many.
  */
 function shownOpening(moment: Moment): OpenQuestion | null {
-  const isAnswered =
-    findRefusedCandidate(moment) !== null || findRequestResult(moment)?.kind === 'blocked';
+  const isAnswered = findRefusedCandidate(moment) !== null || isStuck(findRequestResult(moment));
   const opening = findOpenQuestion(moment);
   return isAnswered && !isCycle(opening) && opening?.kind !== 'random-faults' ? null : opening;
 }
@@ -164,8 +145,7 @@ export function findClosedEpisode(moment: Moment): ClosedEpisode {
 /** Marks a steady leader whose election is the latest news. A first election has no other conclusion. */
 function withRecentWin(moment: Moment, situation: ClusterSituation): ClusterSituation {
   if (situation.kind !== 'steady' || !isCorrectFixedMemberCluster(moment)) return situation;
-  const action = findLastFact(moment, (_, timed) => isAction(timed));
-  for (const outcome of outcomesSince(moment.record, (action?.event ?? 1) - 1)) {
+  for (const outcome of outcomesSince(moment.record, latestActionEventOf(moment.record) - 1)) {
     if (outcome.kind === 'won-election' && outcome.term === situation.term)
       return { ...situation, hasJustWon: 2 * outcome.voters.length > situation.nodes };
     if (outcome.kind === 'committed-write') break;

@@ -1,12 +1,12 @@
 import { isFaultOrRepair } from '../../core/history/fault-facts.js';
 import type { Moment } from '../../core/history/moment.js';
-import { startsElection } from '../../core/history/news.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import type { World } from '../../core/simulation/world.js';
+import { outcomesSince, type RunRecord } from '../../core/history/record/run-record.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
 import { findCurrentSplit } from '../explain/current-split.js';
-import { findLastFact, recentFacts } from '../explain/recent-facts.js';
 import { findSettingCausingElections } from './election-cause.js';
 import { isViableElectionStart } from './latest-action.js';
 import { isChallenge } from './leader-cycle.js';
@@ -28,14 +28,9 @@ const MAX_FAILURES = 2;
  * server begins its third attempt. Otherwise it is bad luck: that takes one more attempt, and each split vote is still told.
  */
 export function findFailingElections(moment: Moment): FailingElections | null {
-  const { world } = moment;
-  const start = findLastFact(
-    moment,
-    (fact) =>
-      fact.kind === 'became-leader' || fact.kind === 'transfer-given-up' || isFaultOrRepair(fact),
-  );
-  const attempts = [...recentFacts(moment, start?.event)].flatMap(({ fact }) =>
-    startsElection(fact) && startsAttempt(world, fact) ? fact.node : [],
+  const { world, record } = moment;
+  const attempts = itemsSince(record.elections, findSeriesStart(record)).flatMap(({ fact }) =>
+    startsAttempt(world, fact) ? fact.node : [],
   );
   const nodes = [...new Set(attempts)].toSorted();
   const failures = Math.max(
@@ -50,6 +45,16 @@ export function findFailingElections(moment: Moment): FailingElections | null {
     findActiveDeviatingBug(moment) !== null;
   if (!hasCause && (failures === MAX_FAILURES || findCurrentSplit(moment) !== null)) return null;
   return { kind: 'failing-elections', nodes, unanswered };
+}
+
+/** Returns the event of the latest win, fault or repair, after which the attempts are counted anew. */
+function findSeriesStart(record: RunRecord): number {
+  const fault = itemsSince(record.actions, 0).find(
+    ({ fact }) =>
+      ['transfer-given-up', 'cluster-begun'].includes(fact.kind) || isFaultOrRepair(fact),
+  );
+  const since = fault?.event ?? 0;
+  return outcomesSince(record, since).find(({ kind }) => kind === 'won-election')?.event ?? since;
 }
 
 /** An election after a pre-vote belongs to the same attempt. */

@@ -126,7 +126,7 @@ function campaignOf(
   const failure = outcomesOfTerm(end, term).findLast((one) =>
     one.kind === 'split-election' ? one.candidates.includes(server) : one.candidate === server,
   );
-  const isWaiting = end.record.elections.some(({ candidate }) => candidate === server);
+  const isWaiting = end.record.openElections.some(({ candidate }) => candidate === server);
   const isFinal = failure !== undefined && 'absent' in failure && failure.absent.length === 0;
   const silent = world.servers.filter(
     (one) =>

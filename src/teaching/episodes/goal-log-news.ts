@@ -1,6 +1,6 @@
 /* The writes and log repairs in one turn of a lesson's goal. */
 import type { Moment } from '../../core/history/moment.js';
-import { outcomesSince } from '../../core/history/record/run-record.js';
+import { outcomesSince, listOpenWrites } from '../../core/history/record/run-record.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { connectedFollowers } from '../../core/simulation/reachable-nodes.js';
 import { findLeader, findServer, rulesOf, type World } from '../../core/simulation/world.js';
@@ -81,7 +81,9 @@ function writeNews(start: Moment, { world, record, safety }: Moment): readonly L
       entry.term < (safety.committed.last()?.entry.term ?? 0) &&
       (index > safety.committed.length || safety.committed.at(index).entry.term !== entry.term);
     if (isLost) return { kind: 'lost', ...about };
-    const write = record.writes.find((one) => one.index === index && one.term === entry.term);
+    const write = listOpenWrites(record).find(
+      (one) => one.index === index && one.term === entry.term,
+    );
     return write?.stuckBy === null
       ? { kind: 'uncommitted', ...about }
       : { kind: 'stuck', ...about, total, needed: rulesOf(world).majority(total) };

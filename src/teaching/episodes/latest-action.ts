@@ -1,16 +1,22 @@
+import { deepEqual } from 'fast-equals';
 import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
 import { keyReadBy } from '../../core/history/read-results.js';
 import { isRefusedVote } from '../../core/history/news.js';
-import { isRefusedCandidate, outcomesSince } from '../../core/history/record/run-record.js';
+import {
+  isRefusedCandidate,
+  outcomesSince,
+  listOpenWrites,
+} from '../../core/history/record/run-record.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import { findLeader, findServer, type World } from '../../core/simulation/world.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { forecastMsOf, endangersLeader } from './election-forecast.js';
 import { isReplicating } from '../explain/leader-log.js';
-import { findLastFact, isAction, recentFacts, withFactsUpTo } from '../explain/recent-facts.js';
+import { findLastFact, recentFacts, withFactsUpTo } from '../explain/recent-facts.js';
+import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
 
 /** The latest action on the cluster, or a later election timeout that the headline treats as a new action. */
 export interface LatestAction extends TimedFact {
@@ -40,11 +46,11 @@ const QUICK_REPEAT_MS = 20;
 
 /** Returns the latest action and what followed it, or null if there is no recent action. */
 export function findLatestAction(moment: Moment): LatestAction | null {
-  const done = findLastFact(moment, (_, timed) => isAction(timed));
+  const done = moment.record.actions.last() ?? null;
   const later = [...recentFacts(moment, (done?.event ?? 1) - 1)].toReversed();
   const action = findUnexpectedTimeout(moment, done, later) ?? done;
   if (action === null) return null;
-  const since = later.slice(later.indexOf(action) + 1);
+  const since = later.slice(later.findIndex((timed) => isSameFact(timed, action)) + 1);
   const repeats =
     action === done
       ? repeatsOf(moment, action)
@@ -60,6 +66,10 @@ export function findLatestAction(moment: Moment): LatestAction | null {
       [...outcomesSince(moment.record, action.event)].some(isRefusedCandidate),
   };
 }
+
+/** A replay can leave equal facts as different objects in the feed and in the record. */
+const isSameFact = (a: TimedFact, b: TimedFact): boolean =>
+  a.event === b.event && deepEqual(a.fact, b.fact);
 
 /** True for something that could not be done. A client's request that no leader has taken still counts as a request. */
 export const isRefusal = ({ fact, refusedRequest }: TimedFact): boolean =>
@@ -152,14 +162,14 @@ function repeatsOf(moment: Moment, action: TimedFact): readonly TimedFact[] {
   const isRequest = action.fact.kind === 'client-asked' && moment.world.stream === null;
   const maxGapMs = isRequest ? Infinity : QUICK_REPEAT_MS;
   for (const timed of recentFacts(moment)) {
-    if (repeats.length === 0 && timed !== action) continue;
+    if (repeats.length === 0 && !isSameFact(timed, action)) continue;
     const gapMs = ageOf(timed, moment) - ageOf(repeats[0] ?? action, moment);
     if (gapMs > maxGapMs || endsEpisode(moment, timed)) break;
     if (!isAction(timed)) continue;
     if (repeatKeyOf(timed) !== repeatKeyOf(action)) break;
     repeats.unshift(timed);
   }
-  return repeats;
+  return repeats.length > 0 ? repeats : [action];
 }
 
 function leaderHitBy({ world, timeline }: Moment, fact: Fact): NodeId | null {
@@ -192,7 +202,7 @@ function requestOf(
     )
     .find((one) => one.command === command);
   const takenBy = taken?.node ?? null;
-  const isStuck = record.writes.some(
+  const isStuck = listOpenWrites(record).some(
     (one) => one.command === command && one.leader === takenBy && one.stuckBy !== null,
   );
   return { command, key: keyReadBy(command), takenBy, isStuck };

@@ -3,7 +3,7 @@
  * link between S3 and S1 is cut, S1 deposes S3. Once S3 has deposed S1 in turn, that is a cycle. It ends when a leader stays.
  */
 import type { MissedHeartbeat } from '../../core/history/missed-heartbeat.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../core/simulation/facts.js';
 import {
@@ -11,7 +11,8 @@ import {
   nodesReachableFrom,
 } from '../../core/simulation/reachable-nodes.js';
 import { type World, findServer } from '../../core/simulation/world.js';
-import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import { findLastFact, recentFacts } from '../explain/recent-facts.js';
+import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
 import { findTimeoutOf } from './takeover-cause.js';
 
 export interface LeaderCycle {

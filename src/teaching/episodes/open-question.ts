@@ -6,6 +6,7 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import type { NodeId, RaftNode } from '../../core/raft/node.js';
 import { canLead } from '../../core/raft/quorum.js';
 import { findLeader, type World } from '../../core/simulation/world.js';
+import { findWinSinceAction } from '../../core/history/record/run-record.js';
 import { findCurrentSplit } from '../explain/current-split.js';
 import { classifySituation } from '../explain/situations/classify-cluster-situation.js';
 import {
@@ -22,7 +23,8 @@ import { findFailingElections, type FailingElections } from './failing-elections
 import { findLeaderCycle, type LeaderCycle } from './leader-cycle.js';
 import { isViableElectionStart } from './latest-action.js';
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
-import { findLastFact, isAction, type WorldWithFacts } from '../explain/recent-facts.js';
+import { findLastFact, type WorldWithFacts } from '../explain/recent-facts.js';
+import { isAction } from '../../core/history/timed-fact.js';
 
 /** The question that the headline asks while an election, a write or the like is undecided. */
 export type OpenQuestion =
@@ -117,9 +119,9 @@ const isChallenged = (world: World, leader: RaftNode): boolean =>
  * own, which stays until a server times out.
  */
 function isAboutToBeDeposed(run: Moment): boolean {
-  const last = findLastFact(run, (fact, timed) => isAction(timed) || fact.kind === 'became-leader');
-  if (last === null || ['became-leader', 'client-asked'].includes(last.fact.kind)) return false;
-  return endangersLeader(run, last);
+  const action = run.record.actions.last();
+  if (action === undefined || action.fact.kind === 'client-asked') return false;
+  return findWinSinceAction(run.record) === null && endangersLeader(run, action);
 }
 
 function undecidedElection(run: Moment, situation: ClusterSituation): OpenQuestion | null {

@@ -3,6 +3,7 @@ import type { Moment } from '../../core/history/moment.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { RaftServer } from '../../core/server/raft-server.js';
 import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
+import { listOpenWrites } from '../../core/history/record/run-record.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
 
 /** `leader` leads the latest `term`, and the running servers in `deposed` still act as leaders of earlier terms. */
@@ -33,7 +34,7 @@ export function findRivalLeaders(moment: Moment): RivalLeaders | null {
     majorityOutlookOf(world, id, { index: node.log.length + 1 }) === 'possible';
   const isOnlyAble =
     !moment.isObserved && followsCorrectRules(moment) && isAble(newest) && !others.some(isAble);
-  const write = record.writes.findLast(
+  const write = listOpenWrites(record).findLast(
     (one) =>
       one.stuckBy !== null &&
       others.some(({ id, node }) => id === one.leader && node.currentTerm === one.term),

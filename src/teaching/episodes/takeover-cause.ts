@@ -5,7 +5,8 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import { crashedNodeOf } from '../../core/history/fault-facts.js';
 import type { MissedHeartbeat } from '../../core/history/missed-heartbeat.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { recentFacts } from '../explain/recent-facts.js';

@@ -1,8 +1,13 @@
 /* Finds what became of the election timers that the user has set. All times are in ms. */
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
 import { isRefusedVote, startsElection } from '../../core/history/news.js';
 import type { SplitElection, WonElection } from '../../core/history/record/outcome-types.js';
-import { outcomesSince } from '../../core/history/record/run-record.js';
+import {
+  outcomesSince,
+  latestActionOrWinOf,
+  recordUpTo,
+} from '../../core/history/record/run-record.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
 import { findTermVotes } from '../../core/history/vote-history.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { advanceWorldOneEvent } from '../../core/simulation/advance-world.js';
@@ -14,7 +19,8 @@ import {
   type World,
 } from '../../core/simulation/world.js';
 import { followsCorrectRules } from '../explain/entry-status.js';
-import { findLastFact, isAction, recentFacts } from '../explain/recent-facts.js';
+import { recentFacts } from '../explain/recent-facts.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 
 export interface Timeout {
   readonly node: NodeId;
@@ -51,16 +57,15 @@ export type TimerResult = { readonly event: number } & (
 /** Returns the reset or the election that followed the setting of timers. It lasts until the next action or election. */
 export function findTimerResult(moment: Moment): TimerResult | null {
   if (moment.world.oddities.timers === undefined) return null;
-  const action = findLastFact(moment, (_, timed) => isAction(timed));
-  if (action === null) return null;
+  const action = moment.record.actions.last();
+  if (action === undefined) return null;
   const since = [...recentFacts(moment, action.event)].toReversed();
   if (!since.some(({ fact }) => startsElection(fact))) return findReset(since, moment.world);
-  const setup = findLastFact(
-    moment,
-    (fact, { event }) =>
-      event <= action.event && (fact.kind === 'timer-set' || startsElection(fact)),
+  const earlier = recordUpTo(moment.record, action.event);
+  const isSetUp = itemsSince(earlier.actions, earlier.elections.last()?.event ?? 0).some(
+    ({ fact }) => fact.kind === 'timer-set',
   );
-  if (setup?.fact.kind !== 'timer-set') return null;
+  if (!isSetUp) return null;
   return (
     findEarlierReset(moment, action.event) ??
     (followsCorrectRules(moment) ? findRace(moment, action.event, since) : null)
@@ -93,11 +98,8 @@ function beforeWin(facts: readonly EventFact[]): readonly EventFact[] {
 /** Finds the set timers that took no part in the first election after an action, because a leader had reset them. */
 function findEarlierReset(moment: Moment, action: number): TimerReset | null {
   // The action can be the user's reply to a reset, such as crashing the leader.
-  const previous = findLastFact(
-    moment,
-    (fact, timed) => timed.event < action && (isAction(timed) || fact.kind === 'became-leader'),
-  );
-  const facts = [...recentFacts(moment, previous?.event)].toReversed();
+  const previous = latestActionOrWinOf(recordUpTo(moment.record, action - 1));
+  const facts = [...recentFacts(moment, previous)].toReversed();
   const terms = new Set(facts.flatMap(({ fact }) => (startsElection(fact) ? fact.term : [])));
   const reset = terms.size === 1 ? findReset(beforeWin(facts), moment.world) : null;
   const event = findElectionOutcome(moment, action)?.event;

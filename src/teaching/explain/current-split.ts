@@ -1,10 +1,11 @@
-import { canReplyTo } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { SplitElection } from '../../core/history/record/outcome-types.js';
 import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { failureStands } from '../../core/history/record/standing-failures.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
+import { findTermVotes } from '../../core/history/vote-history.js';
 import { followsCorrectRules } from './entry-status.js';
-import { findLastFact } from './recent-facts.js';
 
 export interface CurrentSplit extends SplitElection {
   /** True if the next timeouts are random, and are likely to produce a winner. */
@@ -16,7 +17,7 @@ export const MIN_HARMFUL_LOSS = 0.2;
 
 /**
  * Returns the split vote that the cluster is waiting out. It lasts until a server that can reach a majority starts
- * another election, or until a voter whose absence mattered is back.
+ * another election, or until one of its candidates can win after all.
  */
 export function findCurrentSplit(moment: Moment): CurrentSplit | null {
   const { world } = moment;
@@ -26,19 +27,9 @@ export function findCurrentSplit(moment: Moment): CurrentSplit | null {
   const campaigning = connected.filter(({ node }) => node.candidacy?.term === term);
   const split = campaigning.length === 0 ? null : findSplitOfTerm(moment, term);
   if (split === null || split.event > world.events) return null;
-  const isBack = world.servers.some(
-    (server) =>
-      split.absent.includes(server.id) &&
-      campaigning.some(({ id }) => canReplyTo(world, server, id)),
-  );
-  // A server that has lost its disk can vote again.
-  const hasForgotten = world.servers.some(
-    ({ id, node }) =>
-      split.candidates.includes(id) && node.currentTerm <= term && node.votedFor !== id,
-  );
-  return isBack || hasForgotten
-    ? null
-    : { ...split, canTimeoutsEndIt: canTimeoutsEndSplit(moment) };
+  return failureStands(split, findTermVotes(moment.votes, term), world)
+    ? { ...split, canTimeoutsEndIt: canTimeoutsEndSplit(moment) }
+    : null;
 }
 
 function canTimeoutsEndSplit(moment: Moment): boolean {
@@ -47,14 +38,14 @@ function canTimeoutsEndSplit(moment: Moment): boolean {
   const links = [settings, ...Object.values(oddities.links)];
   const delay = Math.max(...links.map(({ latency }) => latency?.[1] ?? 0));
   const clockRate = Math.max(1, ...Object.values(oddities.clocks));
-  const lastTimerChange = findLastFact(
-    moment,
-    ({ kind }) => kind === 'election-started' || kind === 'timer-set' || kind === 'timers-spread',
+  const latestStart = moment.record.elections.last()?.event ?? 0;
+  const areTimersSet = itemsSince(moment.record.actions, latestStart).some(
+    ({ fact }) => fact.kind === 'timer-set' || fact.kind === 'timers-spread',
   );
   return (
     !moment.isObserved &&
     followsCorrectRules(moment) &&
-    lastTimerChange?.fact.kind === 'election-started' &&
+    !areTimersSet &&
     max - min > delay * clockRate &&
     min >= 2 * delay * clockRate &&
     links.every(({ loss }) => (loss ?? 0) < MIN_HARMFUL_LOSS)

@@ -1,20 +1,22 @@
 /* Follows a failed election from its candidates' side: whether it is still lost, and when its tallies are final. */
-import { canReplyTo, majorityOutlookOf } from '../../core/history/majority-outlook.js';
+import { canReplyTo } from '../../core/history/majority-outlook.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { LostElection, SplitElection } from '../../core/history/record/outcome-types.js';
-import { findSplitOfTerm, outcomesOfTerm } from '../../core/history/record/term-outcomes.js';
+import {
+  candidatesOf,
+  findSplitOfTerm,
+  outcomesOfTerm,
+} from '../../core/history/record/term-outcomes.js';
 import { findTermVotes, type Ballot } from '../../core/history/vote-history.js';
 import { isPreCandidate, type NodeId } from '../../core/raft/node.js';
 import { isInFlight, type Exchange } from '../../core/simulation/exchange.js';
 import { findServer, type World } from '../../core/simulation/world.js';
+import { failureStands } from '../../core/history/record/standing-failures.js';
 import { findCurrentSplit, type CurrentSplit } from './current-split.js';
 import { followsCorrectRules } from './entry-status.js';
 import { findLastFact } from './recent-facts.js';
 
 export type FailedElection = CurrentSplit | LostElection;
-
-export const candidatesOf = (failure: SplitElection | LostElection): readonly NodeId[] =>
-  failure.kind === 'split-election' ? failure.candidates : [failure.candidate];
 
 const ballotsFor = ({ votes }: Moment, id: NodeId, term: number): readonly Ballot[] =>
   (findTermVotes(votes, term)?.ballots ?? []).filter(({ candidate }) => candidate === id);
@@ -47,10 +49,7 @@ export function findFailureOf(moment: Moment, id: NodeId): FailedElection | null
         .find(({ candidate }) => candidate === id);
   if (failure === undefined || !followsCorrectRules(moment) || mayAskAgain(moment, id, term))
     return null;
-  const refusedBy = ballotsFor(moment, id, term)
-    .filter(({ state }) => state === 'refused')
-    .map(({ voter }) => voter);
-  return majorityOutlookOf(moment.world, id, { refusedBy }) === 'possible' ? null : failure;
+  return failureStands(failure, findTermVotes(moment.votes, term), moment.world) ? failure : null;
 }
 
 /** True if a message of a RequestVote exchange can still add a vote or a refusal to its candidate's tally. */

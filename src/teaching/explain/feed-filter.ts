@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import type { PersistentList } from '../../core/util/persistent-list.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import type { TimedFact } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import { hasFactPurpose, factTrait, type FactTopic } from '../../core/history/fact-traits.js';
 
 /** Filters the event feed by node and topic. A null field matches everything. */

@@ -1,6 +1,5 @@
-import { factTrait } from '../../core/history/fact-traits.js';
-import { isFaultOrRepair } from '../../core/history/fault-facts.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 
@@ -39,17 +38,6 @@ export function findLastFact(
 ): TimedFact | null {
   for (const timed of recentFacts(run)) if (matches(timed.fact, timed)) return timed;
   return null;
-}
-
-/** Returns true for a crash that only sets up the starting position of a run. */
-export const isInitialSetupCrash = (fact: Fact, at: number): boolean =>
-  at === 0 && fact.kind === 'killed' && fact.by !== 'you';
-
-/** True for an action or its refusal. Automatic requests and randomly lost messages are too frequent to count. */
-export function isAction({ fact, at, isAutomatic }: TimedFact): boolean {
-  if (isInitialSetupCrash(fact, at)) return false;
-  const part = factTrait(fact, 'episode');
-  return isAutomatic ? isFaultOrRepair(fact) : part === 'action' || part === 'refusal';
 }
 
 /** True for a command that cannot be carried out, such as timing out a crashed server. A request without a leader is none. */

@@ -11,7 +11,8 @@ import { findServer } from '../../core/simulation/world.js';
 import { conclusionOf } from '../episodes/episode-types.js';
 import { findClosedEpisode } from '../episodes/episode.js';
 import { findOpenQuestion, isCycle } from '../episodes/open-question.js';
-import { isAction, isImpossibleAction, recentFacts } from '../explain/recent-facts.js';
+import { isImpossibleAction, recentFacts } from '../explain/recent-facts.js';
+import { isAction } from '../../core/history/timed-fact.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
 import type { PastMoments } from '../spans/span-events.js';
 import type { HeadlineSubject } from './subject.js';
@@ -30,7 +31,7 @@ export function findCycleSubject(moment: Moment): HeadlineSubject | null {
     return { kind: 'conclusion', episode };
   if (!isConnectedToMajority(world, node)) {
     const reason = missingMajorityOf(world, findServer(world, node)!.node);
-    return { kind: 'news', news: { kind: 'no-majority', node, reason, isCandidate: true } };
+    return { kind: 'outcome', outcome: { kind: 'no-majority', node, reason, isCandidate: true } };
   }
   const result = conclusionOf(episode);
   // A pre-vote that leaves no question open cannot disturb the leader.

@@ -16,11 +16,11 @@ import { updatesVoteCount } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findClosedEpisode, reportEpisode } from '../episodes/episode.js';
 import { isCycle } from '../episodes/open-question.js';
-import { findDeletion } from '../episodes/side-effects.js';
+import { findDeletion } from '../episodes/deletions.js';
 import { summarizeEvent } from '../explain/event-summary.js';
 import { isClientEntry } from '../explain/leader-log.js';
 import { mainFactOf } from '../explain/main-fact.js';
-import { isAction, isInitialSetupCrash, recentFacts } from '../explain/recent-facts.js';
+import { isInitialSetupCrash } from '../../core/history/timed-fact.js';
 import { listRevivedElections } from '../explain/revived-election.js';
 import { deletesSameEntry } from '../spans/span-changes.js';
 import type { SpanSummary } from '../spans/summarize-span.js';
@@ -135,7 +135,7 @@ function findReplacement(facts: readonly Fact[], moment: Moment): Replacement | 
 /** Returns the question that playback asks at a moment, if the moment's event is an action. */
 function findQuestionOfAction(moment: Moment): SubjectOf<'event'>['asks'] {
   const { event, events } = moment.world;
-  if (event.kind !== 'command' || ![...recentFacts(moment, events - 1)].some(isAction)) return null;
+  if (event.kind !== 'command' || moment.record.actions.last()?.event !== events) return null;
   const { episode, action } = reportEpisode(moment);
   if (episode.phase !== 'open' || action === null) return null;
   if (isRefusal(action) || action.request?.takenBy === null) return null;

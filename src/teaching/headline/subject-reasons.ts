@@ -23,8 +23,8 @@ import { listEventReasons } from './reasons/event-reasons.js';
 import type { listCoveringReasons, listLeftOutReasons } from './reasons/page-reasons.js';
 import {
   listActionReasons,
-  listNewsReasons,
   listNoOpReasons,
+  listOutcomeReasons,
   listQuestionReasons,
 } from './reasons/playing-reasons.js';
 import {
@@ -58,8 +58,8 @@ export function listReasons(subject: HeadlineSubject, moment: Moment) {
       return listActionReasons(subject, moment);
     case 'question':
       return listQuestionReasons(subject.question, null, moment);
-    case 'news':
-      return listNewsReasons(subject.news, moment);
+    case 'outcome':
+      return listOutcomeReasons(subject.outcome, moment);
     case 'no-op':
       return listNoOpReasons(subject, moment);
     case 'conclusion':

@@ -11,7 +11,7 @@ import type { Fact } from '../../core/simulation/facts.js';
 import type { ClosedEpisode, Episode } from '../episodes/episode-types.js';
 import type { LatestAction } from '../episodes/latest-action.js';
 import type { OpenQuestion } from '../episodes/open-question.js';
-import type { News } from '../episodes/side-effects.js';
+import type { ShownOutcome } from '../episodes/shown-outcome.js';
 import type { EventSummary } from '../explain/event-summary.js';
 import type { FailedElection } from '../explain/failed-election.js';
 import type { RevivedElection } from '../explain/revived-election.js';
@@ -56,7 +56,7 @@ export type HeadlineSubject =
       readonly isBare: boolean;
     }
   | { readonly kind: 'question'; readonly question: OpenQuestion }
-  | { readonly kind: 'news'; readonly news: News }
+  | { readonly kind: 'outcome'; readonly outcome: ShownOutcome }
   /** A new leader has committed its no-op. `episode` says whether it has taken over from another. */
   | { readonly kind: 'no-op'; readonly leader: NodeId; readonly episode: ClosedEpisode }
   | { readonly kind: 'conclusion'; readonly episode: ClosedEpisode };

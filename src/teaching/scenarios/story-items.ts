@@ -1,6 +1,6 @@
 import { factTrait, type StoryEventKind } from '../../core/history/fact-traits.js';
 import { compareRunPoints, toRunPoint, type RunPoint } from '../../core/history/run-point.js';
-import type { TimedFact } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { RunAxis } from '../../core/history/run-axis.js';
 import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import { readResultOf, type ReadResult } from '../../core/history/read-results.js';

@@ -9,11 +9,8 @@ import { isAtViolation } from '../../core/history/moment.js';
 import { isRefusedVote } from '../../core/history/news.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findExchangeOfEvent } from '../explain/find-exchange-of-event.js';
-import {
-  candidatesOf,
-  findSettledFailure,
-  type FailedElection,
-} from '../explain/failed-election.js';
+import { findSettledFailure, type FailedElection } from '../explain/failed-election.js';
+import { candidatesOf } from '../../core/history/record/term-outcomes.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { findMinorityOf, findObstacle, type Obstacle } from './obstacle.js';
 import { isBookkeeping, isMajorChange, listSpanChanges, type SpanChange } from './span-changes.js';
@@ -130,7 +127,8 @@ function findFailedElection(events: readonly RunEvent[]): SpanSubject | null {
   );
   const own = ofCandidates.filter(
     ({ fact }) =>
-      fact.kind === 'vote-counted' || (failure.kind === 'lost-election' && isRefusedVote(fact)),
+      (fact.kind === 'vote-counted' || (failure.kind === 'lost-election' && isRefusedVote(fact))) &&
+      fact.term === failure.term,
   );
   return { events: own.length > 0 ? own : [ofCandidates.at(-1) ?? last], changes: [], failure };
 }

@@ -45,11 +45,11 @@ const isDecisionByHand = (event: RunEvent): boolean =>
 
 const mainEventOf = ({ span }: LectureStep): RunEvent | undefined => span.subject?.events.at(-1);
 
+/** A read or a deletion is an event of its own, which is chosen like any other. */
 const outcomesOf = ({ span, moment }: LectureStep): readonly RunOutcome['kind'][] =>
-  Array.from(
-    outcomesSince(moment.record, span.events[0]?.before.events ?? Infinity),
-    ({ kind }) => kind,
-  );
+  outcomesSince(moment.record, span.events[0]?.before.events ?? Infinity)
+    .map(({ kind }) => kind)
+    .filter((kind) => !['served-read', 'stuck-read', 'deletion'].includes(kind));
 
 const isFailure = (kind: RunOutcome['kind']): boolean =>
   kind === 'split-election' || kind === 'lost-election';

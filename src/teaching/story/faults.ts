@@ -1,5 +1,6 @@
-import type { Moment, TimedFact } from '../../core/history/moment.js';
-import { isAction, recentFacts } from '../explain/recent-facts.js';
+import type { Moment } from '../../core/history/moment.js';
+import { recentFacts } from '../explain/recent-facts.js';
+import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
 
 /** Lists the actions in a moment's event. */
 export const actionsAt = (moment: Moment): readonly TimedFact[] =>

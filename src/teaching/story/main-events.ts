@@ -1,5 +1,5 @@
 import { factTrait } from '../../core/history/fact-traits.js';
-import type { TimedFact } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { PersistentList } from '../../core/util/persistent-list.js';

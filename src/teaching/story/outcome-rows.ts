@@ -1,18 +1,24 @@
-import type { RunOutcome } from '../../core/history/record/outcome-types.js';
+import type {
+  RunOutcome,
+  ElectionOutcome,
+  LogRepair,
+  LostWrites,
+  StuckWrites,
+} from '../../core/history/record/outcome-types.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
 import { OUTLINE_LIMITS } from './merge-events.js';
 import { isSettled } from '../explain/failed-election.js';
 import type { Moment } from '../../core/history/moment.js';
 
-/** An outcome with a row of its own. A commit, a step-down and an ordinary win are main events already. */
-export type StoryOutcome = Exclude<RunOutcome, { kind: 'step-down' }>;
+/** An outcome with a row of its own. A commit, a read, a deletion, a step-down and an ordinary win are main events already. */
+export type StoryOutcome = ElectionOutcome | StuckWrites | LostWrites | LogRepair;
 
 export type MainRow = StoryEvent | StoryOutcome;
 
 function hasOwnRow(outcome: RunOutcome): outcome is StoryOutcome {
   if (outcome.kind === 'lost-election') return !outcome.isRepeat;
   if (outcome.kind === 'won-election') return outcome.regained.length > 0;
-  return outcome.kind !== 'step-down' && outcome.kind !== 'committed-write';
+  return ['split-election', 'stuck-write', 'lost-write', 'log-repair'].includes(outcome.kind);
 }
 
 /** True if a step has told an outcome by a moment. A failed election is told only when its tallies are final. */

@@ -1,6 +1,7 @@
 /* Finds the settings that were made at one instant, which share a stop. */
 import { isTriggerFact } from '../../core/history/fact-priority.js';
-import type { Moment, TimedFact } from '../../core/history/moment.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { recentFacts } from '../explain/recent-facts.js';
 

@@ -1,6 +1,7 @@
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { eventsLike, type RecentEvents } from '../annotations/highlight.js';
-import { findLastFact, isAction } from '../explain/recent-facts.js';
+import { findLastFact } from '../explain/recent-facts.js';
+import { isAction } from '../../core/history/timed-fact.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 
 /** Lists the events that a stop at `latest` explains: the similar ones since the last action or result. */

@@ -174,12 +174,14 @@ async function slidesOf(...run: Parameters<typeof openMovesAsItem>): Promise<str
 
 describe('The headline about a new leader', () => {
   it.each([
-    [6, 'x = 5'],
-    [5, 'x = 5 (entry 1)'],
-  ])('names the write that survived, and says why, if x = %i did not', (value, survivor) => {
+    [6, 'x = 5', 'x = 6'],
+    [5, 'x = 5 (entry 1)', 'x = 5 (entry 2)'],
+  ])('names the write that survived, and x = %i, which did not', (value, survivor, other) => {
     const { title, why } = playing([write(5), write(value), crash('S1'), 15, timeOut('S2'), 50]);
     expect(title).toContain(`${survivor} survived`);
-    expect(why).toContain(`A majority had stored ${survivor},`);
+    expect(why).toBe(
+      `${survivor} is safe on a majority, but not marked as committed; ${other} is missing from S2’s log.`,
+    );
   });
 
   it.each([

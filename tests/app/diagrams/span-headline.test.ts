@@ -233,9 +233,7 @@ describe('While the clock stands still', () => {
     const page = settle(ledByS1(), send('SET stock = 40'));
     page.dispatchAll([send('GET stock'), send('SET stock = 39')]);
     while (choicesOf(page).messages.length > 0) deliverAll(page);
-    expect(playingText(page)).toMatch(
-      outcomePattern('writes-committed', { command: 'stock = 39' }),
-    );
+    expect(playingText(page)).toMatch(outcomePattern('write-committed', { command: 'stock = 39' }));
     expect(playingText(page)).not.toMatch(/40/);
   });
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { endangersLeader } from '../../../src/teaching/episodes/election-forecast.js';
-import { findLastFact, isAction } from '../../../src/teaching/explain/recent-facts.js';
+import { findLastFact } from '../../../src/teaching/explain/recent-facts.js';
+import { isAction } from '../../../src/core/history/timed-fact.js';
 import {
   crash,
   cutOneWay,

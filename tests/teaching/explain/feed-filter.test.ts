@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TimedFact } from '../../../src/core/history/moment.js';
+import type { TimedFact } from '../../../src/core/history/timed-fact.js';
 import { factTrait, type FactTopic } from '../../../src/core/history/fact-traits.js';
 import { isFactAboutNode, newestFeedLines } from '../../../src/teaching/explain/feed-filter.js';
 import { PersistentList } from '../../../src/core/util/persistent-list.js';

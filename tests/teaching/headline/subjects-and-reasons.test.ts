@@ -68,7 +68,7 @@ describe('The subject and reason of a playing run', () => {
       [crash('S1'), timeOut('S2'), 50],
       'conclusion: after-forced-timeout',
     ],
-    ['a commit during an election', [write(1), 15, timeOut('S2'), 7], 'news: none'],
+    ['a commit during an election', [write(1), 15, timeOut('S2'), 7], 'outcome: write-is-safe'],
     ['two leaders', [isolate('S1'), ...S2_TAKES_OVER], 'conclusion: only-one-commits'],
     [
       'a write on the old leader',
@@ -88,7 +88,7 @@ describe('The subject and reason of a playing run', () => {
     [
       'an old leader that steps down',
       [isolate('S1'), timeOut('S2'), 50, heal, 200],
-      'news: new-term-rule',
+      'outcome: new-term-rule',
     ],
     [
       'a follower that has caught up',
@@ -111,7 +111,7 @@ describe('The subject and reason of a playing run', () => {
         isolate('S4'),
         150,
       ],
-      'question: none',
+      'question: lost-no-majority',
       { nodes: 5 },
     ],
     [

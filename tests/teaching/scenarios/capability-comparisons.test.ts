@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  createFirstMoment,
-  nextMoment,
-  type Moment,
-  type TimedFact,
-} from '../../../src/core/history/moment.js';
+import { createFirstMoment, nextMoment, type Moment } from '../../../src/core/history/moment.js';
+import type { TimedFact } from '../../../src/core/history/timed-fact.js';
 import { capabilityComparisonWords } from '../../../src/i18n/catalogs/capability-comparisons.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../../src/core/raft/capabilities.js';
 import { configurationOf } from '../../../src/core/raft/node.js';

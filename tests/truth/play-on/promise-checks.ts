@@ -238,7 +238,6 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   ),
   'write-committed': isCommitted,
   'writes-committed': isCommitted,
-  'has-committed': isCommitted,
   'no-op-committed': withIntactDisks((sentence) => {
     const { currentTerm } = conclusionOf(sentence);
     const entry = sentence.entries.find(

@@ -66,14 +66,12 @@ export function withDisambiguatedCommands(
 ): Phrase {
   const values = item.values as EntryValues;
   const { command, index = 0, fromTerm, isOutcome, names } = values;
-  if (names !== undefined)
-    return {
-      ...item,
-      values: {
-        ...values,
-        names: names.map((one) => withDisambiguatedCommands(one, stored, disks)),
-      },
-    };
+  const inPart = (part: Phrase): Phrase => withDisambiguatedCommands(part, stored, disks);
+  if (names !== undefined) return { ...item, values: { ...values, names: names.map(inPart) } };
+  if (item.text === 'write-fates' || item.text === 'two-fates') {
+    const clauses = Object.entries(item.values as Record<string, Phrase>);
+    return { ...item, values: Object.fromEntries(clauses.map(([key, one]) => [key, inPart(one)])) };
+  }
   const describesOutcome = fromTerm !== undefined || isOutcome === true;
   if (!describesOutcome || index < 1 || index > stored.length) return item;
   const [entry, rival] = stored

@@ -1,4 +1,3 @@
-import { majorityOutlookOf } from '../../../core/history/majority-outlook.js';
 import type {
   LostElection,
   RunOutcome,
@@ -14,6 +13,7 @@ import { findServer, type World } from '../../../core/simulation/world.js';
 import { lossReasonPhrases, splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
 import { phrase, type Phrase } from '../../../i18n/phrases.js';
 import { isPendingRequest } from '../../../core/simulation/exchange.js';
+import { failureStands } from '../../../core/history/record/standing-failures.js';
 
 /** A win that the run does not contain. `leader` is null if the servers no longer show who won. */
 export interface UnseenWin {
@@ -64,17 +64,11 @@ export function explainUnwonTerm(
     const isRunning = server?.status === 'up' || server?.status === 'paused';
     return isRunning && !server.unrecorded && server.node.candidacy?.term === term;
   };
-  function canWinAfterAll(id: NodeId): boolean {
-    const refusedBy = ballots
-      .filter(({ candidate, state }) => (candidate === id) === (state === 'refused'))
-      .map(({ voter }) => voter);
-    return isCampaigning(id) && majorityOutlookOf(world, id, { refusedBy }) === 'possible';
-  }
   const losses = outcomes
     .filter((one) => one.kind === 'lost-election')
-    .filter(({ candidate, absent }) => absent.length === 0 || !canWinAfterAll(candidate));
+    .filter((loss) => loss.absent.length === 0 || failureStands(loss, votes, world));
   const split = findSplitAmong(outcomes, votes);
-  if (split !== null && !split.candidates.some(canWinAfterAll))
+  if (split !== null && failureStands(split, votes, world))
     return { label: 'split', split, losses };
   const isLatest = world.servers.every(({ node }) => node.currentTerm <= term);
   const undecided = ballots.filter(

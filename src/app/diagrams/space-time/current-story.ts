@@ -1,5 +1,6 @@
 import { factTrait } from '../../../core/history/fact-traits.js';
-import type { Moment, TimedFact } from '../../../core/history/moment.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { TimedFact } from '../../../core/history/timed-fact.js';
 import { startsElection } from '../../../core/history/news.js';
 import { keyReadBy } from '../../../core/history/read-results.js';
 import type { RunAxis } from '../../../core/history/run-axis.js';

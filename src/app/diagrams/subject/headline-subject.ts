@@ -7,8 +7,10 @@ import {
 } from '../../../teaching/episodes/client-disagreement.js';
 import { findClosedEpisode, type EpisodeReport } from '../../../teaching/episodes/episode.js';
 import { conclusionOf, type Episode } from '../../../teaching/episodes/episode-types.js';
-import { type SideEffect, findSideEffects } from '../../../teaching/episodes/side-effects.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
+import { listOpenWrites } from '../../../core/history/record/run-record.js';
+import { findOlderWrites } from '../../../teaching/episodes/write-fates.js';
+import type { ShownOutcome } from '../../../teaching/episodes/shown-outcome.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
 import { explainedSpanOf, followsEpisode } from '../headline/headline-source.js';
@@ -65,18 +67,15 @@ function markOfFact(fact: Fact): PictureMark | undefined {
 }
 
 function subjectOfEpisode(report: EpisodeReport): TextSubject {
-  const { episode, action, moment } = report;
-  const news = report.news ?? report.interimResult;
+  const { episode, action, outcome, moment } = report;
   const { record } = moment;
   const disagreement = findLatestClientDisagreement(moment);
-  const olderWrites = [...findSideEffects(moment, action)].find(
-    ({ kind }) => kind === 'older-writes',
-  );
+  const older = findOlderWrites(moment, action?.since.toReversed() ?? []);
   const entries = [
-    ...(news === null ? [] : entriesOfEffect(news)),
+    ...(outcome === null ? [] : entriesOfOutcome(outcome)),
     ...entriesOf(episode),
-    ...record.writes.filter(({ command }) => command === action?.request?.command),
-    ...(olderWrites ? entriesOfEffect(olderWrites) : []),
+    ...listOpenWrites(record).filter(({ command }) => command === action?.request?.command),
+    ...(older === null ? [] : [...older.lost, ...older.committed]),
     disagreement,
   ];
   return {
@@ -101,14 +100,14 @@ type Entries = readonly ({ readonly index: number } | null)[];
 
 function entriesOf(episode: Episode): Entries {
   const topic = episode.phase === 'open' ? episode.opening : conclusionOf(episode);
+  if ('writes' in topic) return topic.writes.slice(-1);
   if ('index' in topic) return [topic];
   if (!('pending' in topic)) return [];
   const unmarked = topic.kind === 'still-leads' ? topic.unmarked : null;
   return [topic.pending, unmarked, ...topic.dropped];
 }
 
-function entriesOfEffect(effect: SideEffect): Entries {
-  if (effect.kind === 'deleted') return effect.deletions.map(({ first }) => first);
-  if (effect.kind === 'older-writes') return [...effect.lost, ...effect.committed];
-  return 'index' in effect ? [effect] : [];
+function entriesOfOutcome(outcome: ShownOutcome): Entries {
+  if (outcome.kind === 'deleted') return outcome.deletions.map(({ first }) => first);
+  return 'writes' in outcome ? outcome.writes.slice(-1) : [];
 }

@@ -27,7 +27,7 @@ import {
   findRecentSpan,
   replaySpan,
 } from '../../../teaching/spans/span-events.js';
-import { candidatesOf } from '../../../teaching/explain/failed-election.js';
+import { candidatesOf } from '../../../core/history/record/term-outcomes.js';
 import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type {
   Highlight,

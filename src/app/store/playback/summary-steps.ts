@@ -40,7 +40,9 @@ function repeatsEarlierStep(moment: Moment, news: Moment): boolean {
   // The step of a fault says already that the leader can reach a majority without the absent servers.
   if (result.kind === 'still-leads')
     return result.event === news.world.events && result.absent.length > 0;
-  return ['committed', 'read', 'steady', 'no-majority', 'disconnected'].includes(result.kind);
+  return ['committed-write', 'served-read', 'steady', 'no-majority', 'disconnected'].includes(
+    result.kind,
+  );
 }
 
 /** Returns the step that sums up the latest news at a moment. It is null if more news comes first, or if it would add nothing. */

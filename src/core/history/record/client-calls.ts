@@ -1,5 +1,5 @@
 /*
- * Pairs each client's request with what became of it. Every view reads this record. The safety check keeps its own, so
+ * Pairs each client's request with what became of it. It is a part of the run's record. The safety check keeps its own list, so
  * that a mistake here cannot hide a violation.
  */
 import { parseKvCommand } from '../../kv/command.js';
@@ -62,6 +62,18 @@ export const recentCalls = (
 ): readonly ClientCall[] =>
   [...ended.slice(ended.length - count + 1), ...open].toSorted((a, b) => a.event - b.event);
 
+/** Returns the latest call with a command that is open, or has ended in the present event. */
+export function findCallWith(
+  { open, ended }: ClientCalls,
+  command: string,
+  now: EventTime,
+): ClientCall | undefined {
+  const hasCommand = ({ request }: ClientCall): boolean => request.command === command;
+  for (let i = ended.length; i > 0 && ended.at(i).end.event === now.event; i--)
+    if (hasCommand(ended.at(i))) return ended.at(i);
+  return open.findLast(hasCommand);
+}
+
 export const hasFailed = ({ end }: ClientCall): boolean => end !== null && !('index' in end.answer);
 
 /** True if a call ended without its client learning whether the command took effect. */
@@ -108,7 +120,8 @@ function findRetried(
   const hasSession =
     client !== undefined && sequence !== undefined && rulesOf(now.world).hasSessions();
   if (!hasSession && calls.lastFailure <= calls.ended.length - RECENT_CALLS) return null;
-  const own = recentCalls(calls).filter(({ request }) => request.client === client);
+  const recent = recentCalls({ ...calls, open: calls.open.slice(-RECENT_CALLS) });
+  const own = recent.filter(({ request }) => request.client === client);
   if (hasSession) return own.findLast(({ request }) => request.sequence === sequence) ?? null;
   const same = own.findLast(({ request }) => request.command === command);
   if (same?.end == null || !hasFailed(same)) return null;
@@ -135,7 +148,8 @@ function withCallEnded(
   { at, event }: EventTime,
 ): ClientCalls {
   const { open, ended, count } = calls;
-  const call = open.find(({ request }) => request.call === id);
+  const i = open.findIndex(({ request }) => request.call === id);
+  const call = open[i];
   if (call === undefined) return calls;
   const isStale = 'index' in answer && missesWrite(call, answer, ended);
   const highestIndex = Math.max(
@@ -143,7 +157,7 @@ function withCallEnded(
     'index' in answer ? answer.index : 0,
   );
   return {
-    open: open.filter((one) => one !== call),
+    open: open.toSpliced(i, 1),
     ended: ended.append({ ...call, end: { at, event, answer, isStale, highestIndex } }),
     count,
     lastFailure: 'index' in answer ? calls.lastFailure : ended.length + 1,

@@ -8,12 +8,20 @@ import { isAtNews } from '../activity.js';
 import type { EventTime } from '../event-age.js';
 import { canReplyTo, majorityOutlookOf, missingMajorityOf } from '../majority-outlook.js';
 import { isRefusedVote, startsElection } from '../news.js';
+import type { TimedFact } from '../timed-fact.js';
 import { findTermVotes } from '../vote-history.js';
-import type { EventContext, StoryUpdate } from './event-context.js';
+import { isFaultOrRepair, restoresContactWith } from '../fault-facts.js';
+import type { EventContext, ItemUpdate } from './event-context.js';
 import type { LostElection, RunOutcome, VoteRefusal, WonElection } from './outcome-types.js';
 import { findDividedVotes } from './split-outcomes.js';
-import { findSplitOfTerm, outcomesOfTerm, type OutcomeLists } from './term-outcomes.js';
+import {
+  candidatesOf,
+  findSplitOfTerm,
+  outcomesOfTerm,
+  type OutcomeLists,
+} from './term-outcomes.js';
 import { isPendingRequest } from '../../simulation/exchange.js';
+import { itemsSince } from './latest-items.js';
 
 /** One candidate's election or pre-vote, while it is undecided. */
 export interface OpenElection extends Candidacy {
@@ -21,7 +29,18 @@ export interface OpenElection extends Candidacy {
   readonly isFolded: boolean;
 }
 
-type Candidacy = Pick<LostElection, 'candidate' | 'term' | 'isPreVote' | 'refusals'>;
+type Candidacy = Pick<LostElection, 'candidate' | 'term' | 'isPreVote' | 'refusals' | 'start'>;
+
+/** The timeout, handover or successful pre-vote with which an election or a pre-vote began. */
+export type ElectionStart = TimedFact<FactOfKind<'election-started' | 'pre-vote-started'>>;
+
+export const isElectionStart = (timed: TimedFact): timed is ElectionStart =>
+  startsElection(timed.fact);
+
+interface KnownElections extends OutcomeLists {
+  readonly actions: PersistentList<TimedFact>;
+  readonly openElections: readonly OpenElection[];
+}
 
 /** A failure, and the elections that it ends. */
 interface Failure {
@@ -37,11 +56,11 @@ const MAX_OUTCOMES_SEARCHED = 10;
 
 /** Follows every election through an event. An election fails at most once, but can still be won if a fault ends. */
 export function updateElections(
-  known: OutcomeLists & { readonly elections: readonly OpenElection[] },
+  known: KnownElections,
   context: EventContext,
   now: EventTime,
-): StoryUpdate<OpenElection> & { readonly folded: readonly RunOutcome[] } {
-  let open = known.elections;
+): ItemUpdate<OpenElection> & { readonly folded: readonly RunOutcome[] } {
+  let open = known.openElections;
   const ended: RunOutcome[] = [];
   const folded: RunOutcome[] = [];
   function close(failure: Failure | null): void {
@@ -67,22 +86,30 @@ export function updateElections(
             elections: [last],
           },
         );
-      const started = { candidate, term, isPreVote, refusals: [], isFolded: !isAtNews(context) };
+      const start = context.facts.find((timed) => timed.fact === fact) ?? { ...now, fact };
+      const isFolded = !isAtNews(context);
+      const started = { candidate, term, isPreVote, start, refusals: [], isFolded };
       open = [...open.filter((one) => one !== last), started];
     } else if (fact.kind === 'became-leader') {
-      ended.push(winOf(fact, known, context, now));
-      // The win also ends the story of its rivals.
+      const own = open.find(({ candidate }) => candidate === fact.node);
+      ended.push(winOf(fact, own?.start, known, context, now));
+      // The win also ends the elections of its rivals.
       open = open.filter(({ term }) => term > fact.term);
     } else if (isRefusedVote(fact)) open = open.map((one) => withRefusal(one, fact, now.event));
   }
-  const isDown = ({ candidate }: OpenElection): boolean =>
-    findServer(context.world, candidate)?.status === 'down';
-  if (open.some(isDown)) open = open.filter((one) => !isDown(one));
+  // The crash itself is the news, so the loss only explains its term.
+  for (const election of open.filter((one) => isDown(one, context.world))) {
+    folded.push({ ...lossOf(election, context, now), reason: 'crashed', refusals: [], absent: [] });
+    open = open.filter((one) => one !== election);
+  }
   for (const election of open)
     if (open.includes(election))
       close(findSplit(election, open, context, now) ?? findLoss(election, open, context, now));
   return { open, ended, folded };
 }
+
+const isDown = ({ candidate }: OpenElection, world: World): boolean =>
+  findServer(world, candidate)?.status === 'down';
 
 const rivalsOf = (election: OpenElection, open: readonly OpenElection[]): readonly OpenElection[] =>
   election.isPreVote
@@ -118,7 +145,8 @@ function findSplit(
   const { isComplete, ...votes } = divided;
   const isShown = isComplete && elections.some(({ refusals }) => refusals.length > 0);
   if (!isShown && isCampaigning(election, world)) return null;
-  return { outcome: { kind: 'split-election', ...now, term, ...votes }, elections };
+  const { start } = open.find((one) => elections.includes(one)) ?? election;
+  return { outcome: { kind: 'split-election', ...now, start, term, ...votes }, elections };
 }
 
 function findLoss(
@@ -158,7 +186,7 @@ const votersOf = (refusals: readonly VoteRefusal[]): readonly NodeId[] =>
 
 function lossOf(election: OpenElection, context: EventContext, now: EventTime): LostElection {
   const { world, activity } = context;
-  const { candidate, term, isPreVote, refusals } = election;
+  const { candidate, term, isPreVote, start, refusals } = election;
   const node = findServer(world, candidate)?.node;
   const canStillWin =
     node !== undefined && isCampaigning(election, world) && !isOutvoted(node, votersOf(refusals));
@@ -172,6 +200,7 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
   const loss = {
     kind: 'lost-election',
     ...now,
+    start,
     candidate,
     term,
     isPreVote,
@@ -225,31 +254,37 @@ const logEndOf = ({ log }: RaftNode): { index: number; term: number } => ({
 });
 
 function winOf(
-  { node: candidate, term }: FactOfKind<'became-leader'>,
-  record: OutcomeLists,
+  win: FactOfKind<'became-leader'>,
+  openSince: TimedFact | undefined,
+  record: KnownElections,
   { votes, world }: EventContext,
   now: EventTime,
 ): WonElection {
+  const { node: candidate, term } = win;
+  const failures = outcomesOfTerm({ record, votes }, term)
+    .filter((one) => one.kind !== 'won-election')
+    .filter((one) => candidatesOf(one).includes(candidate));
+  // The election of a real server may have begun unobserved.
+  const start = openSince ?? failures[0]?.start ?? { ...now, fact: win };
   const voters = (findTermVotes(votes, term)?.ballots ?? [])
     .filter((ballot) => ballot.candidate === candidate && ballot.state === 'counted')
     .map(({ voter }) => voter)
     .toSorted();
-  const absent = new Set(
-    outcomesOfTerm({ record, votes }, term).flatMap((one) => {
-      if (one.kind === 'split-election')
-        return one.candidates.includes(candidate) ? one.absent : [];
-      return one.kind === 'lost-election' && one.candidate === candidate ? one.absent : [];
-    }),
-  );
-  // A vote can have been on its way since before the fault, so its arrival proves no repair. The deciding vote does,
-  // even if a new fault has cut its voter off since, unless a bug has counted an old vote.
+  const absent = new Set(failures.flatMap((one) => one.absent));
+  // A vote can have been on its way since before the fault, or be delivered by hand across a cut, so its arrival proves
+  // no repair. The deciding vote does if it has followed a repair, even if a new fault has cut its voter off since.
   const lastVote = world.event.facts.find((fact) => fact.kind === 'vote-counted');
   const deciding = lastVote?.despite === undefined ? lastVote?.voter : null;
+  const [, ...earlierChanges] = itemsSince(record.actions, failures[0]?.event ?? Infinity).filter(
+    ({ fact }) => isFaultOrRepair(fact),
+  );
+  const wasRepaired = (id: NodeId): boolean =>
+    id === deciding && earlierChanges.some(({ fact }) => restoresContactWith(fact, id));
   const regained = world.servers
     .filter(({ id }) => voters.includes(id) && absent.has(id))
-    .filter((one) => one.id === deciding || canReplyTo(world, one, candidate))
+    .filter((one) => wasRepaired(one.id) || canReplyTo(world, one, candidate))
     .map(({ id }) => id);
-  return { kind: 'won-election', ...now, candidate, term, voters, regained };
+  return { kind: 'won-election', ...now, start, candidate, term, voters, regained };
 }
 
 /** Adds a fact to an election's refusals, if it is a voter's first refusal in that election. */

@@ -1,89 +1,92 @@
 /*
- * Lists the outcomes of a whole run: how each election, write and log repair has ended. Each moment extends the list of
- * the moment before it. The headline, Story, Votes, Space-time and the stops of a planned class all read this list, so
- * they give the same reason.
+ * The one record of what has happened in a run. Each event extends the record of the moment before it
+ * (`update-record.ts`). The headline, Story, Votes, Space-time and the stops of a planned class only read it, so they
+ * tell the same results with the same reasons.
  */
-import type { Fact } from '../../simulation/facts.js';
-import { PersistentList } from '../../util/persistent-list.js';
+import type { NodeId } from '../../raft/node.js';
+import type { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
 import type { MissingMajority } from '../majority-outlook.js';
-import { NO_CLIENT_CALLS, type ClientCalls } from './client-calls.js';
-import { updateElections, withLateRefusals, type OpenElection } from './election-outcomes.js';
-import type { EventContext } from './event-context.js';
-import type { LogRepair, LostElection, RunOutcome, StepDown } from './outcome-types.js';
-import { updateRepairs, type FollowerRepair } from './repair-outcomes.js';
+import type { TimedFact } from '../timed-fact.js';
+import type { ClientCalls } from './client-calls.js';
+import type { ElectionStart, OpenElection } from './election-outcomes.js';
+import type { LeaderlessPeriod } from './leaderless-periods.js';
+import type {
+  LogRepair,
+  LostElection,
+  RunOutcome,
+  StoredWrite,
+  WonElection,
+} from './outcome-types.js';
+import type { FollowerRepair } from './repair-outcomes.js';
 import type { OutcomeLists } from './term-outcomes.js';
-import { updateWrites, type OpenWrite } from './write-outcomes.js';
+import type { WriteQueue } from './write-outcomes.js';
+import { itemsSince, MAX_ITEMS_READ } from './latest-items.js';
 
-/** The outcomes so far, oldest first, and the stories that have not ended yet. */
+/** Each list has its oldest item first. */
 export interface RunRecord extends OutcomeLists {
+  /** What the user, a script or the random faults have done to the cluster, or have tried in vain. */
+  readonly actions: PersistentList<TimedFact>;
   readonly calls: ClientCalls;
-  readonly elections: readonly OpenElection[];
-  readonly writes: readonly OpenWrite[];
-  readonly repairs: readonly FollowerRepair[];
+  readonly elections: PersistentList<ElectionStart>;
+  readonly leaderless: PersistentList<LeaderlessPeriod>;
+  readonly openElections: readonly OpenElection[];
+  readonly openWrites: readonly WriteQueue[];
+  readonly openRepairs: readonly FollowerRepair[];
 }
 
-export const EMPTY_RECORD: RunRecord = {
-  calls: NO_CLIENT_CALLS,
-  outcomes: PersistentList.empty,
-  folded: PersistentList.empty,
-  elections: [],
-  writes: [],
-  repairs: [],
-};
-
-/** Returns the outcomes after an event. It is the same object if nothing has changed. */
-export function updateRecord(known: RunRecord, context: EventContext): RunRecord {
-  const { world } = context;
-  const now = { at: world.time, event: world.events };
-  const elections = updateElections(known, context, now);
-  const writes = updateWrites(known.writes, context, now);
-  const repairs = updateRepairs(known.repairs, context, now);
-  const list = [
-    ...world.event.facts.flatMap((fact) => stepDownOf(fact, now) ?? []),
-    ...elections.ended,
-    ...repairs.ended,
-    ...writes.ended,
-  ].reduce((all, one) => all.append(one), withLateRefusals(known.outcomes, world));
-  const folded = elections.folded.reduce((all, one) => all.append(one), known.folded);
-  const isSame =
-    list === known.outcomes &&
-    elections.open === known.elections &&
-    writes.open === known.writes &&
-    repairs.open === known.repairs;
-  return isSame
-    ? known
-    : {
-        ...known,
-        outcomes: list,
-        folded,
-        elections: elections.open,
-        writes: writes.open,
-        repairs: repairs.open,
-      };
-}
-
-function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
-  if (fact.kind === 'term-adopted' && fact.role === 'leader')
-    return { kind: 'step-down', ...now, leader: fact.node, reason: 'higher-term' };
-  if (fact.kind === 'logged' && fact.act === 'loses-quorum')
-    return { kind: 'step-down', ...now, leader: fact.node, reason: 'no-contact' };
-  if (fact.kind !== 'stepped-down') return null;
-  const reason = fact.rule === 'check-quorum' ? 'no-contact' : 'removed';
-  return { kind: 'step-down', ...now, leader: fact.node, reason };
-}
-
-/** Yields the outcomes of the events after `afterEvent`, newest first. */
-export function* outcomesSince(
-  { outcomes: list }: RunRecord,
-  afterEvent: number,
-): Generator<RunOutcome> {
-  for (let i = list.length; i > 0 && list.at(i).event > afterEvent; i--) yield list.at(i);
-}
+export const outcomesSince = ({ outcomes }: RunRecord, afterEvent: number): readonly RunOutcome[] =>
+  itemsSince(outcomes, afterEvent);
 
 /** Lists the log repairs that ended after an event, newest first. */
-export const repairsSince = (outcomes: RunRecord, afterEvent: number): readonly LogRepair[] =>
-  [...outcomesSince(outcomes, afterEvent)].filter((outcome) => outcome.kind === 'log-repair');
+export const repairsSince = (record: RunRecord, afterEvent: number): readonly LogRepair[] =>
+  outcomesSince(record, afterEvent).filter((outcome) => outcome.kind === 'log-repair');
+
+/** Returns the event of the latest action, or 0. */
+export const latestActionEventOf = ({ actions }: RunRecord): number => actions.last()?.event ?? 0;
+
+/** Returns the latest win, unless an action has followed it. */
+export const findWinSinceAction = (record: RunRecord): WonElection | null =>
+  outcomesSince(record, latestActionEventOf(record) - 1).find(
+    (outcome) => outcome.kind === 'won-election',
+  ) ?? null;
+
+/** Returns the event of the latest action or win, or 0. The cluster has had the same task since then. */
+export const latestActionOrWinOf = (record: RunRecord): number =>
+  findWinSinceAction(record)?.event ?? latestActionEventOf(record);
+
+/** Leaves out the actions, elections and outcomes after an event. */
+export function recordUpTo(record: RunRecord, event: number): RunRecord {
+  const upTo = <Item extends EventTime>(list: PersistentList<Item>): PersistentList<Item> =>
+    list.truncate(list.length - itemsSince(list, event).length);
+  const { actions, elections, outcomes } = record;
+  return {
+    ...record,
+    actions: upTo(actions),
+    elections: upTo(elections),
+    outcomes: upTo(outcomes),
+  };
+}
+
+/** A write that is neither committed nor lost. */
+export interface OpenWrite extends StoredWrite {
+  readonly leader: NodeId;
+  /** Why its leader cannot commit it for now, or null. */
+  readonly stuckBy: MissingMajority | null;
+}
+
+/** Lists the latest open writes of each term, oldest first. */
+export const listOpenWrites = ({ openWrites }: RunRecord): readonly OpenWrite[] =>
+  openWrites
+    .flatMap(({ leader, writes, openFrom, stuck }) => {
+      const first = Math.max(openFrom, writes.length - MAX_ITEMS_READ);
+      return writes.slice(first).map((write, i) => ({
+        ...write,
+        leader,
+        stuckBy: stuck !== null && first + i >= stuck.from ? stuck.reason : null,
+      }));
+    })
+    .toSorted((a, b) => a.start.event - b.start.event);
 
 /** True if a candidate lost although it could reach a majority. A candidate without one cannot disturb the cluster. */
 export const isRefusedCandidate = (outcome: RunOutcome): boolean =>

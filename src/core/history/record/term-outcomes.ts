@@ -1,3 +1,4 @@
+import type { NodeId } from '../../raft/node.js';
 import type { PersistentList } from '../../util/persistent-list.js';
 import {
   countBallotsByCandidate,
@@ -5,12 +6,12 @@ import {
   type TermVotes,
   type VoteHistory,
 } from '../vote-history.js';
-import type { ElectionOutcome, RunOutcome, SplitElection } from './outcome-types.js';
+import type { ElectionOutcome, LostElection, RunOutcome, SplitElection } from './outcome-types.js';
 
 /** The outcomes of a run, oldest first. */
 export interface OutcomeLists {
   readonly outcomes: PersistentList<RunOutcome>;
-  /** The failures of elections that only repeat earlier ones. They are no news, but still explain their terms. */
+  /** The failures of elections that repeat earlier ones, or whose candidates crashed. They are no news, but still explain their terms. */
   readonly folded: PersistentList<RunOutcome>;
 }
 
@@ -18,6 +19,9 @@ interface RunRecords {
   readonly record: OutcomeLists;
   readonly votes: VoteHistory;
 }
+
+export const candidatesOf = (failure: SplitElection | LostElection): readonly NodeId[] =>
+  failure.kind === 'split-election' ? failure.candidates : [failure.candidate];
 
 /** Lists the outcomes of a term's elections, oldest first. Pre-votes are left out. */
 export function outcomesOfTerm(
@@ -30,11 +34,15 @@ export function outcomesOfTerm(
   for (const list of [record.outcomes, record.folded])
     for (let i = list.length; i > 0 && list.at(i).at >= since; i--) {
       const one = list.at(i);
-      if ('term' in one && one.term === term && !(one.kind === 'lost-election' && one.isPreVote))
-        found.unshift(one);
+      if (isOfElection(one) && one.term === term) found.unshift(one);
     }
   return found.toSorted((a, b) => a.event - b.event);
 }
+
+const isOfElection = (one: RunOutcome): one is ElectionOutcome =>
+  one.kind === 'won-election' ||
+  one.kind === 'split-election' ||
+  (one.kind === 'lost-election' && !one.isPreVote);
 
 /** Returns a term's split vote, or null if it has none. */
 export function findSplitOfTerm(run: RunRecords, term: number): SplitElection | null {

@@ -1,8 +1,12 @@
+/*
+ * Follows the clients' writes. A leader commits its writes in order, and if one of them is stuck, so are the later ones.
+ * An event therefore looks only at the writes that it changes, however many are open.
+ */
 import type { NodeId } from '../../raft/node.js';
-import type { SafetyCheckerState } from '../../safety/check-safety.js';
-import type { Fact } from '../../simulation/facts.js';
+import type { Fact, FactOfKind } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
-import type { ClientCalls } from './client-calls.js';
+import { binarySearch } from '../../util/binary-search.js';
+import { PersistentList } from '../../util/persistent-list.js';
 import { findEntryQualifier } from '../equal-commands.js';
 import type { EventTime } from '../event-age.js';
 import { factTrait } from '../fact-traits.js';
@@ -13,102 +17,163 @@ import {
   type MissingMajority,
 } from '../majority-outlook.js';
 import { keyReadBy } from '../read-results.js';
-import type { EventContext, StoryUpdate } from './event-context.js';
-import type { StoredWrite, StuckWrites, WriteOutcome } from './outcome-types.js';
+import { findCallWith } from './client-calls.js';
+import type { EventContext, ItemUpdate } from './event-context.js';
+import type { RunOutcome, StoredWrite } from './outcome-types.js';
 
-/** A write that is neither committed nor lost. A stuck write stays open, because it can still become either. */
-export interface OpenWrite extends StoredWrite {
+/** The writes of one leader's term, of which at least one is neither committed nor lost. Positions count from 1. */
+export interface WriteQueue {
   readonly leader: NodeId;
-  /** Why its leader cannot commit it for now, or null. */
-  readonly stuckBy: MissingMajority | null;
+  readonly term: number;
+  readonly writes: PersistentList<StoredWrite>;
+  /** The position of the first open write. */
+  readonly openFrom: number;
+  /** The first write that the leader cannot commit for now. A stuck write stays open, because a fault can end. */
+  readonly stuck: { readonly from: number; readonly reason: MissingMajority } | null;
 }
 
-/** Follows the clients' writes through an event. */
 export function updateWrites(
-  known: readonly OpenWrite[],
-  { world, safety, calls }: EventContext,
+  known: readonly WriteQueue[],
+  context: EventContext,
   now: EventTime,
-): StoryUpdate<OpenWrite> {
-  const { facts } = world.event;
-  const stored = facts.flatMap((fact) => storedWriteOf(fact, calls) ?? []);
-  let open = stored.length === 0 ? known : [...known, ...stored];
-  const ended: WriteOutcome[] = [];
-  const end = (kind: WriteOutcome['kind'], leader: NodeId, writes: readonly OpenWrite[]): void => {
-    if (writes.length > 0) ended.push({ kind, ...now, leader, writes });
-  };
+): ItemUpdate<WriteQueue> {
+  const { facts } = context.world.event;
+  const ended: RunOutcome[] = [];
+  let open = known;
+  for (const fact of facts)
+    if (fact.kind === 'entry-stored' && fact.rule === 'leaders-2')
+      open = withWrite(open, fact, context, now);
+  const hasStored = open !== known;
   const commit = facts.find((fact) => fact.kind === 'committed');
   if (commit !== undefined && open.length > 0) {
-    const withResult = (result: WriteResult) =>
-      open.filter((one) => resultOf(one, safety) === result);
-    end('committed-write', commit.node, withResult('committed'));
-    end(
-      'lost-write',
-      commit.node,
-      withResult('lost').map((write) => withQualifier(write, safety)),
-    );
-    open = withResult('open');
+    const settled = { 'committed-write': [] as StoredWrite[], 'lost-write': [] as StoredWrite[] };
+    open = open.flatMap((queue) => withoutSettledWrites(queue, commit, context, settled) ?? []);
+    for (const kind of ['lost-write', 'committed-write'] as const) {
+      const writes = settled[kind].toSorted((a, b) => a.start.event - b.start.event);
+      if (writes.length > 0) ended.push({ kind, ...now, leader: commit.node, writes });
+    }
   }
-  const mayChange =
-    stored.length > 0 ||
-    world.event.kind === 'command' ||
-    facts.some((fact) => isFaultOrRepair(fact) || factTrait(fact, 'story') === 'step-down');
-  if (!mayChange) return { open, ended };
-  const stuck = updateStuckWrites(open, world, safety, now);
-  return { open: stuck.open, ended: [...ended, ...stuck.ended] };
-}
-
-/** Reports the writes that have just got stuck, or are now stuck for another reason. */
-function updateStuckWrites(
-  known: readonly OpenWrite[],
-  world: World,
-  safety: SafetyCheckerState,
-  now: EventTime,
-): StoryUpdate<OpenWrite> {
-  const byLeader = new Map<NodeId, StuckWrites>();
-  const open = known.map((write) => {
-    const { leader } = write;
-    const reason = findStuckReason(write, world);
-    if (reason === write.stuckBy) return write;
-    const writes = [...(byLeader.get(leader)?.writes ?? []), withQualifier(write, safety)];
-    if (reason !== null)
-      byLeader.set(leader, { kind: 'stuck-write', ...now, leader, writes, reason });
-    return { ...write, stuckBy: reason };
+  const isReachChanged = open.length > 0 && mayChangeReach(context.world);
+  if (!hasStored && !isReachChanged) return { open, ended };
+  const updated = open.map((queue) => {
+    const stuck = (isReachChanged ? null : queue.stuck) ?? findStuckWrites(queue, context.world);
+    const writes = listNewlyStuck(queue, stuck, known).map((one) => withQualifier(one, context));
+    if (stuck !== null && writes.length > 0)
+      ended.push({
+        kind: 'stuck-write',
+        ...now,
+        leader: queue.leader,
+        writes,
+        reason: stuck.reason,
+      });
+    return stuck === queue.stuck ? queue : { ...queue, stuck };
   });
-  return {
-    open: open.every((one, i) => one === known[i]) ? known : open,
-    ended: [...byLeader.values()],
-  };
+  return { open: updated.every((one, i) => one === open[i]) ? open : updated, ended };
 }
 
-function withQualifier(write: OpenWrite, { stored }: SafetyCheckerState): OpenWrite {
-  const qualifier = findEntryQualifier(stored, write.index, write);
-  return qualifier === null ? write : { ...write, qualifier };
-}
+const isInTerm = (a: Pick<WriteQueue, 'leader' | 'term'>, b: WriteQueue): boolean =>
+  a.leader === b.leader && a.term === b.term;
 
-function storedWriteOf(fact: Fact, { open, ended }: ClientCalls): OpenWrite | null {
-  if (fact.kind !== 'entry-stored' || fact.rule !== 'leaders-2') return null;
+function withWrite(
+  queues: readonly WriteQueue[],
+  fact: FactOfKind<'entry-stored'>,
+  { calls, world }: EventContext,
+  now: EventTime,
+): readonly WriteQueue[] {
   const { node: leader, command, index, term } = fact;
-  // A single server answers in the same event, so its call has already ended.
-  const call = [ended.last(), ...open].findLast((one) => one?.request.command === command);
-  if (call === undefined || call.isAutomatic || keyReadBy(command) !== null) return null;
-  return { call: call.request.call, command, index, term, leader, stuckBy: null };
+  const call = findCallWith(calls, command, now);
+  if (keyReadBy(command) !== null || (call?.isAutomatic ?? world.stream !== null)) return queues;
+  // After a bug or a lost disk, a leader can use an index of its term again.
+  const i = queues.findLastIndex(
+    (one) => isInTerm({ leader, term }, one) && one.writes.last()!.index < index,
+  );
+  const queue = queues[i] ?? {
+    leader,
+    term,
+    writes: PersistentList.empty,
+    openFrom: 1,
+    stuck: null,
+  };
+  const start = call ? { at: call.at, event: call.event, fact: call.request } : { ...now, fact };
+  const write = {
+    start,
+    call: call?.request.call ?? null,
+    command,
+    index,
+    term,
+    isOverlapping: i >= 0,
+  };
+  const longer = { ...queue, writes: queue.writes.append(write) };
+  return i < 0 ? [...queues, longer] : queues.with(i, longer);
 }
 
-type WriteResult = 'committed' | 'lost' | 'open';
+type WriteResult = 'committed-write' | 'lost-write';
+
+/** Moves the writes that a commit decides into `settled`. Returns null if no open write remains. */
+function withoutSettledWrites(
+  queue: WriteQueue,
+  commit: FactOfKind<'committed'>,
+  context: EventContext,
+  settled: Record<WriteResult, StoredWrite[]>,
+): WriteQueue | null {
+  for (let openFrom = queue.openFrom; openFrom <= queue.writes.length; openFrom++) {
+    const write = queue.writes.at(openFrom);
+    const result = resultOf(write, commit, context);
+    if (result === null) return openFrom === queue.openFrom ? queue : { ...queue, openFrom };
+    settled[result].push(result === 'lost-write' ? withQualifier(write, context) : write);
+  }
+  return null;
+}
 
 /** A write is lost if another entry is committed at its index, or an entry from a later term before its index. */
-function resultOf({ index, term }: StoredWrite, { committed }: SafetyCheckerState): WriteResult {
+function resultOf(
+  { index, term }: StoredWrite,
+  commit: FactOfKind<'committed'>,
+  { world, safety: { committed } }: EventContext,
+): WriteResult | null {
   if (index <= committed.length)
-    return committed.at(index).entry.term === term ? 'committed' : 'lost';
-  return term < (committed.last()?.entry.term ?? 0) ? 'lost' : 'open';
+    return committed.at(index).entry.term === term ? 'committed-write' : 'lost-write';
+  if (term < (committed.last()?.entry.term ?? 0)) return 'lost-write';
+  // A recording has no list of committed entries, so only the leader's own log can tell.
+  const log = findServer(world, commit.node)?.node.log;
+  const isCommitted = index <= commit.to && log?.has(index) && log.at(index).term === term;
+  return isCommitted ? 'committed-write' : null;
 }
 
-function findStuckReason({ leader, index, term }: OpenWrite, world: World): MissingMajority | null {
+const endsLeadership = (fact: Fact): boolean => factTrait(fact, 'story') === 'step-down';
+
+const mayChangeReach = ({ event }: World): boolean =>
+  (event.kind === 'command' && event.command.do !== 'request') ||
+  event.facts.some((fact) => isFaultOrRepair(fact) || endsLeadership(fact));
+
+function findStuckWrites(
+  { leader, term, writes, openFrom }: WriteQueue,
+  world: World,
+): WriteQueue['stuck'] {
   const server = findServer(world, leader);
-  const isStuck =
-    server?.status === 'up' &&
-    server.node.leadership !== null &&
-    server.node.currentTerm === term &&
-    isMajorityOutOfReach(world, leader, { index });
-  return isStuck ? missingMajorityOf(world, server.node) : null;
+  const isLeading =
+    server?.status === 'up' && server.node.leadership !== null && server.node.currentTerm === term;
+  const isStuck = (position: number): boolean =>
+    isMajorityOutOfReach(world, leader, writes.at(position));
+  if (!isLeading || !isStuck(writes.length)) return null;
+  const from = binarySearch(openFrom, writes.length, isStuck);
+  return { from, reason: missingMajorityOf(world, server.node) };
+}
+
+/** Lists the writes that have just got stuck, or are now stuck for another reason. */
+function listNewlyStuck(
+  queue: WriteQueue,
+  stuck: WriteQueue['stuck'],
+  known: readonly WriteQueue[],
+): readonly StoredWrite[] {
+  if (stuck === null) return [];
+  const { writes } = queue;
+  if (queue.stuck?.reason !== stuck.reason) return writes.slice(stuck.from);
+  const knownCount = known.findLast((one) => isInTerm(queue, one))?.writes.length ?? 0;
+  return [...writes.slice(stuck.from, queue.stuck.from - 1), ...writes.slice(knownCount + 1)];
+}
+
+function withQualifier(write: StoredWrite, { safety }: EventContext): StoredWrite {
+  const qualifier = findEntryQualifier(safety.stored, write.index, write);
+  return qualifier === null ? write : { ...write, qualifier };
 }

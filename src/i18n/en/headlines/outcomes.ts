@@ -30,6 +30,7 @@ export const enOutcomeHeadlines = {
   'still-leads': '{leader} still leads.',
   'have-stored-missing': '{caughtUp} {count|has|have} caught up with {leader}.',
   'took-over-with-no-op': '{who}, and has committed its no-op.',
+  'lost-crashed': '{candidate} crashed before it had counted enough votes.',
   'lost-no-majority': '{candidate} cannot reach a majority.',
   'lost-no-replies': '{candidate}’s requests arrive, but too few replies get back.',
 } as const;

@@ -46,6 +46,8 @@ export const enLogReasons = {
   'previous-differs':
     '{nodes} had an entry {prevLogIndex} from term {ownTerm}, but {leader}’s is from term {prevLogTerm}. {leader} has to try an earlier entry.',
   'retry-was-skipped': '{command} was a retry, so {node} did not apply it again.',
+  'write-fates': '{fates}.',
+  overruled: '{leader} has committed a conflicting entry.',
   'older-write-lost':
     'The older write {command} is lost: it was never committed, and {leader} does not have it.',
   'older-writes-lost':

@@ -30,6 +30,7 @@ export const zhOutcomeHeadlines = {
   'still-leads': '{leader} 仍是领导者',
   'have-stored-missing': '{caughtUp} 已跟上 {leader}',
   'took-over-with-no-op': '{who}，并已提交空操作',
+  'lost-crashed': '{candidate} 在收齐足够的选票之前崩溃了。',
   'lost-no-majority': '{candidate} 联系不上多数派。',
   'lost-no-replies': '{candidate} 的请求能送达，但收到的应答太少。',
 } as const;

@@ -1,4 +1,5 @@
-import type { Moment, TimedFact } from '../../../core/history/moment.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { TimedFact } from '../../../core/history/timed-fact.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { CommandSource } from '../../../core/simulation/command.js';
 import type { FactOfKind } from '../../../core/simulation/facts.js';

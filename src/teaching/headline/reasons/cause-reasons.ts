@@ -5,9 +5,9 @@
 import type { MissedHeartbeat } from '../../../core/history/missed-heartbeat.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
+import { findWinSinceAction } from '../../../core/history/record/run-record.js';
 import type { CurrentSplit } from '../../explain/current-split.js';
 import { followsCorrectRules } from '../../explain/entry-status.js';
-import { findLateWin } from '../../episodes/effect-selection.js';
 import {
   findSettingCausingElections,
   findTieBreak,
@@ -93,8 +93,12 @@ export function listRivalLeaderReasons(moment: Moment) {
 
 /** Says what has changed, if an earlier outcome said that the winner could not win. */
 export function listLateWinReasons(moment: Moment) {
-  const win = findLateWin(moment);
-  return [win && because('regained-contact', { ...win, count: win.regained.length })];
+  const win = findWinSinceAction(moment.record);
+  return [
+    win !== null &&
+      win.regained.length > 0 &&
+      because('regained-contact', { ...win, count: win.regained.length }),
+  ];
 }
 
 function orderOf(one: Timeout, other: Timeout): { first: NodeId; second: NodeId; gap: number } {

@@ -1,10 +1,16 @@
 import type { Moment } from '../../../core/history/moment.js';
+import { findServer } from '../../../core/simulation/world.js';
 import {
   findClientDisagreement,
   type ClientDisagreement,
 } from '../../episodes/client-disagreement.js';
-import { findSideEffects } from '../../episodes/side-effects.js';
 import { recentFacts } from '../../explain/recent-facts.js';
+import {
+  findOlderWrites,
+  isAnswerDue,
+  listWriteFates,
+  listDecidedWrites,
+} from '../../episodes/write-fates.js';
 import { because, namedEntries } from '../reason.js';
 
 /**
@@ -12,15 +18,22 @@ import { because, namedEntries } from '../reason.js';
  * first commit can get "The older write x = 9 is lost: it was never committed, and S4 does not have it."
  */
 export function listCommitReasons(moment: Moment, since: number) {
-  const facts = Array.from(recentFacts(moment, since - 1), ({ fact }) => fact);
+  const timed = [...recentFacts(moment, since - 1)];
+  const facts = timed.map(({ fact }) => fact);
   const disagreement = findClientDisagreement(moment, facts);
-  const effects = [...findSideEffects(moment, { event: since })];
-  const older = effects.find((effect) => effect.kind === 'older-writes');
-  const retry = effects.find((effect) => effect.kind === 'retry-skipped');
-  const { lost = [], committed = [], node: leader = '' } = older ?? {};
+  const retry = facts
+    .filter((fact) => fact.kind === 'duplicate-skipped')
+    .find(({ node, first }) => first !== null && findServer(moment.world, node)?.node.leadership);
+  const { lost = [], committed = [], leader = '' } = findOlderWrites(moment, timed) ?? {};
+  const lastTerm = moment.safety.committed.last()?.term ?? 0;
+  const fates = listDecidedWrites(moment, since - 1).map((fate) => ({
+    ...fate,
+    writes: fate.writes.filter(({ term }) => term < lastTerm),
+  }));
   return [
     disagreement?.kind === 'repeated' && repeatedWriteReason(disagreement),
     retry && because('retry-was-skipped', retry),
+    fates.filter(({ writes }) => writes.length > 0).length > 1 && because('write-fates', { fates }),
     lost.length > 0 &&
       because(lost.length === 1 ? 'older-write-lost' : 'older-writes-lost', {
         ...namedEntries(lost),
@@ -34,6 +47,16 @@ export function listCommitReasons(moment: Moment, since: number) {
     disagreement?.kind === 'unconfirmed' && because('client-unaware', disagreement),
   ];
 }
+
+/** Keeps the user's open writes in view while the title is about elections. */
+export function listDueWriteReasons(moment: Moment) {
+  const fates = isAnswerDue(moment) ? listWriteFates(moment) : [];
+  return [fates.length > 0 && because('write-fates', { fates })];
+}
+
+/** Says which of the user's writes are decided and which are not, if there are both. */
+export const listMixedFateReasons = (moment: Moment) =>
+  listDueWriteReasons(moment).filter((reason) => reason && reason.values.fates.length > 1);
 
 function repeatedWriteReason(write: Extract<ClientDisagreement, { kind: 'repeated' }>) {
   const { command, index, earlier, result } = write;

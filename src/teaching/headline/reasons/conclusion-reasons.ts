@@ -3,15 +3,21 @@
  * over" gets "S2 has not heard of term 3, and still acts as a leader" while there are two leaders, and otherwise its cause:
  * "S3 crashed, so its heartbeats stopped and an election began."
  */
+import {
+  latestActionEventOf,
+  latestActionOrWinOf,
+} from '../../../core/history/record/run-record.js';
+import type { CommittedWrites, ServedRead } from '../../../core/history/record/outcome-types.js';
 import { findLatestAction } from '../../episodes/latest-action.js';
 import { findServer } from '../../../core/simulation/world.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { ClusterResult } from '../../episodes/cluster-result.js';
 import { conclusionOf, type ClosedEpisode } from '../../episodes/episode-types.js';
-import { findSideEffects } from '../../episodes/side-effects.js';
 import { findTimerResult } from '../../episodes/timer-result.js';
-import { findLastFact, isAction } from '../../explain/recent-facts.js';
+import { listTrueOutcomes } from '../../episodes/shown-outcome.js';
+import { areCommitsSafe } from '../../explain/entry-status.js';
+import { isAnswerDue, listWriteFates, listDecidedWrites } from '../../episodes/write-fates.js';
 import { because, namedEntries } from '../reason.js';
 import {
   listLateWinReasons,
@@ -20,7 +26,7 @@ import {
   listTakeoverCauseReasons,
   listTimerReasons,
 } from './cause-reasons.js';
-import { listCommitReasons } from './commit-reasons.js';
+import { listCommitReasons, listMixedFateReasons } from './commit-reasons.js';
 import { lossReason, majorityReason } from './obstacle-reasons.js';
 import { listSituationReasons } from './situation-reasons.js';
 
@@ -35,12 +41,29 @@ export const readReason = (by: keyof typeof READ_REASONS, node: NodeId) =>
   because(READ_REASONS[by], { node });
 
 /** Lists what the commits since the latest action or win have meant for other writes and for clients. */
-export function listLatestCommitReasons(moment: Moment) {
-  const start = findLastFact(
-    moment,
-    (fact, timed) => isAction(timed) || fact.kind === 'became-leader',
-  );
-  return listCommitReasons(moment, start?.event ?? 1);
+export const listLatestCommitReasons = (moment: Moment) =>
+  listCommitReasons(moment, latestActionOrWinOf(moment.record));
+
+export function listAnswerReasons(answer: CommittedWrites | ServedRead, moment: Moment) {
+  if (answer.kind === 'served-read') {
+    // The read's question has hidden what became of these writes.
+    const fates = listDecidedWrites(moment, answer.start.event);
+    return [
+      fates.length > 0 && because('write-fates', { fates }),
+      answer.by && readReason(answer.by, answer.node),
+    ];
+  }
+  const write = { ...answer.writes.at(-1)!, leader: answer.leader };
+  // An entry from an earlier term is not committed by counting its copies.
+  const isOwn = moment.safety.committed.slice(write.index, write.index)[0]?.term === write.term;
+  return [
+    ...listLatestCommitReasons(moment),
+    ...listMixedFateReasons(moment),
+    isAfterDrop(moment) && because('outlasts-drop', write),
+    isOwn &&
+      areCommitsSafe(moment) &&
+      because('write-is-safe', { ...write, count: write.isOverlapping ? 2 : 1 }),
+  ];
 }
 
 const isAfterDrop = (moment: Moment): boolean =>
@@ -74,15 +97,9 @@ export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
         ...listRivalLeaderReasons(moment),
         result.absent.length > 0 && majorityReason(result),
       ];
-    case 'committed':
-      return [
-        ...listLatestCommitReasons(moment),
-        isAfterDrop(moment) && because('outlasts-drop', result),
-        result.isSafe &&
-          because('write-is-safe', { ...result, count: result.isLastOfSeveral ? 2 : 1 }),
-      ];
-    case 'read':
-      return [result.by && readReason(result.by, result.node)];
+    case 'committed-write':
+    case 'served-read':
+      return listAnswerReasons(result, moment);
     case 'reconfigured':
       return [
         result.learners.length > 0 &&
@@ -93,7 +110,8 @@ export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
           needed: result.majority,
         }),
       ];
-    case 'blocked':
+    case 'stuck-write':
+    case 'stuck-read':
       return [
         because(
           result.reason === 'no-replies' ? 'replies-are-lost' : 'majority-out-of-reach',
@@ -111,13 +129,18 @@ function listTakeoverReasons(
 ) {
   const { leader, pending, unknownCommit, disruption, isGuaranteed } = result;
   const write = pending && { ...pending, leader, isOutcome: true };
+  const fates = listWriteFates(moment, findServer(moment.world, leader)?.node);
+  // The other reasons name one write, or several that wait for the same reason.
+  const needsList = fates.length > 1 || (fates[0]?.fate === 'safe' && fates[0].writes.length > 1);
   return [
+    needsList && because('write-fates', { fates }),
     // The title names this write, so the reason has to explain it.
     write?.first !== undefined && because('each-waits-for-write', { ...write, first: write.first }),
     write?.isCommitted && isGuaranteed && because('was-on-majority', write),
     write && because(write.isCommitted ? 'next-marks-it' : 'waits-for-new-write', write),
     ...listRivalLeaderReasons(moment),
     ...listDroppedWriteReasons(result),
+    isAnswerDue(moment) && fates.length > 0 && because('write-fates', { fates }),
     // A commit index that only lags by a heartbeat surprises less than the cause.
     unknownCommit &&
       findServer(moment.world, leader)?.node.commitIndex === 0 &&
@@ -125,8 +148,8 @@ function listTakeoverReasons(
         leader,
         index: unknownCommit.index,
       }),
-    disruption && because('forced-election', { ...disruption, leader }),
     ...listLateWinReasons(moment),
+    disruption && because('forced-election', { ...disruption, leader }),
     ...listTimerReasons(findTimerResult(moment)),
     ...listTakeoverCauseReasons(result.cause, moment),
     isGuaranteed && because('majority-voted', result),
@@ -135,11 +158,10 @@ function listTakeoverReasons(
 
 /** Says that one of the servers that have caught up was still a leader at the latest action. */
 export function listStepDownReasons(caughtUp: readonly NodeId[], moment: Moment) {
-  const stepDown = [...findSideEffects(moment, findLatestAction(moment))].find(
-    (one) =>
-      one.kind === 'stepped-down' && one.cause === 'higher-term' && caughtUp.includes(one.node),
-  );
-  return [stepDown && because('had-to-step-down', { node: stepDown.node })];
+  const stepDown = listTrueOutcomes(moment, latestActionEventOf(moment.record) - 1)
+    .filter((one) => one.kind === 'step-down')
+    .find(({ reason, leader }) => reason === 'higher-term' && caughtUp.includes(leader));
+  return [stepDown && because('had-to-step-down', { node: stepDown.leader })];
 }
 
 /** Names what the followers that have caught up had to give up. */
@@ -148,7 +170,7 @@ function listDeletionReasons(
   moment: Moment,
 ) {
   const deletions = (
-    [...findSideEffects(moment, { event })].find((one) => one.kind === 'deleted')?.deletions ?? []
+    listTrueOutcomes(moment, event - 1).find((one) => one.kind === 'deleted')?.deletions ?? []
   ).filter(
     ({ node, isUncommitted, hadConflict }) =>
       caughtUp.includes(node) && isUncommitted && hadConflict,

@@ -9,7 +9,7 @@ import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer } from '../../../core/simulation/world.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
 import { findLatestAction, isViableElectionStart } from '../../episodes/latest-action.js';
-import { findDeletion } from '../../episodes/side-effects.js';
+import { findDeletion } from '../../episodes/deletions.js';
 import { findTimerResult } from '../../episodes/timer-result.js';
 import { isCorrectFixedMemberCluster } from '../../explain/entry-status.js';
 import type { EventSummary, Restart } from '../../explain/event-summary.js';

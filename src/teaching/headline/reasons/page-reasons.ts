@@ -3,7 +3,8 @@
  * "S2 stores entries 2 to 4" gets "S1 had to lower nextIndex for S2 from 5 to 2 before S2 accepted its AppendEntries."
  */
 import { factTrait } from '../../../core/history/fact-traits.js';
-import type { Moment, TimedFact } from '../../../core/history/moment.js';
+import type { Moment } from '../../../core/history/moment.js';
+import type { TimedFact } from '../../../core/history/timed-fact.js';
 import type { Fact } from '../../../core/simulation/facts.js';
 import { listRepeatedTimeouts } from '../../story/election-notes.js';
 import { trailNoteOf } from '../../story/server-notes.js';

@@ -4,8 +4,10 @@
  * keep deposing each other" gets "They cannot hear each other, so each times out while the other leads."
  */
 import { type NodeId } from '../../../core/raft/node.js';
+import { isAction } from '../../../core/history/timed-fact.js';
+import { latestActionOrWinOf } from '../../../core/history/record/run-record.js';
 import { findLeftoverEntries } from '../../explain/leftover-entries.js';
-import { findServer } from '../../../core/simulation/world.js';
+import { findServer, findLeader } from '../../../core/simulation/world.js';
 import type { Moment } from '../../../core/history/moment.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
 import { findElectionCause } from '../../episodes/election-cause.js';
@@ -15,7 +17,7 @@ import { type LatestAction } from '../../episodes/latest-action.js';
 import type { LeaderCycle } from '../../episodes/leader-cycle.js';
 import type { OpenQuestion } from '../../episodes/open-question.js';
 import { findActiveDeviatingBug } from '../../episodes/recent-deviation.js';
-import { findSideEffects, type News } from '../../episodes/side-effects.js';
+import { listTrueOutcomes, type ShownOutcome } from '../../episodes/shown-outcome.js';
 import { findTimerResult } from '../../episodes/timer-result.js';
 import { followsCorrectRules } from '../../explain/entry-status.js';
 import { findRestart } from '../../explain/event-summary.js';
@@ -36,11 +38,13 @@ import {
   listConclusionReasons,
   listLatestCommitReasons,
   listLeftBehindReasons,
+  listAnswerReasons,
 } from './conclusion-reasons.js';
 import { listRestartLossReasons } from './event-reasons.js';
 import { listFactReasons } from './fact-reasons.js';
 import { listLostDiskReasons } from './fault-reasons.js';
 import { listObstacleReasons } from './obstacle-reasons.js';
+import { listDueWriteReasons, listMixedFateReasons } from './commit-reasons.js';
 
 /** Lists the reasons for a title that names the latest action, with its question or the cluster's state. */
 export function listActionReasons(
@@ -110,27 +114,43 @@ export function listQuestionReasons(
 ) {
   switch (question.kind) {
     case 'leader-cycle':
-      return listLeaderCycleReasons(question, moment);
+      return [...listDueWriteReasons(moment), ...listLeaderCycleReasons(question, moment)];
     case 'failing-elections':
-      return listFailingElectionReasons(question, moment);
+      return [...listDueWriteReasons(moment), ...listFailingElectionReasons(question, moment)];
     case 'outdated-leader':
       return [because('has-higher-term', question)];
     case 'election': {
       const cause = action && findElectionCause(moment, action);
+      // A title that names the user's action is about that action, unless the writes have fared differently.
+      const isUsersTitle = action !== null && isAction(action);
       return [
         ...listTimerReasons(findTimerResult(moment)),
+        ...(isUsersTitle ? listMixedFateReasons(moment) : listDueWriteReasons(moment)),
         cause && because('timed-out-first', cause),
         ...listRetryReasons(moment),
         ...listMissedHeartbeatReasons(action?.missed, moment),
+        ...(action?.request ? [] : listMinorityReasons(action, moment)),
       ];
     }
     case 'repair': {
-      const search = [...findSideEffects(moment, action)].find(({ kind }) => kind === 'searching');
-      return [search && because('searches-backwards', search)];
+      const leader = findLeader(moment.world)?.id;
+      const isSearching = moment.record.openRepairs.some(
+        (repair) => repair.isSearching && question.nodes.includes(repair.follower),
+      );
+      return [isSearching && leader && because('searches-backwards', { node: leader })];
     }
     default:
       return [];
   }
+}
+
+/** Names a server that has started an election since the action, but cannot be the answer to "Who will lead?". */
+function listMinorityReasons(action: LatestAction | null, moment: Moment) {
+  const candidate = listTrueOutcomes(
+    moment,
+    action?.event ?? latestActionOrWinOf(moment.record),
+  ).find((one) => one.kind === 'no-majority');
+  return [candidate && because(`lost-${candidate.reason}`, { candidate: candidate.node })];
 }
 
 function listCycleBugReasons(moment: Moment) {
@@ -164,17 +184,27 @@ const STEP_DOWN_REASONS = {
   removed: 'removed-leader-rule',
 } as const;
 
-/** Lists the reasons for something that has followed the latest action, and is newer than that action's result. */
-export function listNewsReasons(news: News, moment: Moment) {
-  switch (news.kind) {
-    case 'won':
-      return [...listRivalLeaderReasons(moment), ...listLateWinReasons(moment)];
-    case 'committed':
-      return listLatestCommitReasons(moment);
-    case 'stepped-down':
-      return [...listLeftoverReasons(news.node, moment), because(STEP_DOWN_REASONS[news.cause])];
+/** Lists the reasons for an outcome that has taken the title from a question or a conclusion. */
+export function listOutcomeReasons(outcome: ShownOutcome, moment: Moment) {
+  switch (outcome.kind) {
+    case 'won-election':
+      return [
+        ...listRivalLeaderReasons(moment),
+        ...listDueWriteReasons(moment),
+        ...listLateWinReasons(moment),
+      ];
+    case 'committed-write':
+    case 'served-read':
+      return listAnswerReasons(outcome, moment);
+    case 'lost-write':
+      return [because('overruled', outcome)];
+    case 'step-down':
+      return [
+        ...listLeftoverReasons(outcome.leader, moment),
+        because(STEP_DOWN_REASONS[outcome.reason]),
+      ];
     case 'deleted': {
-      const { deletions } = news;
+      const { deletions } = outcome;
       const count = deletions.reduce((sum, one) => Math.max(sum, one.count), 0);
       return [
         deletions.every(({ hadConflict }) => hadConflict) &&
@@ -184,19 +214,19 @@ export function listNewsReasons(news: News, moment: Moment) {
     case 'caught-up': {
       const result = findClusterResult(moment);
       return [
-        ...listStepDownReasons(news.nodes, moment),
+        ...listStepDownReasons(outcome.nodes, moment),
         ...(result === null ? [] : listLeftBehindReasons(result)),
         result && because('leader-resends', result),
       ];
     }
     case 'no-majority': {
-      const { candidacy, currentTerm = 0 } = findServer(moment.world, news.node)?.node ?? {};
+      const { candidacy, currentTerm = 0 } = findServer(moment.world, outcome.node)?.node ?? {};
       return [
-        ...listHeldBackReasons(news.node, moment),
+        ...listHeldBackReasons(outcome.node, moment),
         candidacy &&
           candidacy.term > currentTerm &&
-          because('only-asks', { node: news.node, currentTerm }),
-        news.isCandidate && because('keeps-campaigning', news),
+          because('only-asks', { node: outcome.node, currentTerm }),
+        outcome.isCandidate && because('keeps-campaigning', outcome),
       ];
     }
   }

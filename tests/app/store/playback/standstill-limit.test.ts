@@ -67,7 +67,7 @@ it('A conclusion keeps its title for a second, even if the next event follows at
   let shownMs = 0;
   for (let now = 0; now < 10_000; now += FRAME_MS) {
     page.tick(FRAME_MS, now);
-    if (currentHeadline(page.store.getState(), en).title === 'S1 committed x = 1.')
+    if (currentHeadline(page.store.getState(), en).title === 'S1 has committed x = 1.')
       shownMs += FRAME_MS;
   }
   expect(shownMs).toBeGreaterThanOrEqual(1000);

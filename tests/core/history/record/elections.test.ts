@@ -92,19 +92,19 @@ describe('An election', () => {
 
   it('takes the place of the pre-vote that it follows', () => {
     const { record } = playMoves([timeOut('S1'), 20], { capabilities: ['pre-vote'] });
-    expect(record.elections).toMatchObject([{ candidate: 'S1', isPreVote: false }]);
+    expect(record.openElections).toMatchObject([{ candidate: 'S1', isPreVote: false }]);
     expect([...record.outcomes]).toEqual([]);
   });
 
   it('stays open when its rival crashes', () => {
     const { record } = playWithLeader([timeOut('S2'), timeOut('S3'), crash('S2')]);
-    expect(record.elections).toMatchObject([{ candidate: 'S3' }]);
+    expect(record.openElections).toMatchObject([{ candidate: 'S3' }]);
   });
 
   it('stays open when an earlier term is won', () => {
     const moment = playWithLeader([timeOut('S2'), 15, timeOut('S3'), 5]);
     expect(outcomesOf(moment).at(-1)).toMatchObject({ kind: 'won-election', term: 2 });
-    expect(moment.record.elections).toMatchObject([{ candidate: 'S3', term: 3 }]);
+    expect(moment.record.openElections).toMatchObject([{ candidate: 'S3', term: 3 }]);
   });
 });
 
@@ -272,7 +272,7 @@ describe('A lost election', () => {
 
   it('does not follow from refusals in the candidate’s previous term', () => {
     const moves = [...missWrite('S3'), timeOut('S3'), 5, timeOut('S3'), 5];
-    expect(playWithLeader(moves).record.elections).toMatchObject([{ term: 3, refusals: [] }]);
+    expect(playWithLeader(moves).record.openElections).toMatchObject([{ term: 3, refusals: [] }]);
   });
 });
 

@@ -47,12 +47,12 @@ describe('A log repair', () => {
 
   it('begins when a new leader has an entry that a follower lacks', () => {
     const moves = [...lostAppend(), timeOut('S2'), 20];
-    expect(playWithLeader(moves).record.repairs).toMatchObject([
+    expect(playWithLeader(moves).record.openRepairs).toMatchObject([
       { follower: 'S3', hasStored: false },
     ]);
     const { record } = playWithLeader([...moves, 300]);
     expect(repairsSince(record, 0)).toMatchObject([{ leader: 'S2', followers: ['S3'] }]);
-    expect(record.repairs).toEqual([]);
+    expect(record.openRepairs).toEqual([]);
   });
 
   it('begins when a follower rejects entries, and includes only that follower', () => {
@@ -87,12 +87,12 @@ describe('A log repair', () => {
   it('is dropped if the follower crashes again', () => {
     const moment = playWithLeader([...missWrite('S3'), crash('S3')]);
     expect(repairsOf(moment)).toEqual([]);
-    expect(moment.record.repairs).toEqual([]);
+    expect(moment.record.openRepairs).toEqual([]);
   });
 
   it('leaves out a repaired follower that crashes before the others are done', () => {
     const moves = [slow('S1', 'S5'), ...missWrite('S4', 'S5'), 160];
-    expect(playWithLeader(moves, FIVE).record.repairs).toMatchObject([
+    expect(playWithLeader(moves, FIVE).record.openRepairs).toMatchObject([
       { hasStored: true },
       { hasStored: false },
     ]);

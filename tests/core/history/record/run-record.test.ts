@@ -1,5 +1,6 @@
+import { outcomesOfTerm } from '../../../../src/core/history/record/term-outcomes.js';
 import { expect, it } from 'vitest';
-import { momentAfterCommand, momentFromNextWorld } from '../../../../src/core/history/moment.js';
+import { momentFromNextWorld, nextMoment } from '../../../../src/core/history/moment.js';
 import {
   isRefusedCandidate,
   outcomesSince,
@@ -52,13 +53,49 @@ it.each([
   },
 );
 
-it('The record remain the same object after an event that does not affect them', () => {
-  const moment = playWithLeader([write(1)]);
-  const next = momentAfterCommand(moment, {
-    at: 50,
-    command: { do: 'clock', node: 'S2', rate: 2 },
-  });
-  expect(next.record).toBe(moment.record);
+it('The record remains the same object after an event that does not affect it', () => {
+  const moment = playWithLeader([write(1), 10]);
+  const next = nextMoment(moment);
+  expect(next.world.event.facts.map(({ kind }) => kind)).toContain('append-acknowledged');
+  const committed = nextMoment(next);
+  expect(committed.record).toBe(next.record);
+});
+
+it('The record lists actions and elections, but no automatic requests', () => {
+  const stream = { do: 'stream', to: 'leader', every: 10 } as const;
+  const { actions, elections } = playWithLeader([
+    stream,
+    50,
+    crash('S1'),
+    timeOut('S2'),
+    30,
+  ]).record;
+  expect(Array.from(actions, ({ fact }) => fact.kind)).toEqual([
+    'timed-out-by-hand',
+    'stream-set',
+    'killed',
+    'timed-out-by-hand',
+  ]);
+  expect(Array.from(elections, ({ fact }) => fact.node)).toEqual(['S1', 'S2']);
+});
+
+it.each([
+  ['won-election', [timeOut('S2'), 30], { kind: 'election-started', node: 'S2' }],
+  ['lost-election', [isolate('S2'), timeOut('S2')], { kind: 'election-started', node: 'S2' }],
+  [
+    'log-repair',
+    [crash('S3'), write(1), 30, restart('S3'), 200],
+    { kind: 'restarted', node: 'S3' },
+  ],
+] as const)('An outcome of the kind %s names the fact with which it began', (kind, moves, fact) => {
+  const outcome = outcomesOf(playWithLeader([...moves])).findLast((one) => one.kind === kind);
+  expect(outcome).toMatchObject({ start: { fact } });
+});
+
+it('A candidate’s crash explains its term, but is no outcome of its own', () => {
+  const moment = playWithLeader([timeOut('S2'), 10, crash('S2')]);
+  expect(outcomesOfTerm(moment, 2)).toMatchObject([{ candidate: 'S2', reason: 'crashed' }]);
+  expect(outcomesOf(moment).map(({ kind }) => kind)).toEqual(['step-down']);
 });
 
 it('A winner is not a refused candidate', () => {

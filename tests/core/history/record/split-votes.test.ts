@@ -147,7 +147,7 @@ describe('A split vote', () => {
       timeOut('S5'),
       timeOut('S5'),
     ];
-    expect(playWithLeader(moves, FIVE).record.elections).toMatchObject([{ term: 3 }]);
+    expect(playWithLeader(moves, FIVE).record.openElections).toMatchObject([{ term: 3 }]);
   });
 
   it('is folded if it keeps repeating', () => {

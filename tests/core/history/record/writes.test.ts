@@ -1,3 +1,4 @@
+import { listOpenWrites } from '../../../../src/core/history/record/run-record.js';
 import { describe, expect, it } from 'vitest';
 import {
   crash,
@@ -30,7 +31,7 @@ describe('A write', () => {
 
   it('is no longer stuck after a repair, and is stuck again at the next cut', () => {
     const moves = [isolate('S1'), write(1), heal];
-    expect(playWithLeader(moves).record.writes).toMatchObject([{ stuckBy: null }]);
+    expect(listOpenWrites(playWithLeader(moves).record)).toMatchObject([{ stuckBy: null }]);
     expect(kindsOf(playWithLeader([...moves, isolate('S1')]))).toEqual([
       'stuck-write',
       'stuck-write',
@@ -39,7 +40,7 @@ describe('A write', () => {
 
   it('is no longer stuck once its leader has stepped down', () => {
     const moment = playWithLeader([...mute('S1'), write(1), timeOut('S2'), 10]);
-    expect(moment.record.writes).toMatchObject([{ stuckBy: null }]);
+    expect(listOpenWrites(moment.record)).toMatchObject([{ stuckBy: null }]);
   });
 
   it('is not stuck at a leader that has crashed', () => {
@@ -64,7 +65,7 @@ describe('A write', () => {
   it('is lost only when a later leader commits an entry', () => {
     const moves = [isolate('S1'), write(1), write(2), timeOut('S2'), 50];
     expect(kindsOf(playWithLeader(moves))).not.toContain('lost-write');
-    expect(outcomesOf(playWithLeader([...moves, write(3, 'S2'), 30])).at(-1)).toMatchObject({
+    expect(outcomesOf(playWithLeader([...moves, write(3, 'S2'), 30])).at(-2)).toMatchObject({
       kind: 'lost-write',
       leader: 'S2',
       writes: [{ index: 1 }, { index: 2 }],
@@ -106,8 +107,23 @@ describe('A write', () => {
   });
 });
 
-it('A read has no outcome, even if it goes through the log', () => {
-  const moment = playWithLeader([{ do: 'request', to: 'leader', command: 'GET x' }, 30]);
-  expect(moment.safety.committed.length).toBe(1);
-  expect(kindsOf(moment)).toEqual([]);
+it('A write knows its request, and whether the write before it was still open', () => {
+  const commits = outcomesOf(playWithLeader([write(1), 5, write(2), 50, write(3), 50]));
+  expect(commits.flatMap((one) => ('writes' in one ? one.writes : []))).toMatchObject([
+    { start: { at: 50, fact: { kind: 'client-asked' } }, isOverlapping: false },
+    { start: { at: 55 }, isOverlapping: true },
+    { isOverlapping: false },
+  ]);
+});
+
+it('Only the writes whose replies are not yet on their way get stuck', () => {
+  const moment = playWithLeader([write(1), 15, write(2), write(3), crash('S2'), crash('S3')]);
+  expect(listOpenWrites(moment.record).map(({ stuckBy }) => stuckBy)).toEqual([
+    null,
+    'no-majority',
+    'no-majority',
+  ]);
+  expect(outcomesOf(moment)).toMatchObject([
+    { kind: 'stuck-write', writes: [{ index: 2 }, { index: 3 }] },
+  ]);
 });

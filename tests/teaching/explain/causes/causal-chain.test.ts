@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RunSource } from '../../../../src/core/history/run-source.js';
-import type { TimedFact } from '../../../../src/core/history/moment.js';
+import type { TimedFact } from '../../../../src/core/history/timed-fact.js';
 import { MAX_LOOK_BACK_EVENTS } from '../../../../src/teaching/explain/branch-world-cache.js';
 import { Run } from '../../../../src/core/history/run.js';
 import {

@@ -8,7 +8,8 @@ import {
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer } from '../../../../core/simulation/world.js';
-import { isAction, recentFacts } from '../../../../teaching/explain/recent-facts.js';
+import { recentFacts } from '../../../../teaching/explain/recent-facts.js';
+import { isAction } from '../../../../core/history/timed-fact.js';
 import { currentLessonStep } from '../../../store/modes/lesson-view.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';

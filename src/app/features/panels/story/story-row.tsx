@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
-import type { TimedFact } from '../../../../core/history/moment.js';
+import type { TimedFact } from '../../../../core/history/timed-fact.js';
 import { ruleNameWords } from '../../../../i18n/catalogs/rule-names.js';
 import { formatFactTitle } from '../../../../i18n/format-headlines.js';
 import { formatStoryEvent, withoutFullStop } from '../../../../i18n/format-story-event.js';

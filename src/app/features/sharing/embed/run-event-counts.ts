@@ -1,4 +1,5 @@
-import type { Moment, TimedFact } from '../../../../core/history/moment.js';
+import type { Moment } from '../../../../core/history/moment.js';
+import type { TimedFact } from '../../../../core/history/timed-fact.js';
 
 /** Counts since the run began, so that an embedding page need not count events itself. */
 export interface RunEventCounts {

@@ -1,6 +1,5 @@
 /** Texts about the consequences of the latest action. */
-export const enSideEffectHeadlines = {
-  'has-committed': '{node} committed {command}.',
+export const enShownOutcomeHeadlines = {
   'gave-way': '{node} saw a higher term, and stepped down.',
   'heard-too-few': '{node} heard from too few servers, and stepped down.',
   'has-stepped-down': '{node} stepped down.',
@@ -16,6 +15,13 @@ export const enSideEffectHeadlines = {
   'command-at-index': '{command} (entry {index})',
   'command-from-term': '{command} from term {term}',
   'command-at-index-from-term': '{command} (entry {index} from term {term})',
+  'two-fates': '{first}; {second}',
+  'fate-committed': '{names} {count|is|are} committed',
+  'fate-safe': '{names} {count|is|are} safe on a majority, but not marked as committed',
+  'fate-waiting': '{names} {count|is|are} still waiting',
+  'fate-inherited': '{names} can be committed only with a new write',
+  'fate-missing': '{names} {count|is|are} missing from {leader}’s log',
+  'fate-lost': '{names} {count|is|are} lost',
   'listed-write': '{command}',
   'other-entries': '{count} other {count|entry|entries}',
   'index-from-term': 'entry {index} from term {term}',

@@ -1,6 +1,5 @@
 /** Texts about the consequences of the latest action. */
-export const zhSideEffectHeadlines = {
-  'has-committed': '{node} 已提交 {command}。',
+export const zhShownOutcomeHeadlines = {
   'gave-way': '{node} 因更高任期退位。',
   'heard-too-few': '{node} 联系上的服务器太少，已经退位。',
   'has-stepped-down': '{node} 退位了。',
@@ -16,6 +15,13 @@ export const zhSideEffectHeadlines = {
   'command-at-index': '{command}（条目 {index}）',
   'command-from-term': '{command}（任期 {term}）',
   'command-at-index-from-term': '{command}（任期 {term} 的条目 {index}）',
+  'two-fates': '{first}；{second}',
+  'fate-committed': '{names} 已提交',
+  'fate-safe': '{names} 已存入过半数的服务器，不会丢失，但还没有标记为已提交',
+  'fate-waiting': '{names} 仍在等待',
+  'fate-inherited': '{names} 只能随新的写入一起提交',
+  'fate-missing': '{leader} 的日志里没有 {names}',
+  'fate-lost': '{names} 丢失了',
   'listed-write': '{command}',
   'other-entries': '另外 {count} 个条目',
   'index-from-term': '任期 {term} 的条目 {index}',

@@ -1,6 +1,9 @@
-import type { Deletion, News } from '../../teaching/episodes/side-effects.js';
+import type { ShownOutcome } from '../../teaching/episodes/shown-outcome.js';
+import type { Deletion } from '../../teaching/episodes/deletions.js';
 import { phrase } from '../phrases.js';
 import { withShortCommand } from './phrase-parts.js';
+import { answerTitle } from './conclusion-titles.js';
+import { fatePhrase } from './write-fates.js';
 
 /** Names every server that deleted entries. It also names the entries, if all those servers deleted the same ones. */
 function deletionTitle(deletions: readonly Deletion[]) {
@@ -24,23 +27,26 @@ const STEP_DOWN_TITLES = {
   removed: 'has-stepped-down',
 } as const;
 
-/** Returns the title of a playing run for something that has followed the latest action. */
-export function newsTitle(news: News) {
-  switch (news.kind) {
-    case 'won':
-      return phrase('was-elected-in', news);
-    case 'committed':
-      return phrase('has-committed', withShortCommand(news));
-    case 'stepped-down':
-      return phrase(STEP_DOWN_TITLES[news.cause], news);
+/** Returns the title of an outcome that has followed the latest action. */
+export function shownOutcomeTitle(outcome: ShownOutcome) {
+  switch (outcome.kind) {
+    case 'won-election':
+      return phrase('was-elected-in', { node: outcome.candidate, term: outcome.term });
+    case 'committed-write':
+    case 'served-read':
+      return answerTitle(outcome);
+    case 'lost-write':
+      return phrase('write-fates', { fates: fatePhrase({ ...outcome, fate: 'lost' }) });
+    case 'step-down':
+      return phrase(STEP_DOWN_TITLES[outcome.reason], { node: outcome.leader });
     case 'deleted':
-      return deletionTitle(news.deletions);
+      return deletionTitle(outcome.deletions);
     case 'no-majority':
       return phrase(
-        news.reason === 'no-replies' ? 'campaigns-unanswered' : 'campaigns-in-vain',
-        news,
+        outcome.reason === 'no-replies' ? 'campaigns-unanswered' : 'campaigns-in-vain',
+        outcome,
       );
     case 'caught-up':
-      return phrase('has-caught-up', { ...news, count: news.nodes.length });
+      return phrase('has-caught-up', { ...outcome, count: outcome.nodes.length });
   }
 }

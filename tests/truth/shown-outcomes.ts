@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import type { Claim } from './claims.js';
-import { isShortFormOf } from './events/replication.js';
 import { canCatchUp } from './openings.js';
 import {
   allEntries,
@@ -53,16 +52,35 @@ const haveEachDeleted = (scene: Scene, { servers, deletions }: Deletions) =>
 const areUncommitted = (scene: Scene, { deletions }: Deletions) =>
   deletions.every(({ first }) => !scene.isCommitted(first.index, first.term));
 
-/** Claims about what has followed an action. */
-export const sideEffectClaims: readonly Claim[] = [
-  claim('has-committed', (scene, { index, command }) =>
-    allEntries(scene).some(
-      (entry) =>
-        entry.index === index &&
-        isShortFormOf(entry.command, command) &&
-        scene.isMarked(index, entry.term),
+/** “Lost” is final, so no server that has the entry may be able to win. */
+const isLost = (scene: Scene, lost: { index: number; term: number; command: string }) =>
+  !scene.isCommitted(lost.index, lost.term) &&
+  idsIn(scene).every((id) => !hasEntry(scene, id, lost) || !scene.couldWin(id)) &&
+  allEntries(scene).some(
+    ({ index, term }) =>
+      scene.isMarked(index, term) &&
+      (term > lost.term || (index === lost.index && term !== lost.term)),
+  );
+
+type Fate = Extract<HeadlinePhrase, { text: 'fate-lost' }>;
+
+const fateClaim = (
+  text: `fate-${'committed' | 'safe' | 'waiting' | 'inherited' | 'missing' | 'lost'}`,
+  holds: (scene: Scene, write: Fate['values']['writes'][number], leader: string) => boolean,
+) =>
+  claim(text, (scene, { writes, leader }) =>
+    writes.every(
+      (write) =>
+        holds(scene, write, leader) &&
+        allEntries(scene).some(
+          (one) =>
+            one.index === write.index && one.term === write.term && one.command === write.command,
+        ),
     ),
-  ),
+  );
+
+/** Claims about what has followed an action. */
+export const shownOutcomeClaims: readonly Claim[] = [
   claim('retry-was-skipped', (scene, { node, index }) => {
     const { history, is } = scene;
     const entries = [...history.logsOf(node), is(node).log].flatMap(entriesOf);
@@ -112,24 +130,35 @@ export const sideEffectClaims: readonly Claim[] = [
     claim(`older-${writes}-committed`, (scene, { entries }) =>
       entries.every(({ index, term }) => scene.isMarked(index, term)),
     ),
-    // “Lost” is final, so no server that has the entry may be able to win.
-    claim(
-      `older-${writes}-lost`,
-      (scene, { entries }) =>
-        entries.every(
-          (entry) =>
-            !scene.isCommitted(entry.index, entry.term) &&
-            idsIn(scene).every((id) => !hasEntry(scene, id, entry) || !scene.couldWin(id)),
-        ) &&
-        entries.every((lost) =>
-          allEntries(scene).some(
-            ({ index, term }) =>
-              scene.isMarked(index, term) &&
-              (term > lost.term || (index === lost.index && term !== lost.term)),
-          ),
-        ),
+    claim(`older-${writes}-lost`, (scene, { entries }) =>
+      entries.every((entry) => isLost(scene, entry)),
     ),
   ]),
+  fateClaim('fate-committed', (scene, { index, term }) => scene.isMarked(index, term)),
+  fateClaim('fate-lost', isLost),
+  fateClaim(
+    'fate-safe',
+    (scene, write) =>
+      scene.isCommitted(write.index, write.term) &&
+      !scene.isMarked(write.index, write.term) &&
+      idsIn(scene).every((id) => hasEntry(scene, id, write) || !scene.couldWin(id)),
+  ),
+  fateClaim('fate-waiting', (scene, { index, term }) => !scene.isMarked(index, term)),
+  fateClaim(
+    'fate-inherited',
+    (scene, write, leader) =>
+      leads(scene, leader) &&
+      hasEntry(scene, leader, write) &&
+      !scene.isMarked(write.index, write.term) &&
+      scene.is(leader).log.last()!.term < scene.is(leader).currentTerm,
+  ),
+  fateClaim(
+    'fate-missing',
+    (scene, write, leader) => leads(scene, leader) && !hasEntry(scene, leader, write),
+  ),
+  claim('overruled', (scene, { leader, writes }) =>
+    writes.every((write) => isLost(scene, write) && !hasEntry(scene, leader, write)),
+  ),
   claim(
     'searches-backwards',
     (scene, { node }) =>

@@ -1,0 +1,85 @@
+/* Extends the record of a run by one event. */
+import type { Fact } from '../../simulation/facts.js';
+import type { World } from '../../simulation/world.js';
+import { PersistentList } from '../../util/persistent-list.js';
+import type { EventTime } from '../event-age.js';
+import { isAction } from '../timed-fact.js';
+import { NO_CLIENT_CALLS } from './client-calls.js';
+import { isElectionStart, updateElections, withLateRefusals } from './election-outcomes.js';
+import type { EventContext } from './event-context.js';
+import { firstLeaderlessPeriods, updateLeaderlessPeriods } from './leaderless-periods.js';
+import type { StepDown, RunOutcome } from './outcome-types.js';
+import { listReadOutcomes } from './read-outcomes.js';
+import { updateRepairs } from './repair-outcomes.js';
+import type { RunRecord } from './run-record.js';
+import { updateWrites } from './write-outcomes.js';
+
+const NOTHING_OPEN = { openElections: [], openWrites: [], openRepairs: [] } as const;
+
+export const createRecord = (world: World): RunRecord => ({
+  ...NOTHING_OPEN,
+  actions: PersistentList.empty,
+  calls: NO_CLIENT_CALLS,
+  elections: PersistentList.empty,
+  leaderless: firstLeaderlessPeriods(world),
+  outcomes: PersistentList.empty,
+  folded: PersistentList.empty,
+});
+
+/** Keeps the past of the run, but drops what was open in the earlier cluster. */
+export const recordOfNewCluster = (known: RunRecord): RunRecord => ({
+  ...known,
+  ...NOTHING_OPEN,
+  calls: { ...NO_CLIENT_CALLS, count: known.calls.count },
+  folded: PersistentList.empty,
+});
+
+const appendAll = <Item>(
+  list: PersistentList<Item>,
+  items: readonly Item[],
+): PersistentList<Item> => items.reduce((all, one) => all.append(one), list);
+
+/** Returns the record after an event. It is the same object if nothing has changed. */
+export function updateRecord(known: RunRecord, context: EventContext): RunRecord {
+  const { world, facts, calls } = context;
+  const now = { at: world.time, event: world.events };
+  const elections = updateElections(known, context, now);
+  const writes = updateWrites(known.openWrites, context, now);
+  const reads = listReadOutcomes(known.outcomes, context, now);
+  const repairs = updateRepairs(known.openRepairs, context, now);
+  const record: RunRecord = {
+    actions: appendAll(known.actions, facts.filter(isAction)),
+    calls,
+    elections: appendAll(known.elections, facts.filter(isElectionStart)),
+    leaderless: updateLeaderlessPeriods(known.leaderless, world, now),
+    outcomes: appendAll(withLateRefusals(known.outcomes, world), [
+      ...world.event.facts.flatMap((fact) => stepDownOf(fact, now) ?? []),
+      ...elections.ended,
+      ...repairs.ended,
+      // The answer to the latest request comes last.
+      ...[...writes.ended, ...reads].toSorted((a, b) => sendingEventOf(a) - sendingEventOf(b)),
+    ]),
+    folded: appendAll(known.folded, elections.folded),
+    openElections: elections.open,
+    openWrites: writes.open,
+    openRepairs: repairs.open,
+  };
+  const parts = Object.keys(record) as (keyof RunRecord)[];
+  return parts.every((part) => record[part] === known[part]) ? known : record;
+}
+
+function sendingEventOf(outcome: RunOutcome): number {
+  if (outcome.kind === 'committed-write' || outcome.kind === 'stuck-write')
+    return outcome.writes.at(-1)!.start.event;
+  return 'start' in outcome ? outcome.start.event : 0;
+}
+
+function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
+  if (fact.kind === 'term-adopted' && fact.role === 'leader')
+    return { kind: 'step-down', ...now, leader: fact.node, reason: 'higher-term' };
+  if (fact.kind === 'logged' && fact.act === 'loses-quorum')
+    return { kind: 'step-down', ...now, leader: fact.node, reason: 'no-contact' };
+  if (fact.kind !== 'stepped-down') return null;
+  const reason = fact.rule === 'check-quorum' ? 'no-contact' : 'removed';
+  return { kind: 'step-down', ...now, leader: fact.node, reason };
+}
