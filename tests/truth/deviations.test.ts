@@ -107,6 +107,22 @@ describe('A deviation', () => {
     });
   });
 
+  it('keeps its whole title while the run plays on', () => {
+    const bug = 'reply-term-ignored';
+    const agenda = BUG_REPROS[bug].agenda!.filter((command) => command.do !== 'request');
+    const page = open(runSetupOfRepro(bug, { ...BUG_REPROS[bug], agenda }));
+    page.seekBy(155);
+    const titles = new Map<number, string>();
+    play(page, () => {
+      const { moment } = page.store.getState();
+      const { title } = currentHeadline(page.store.getState(), en);
+      if (title.startsWith('S1 carries on')) titles.set(moment.world.events, title);
+      if (titles.size > 1) page.pause();
+    });
+    const title = 'S1 carries on as leader of term 1, although it gets a reply from term 2.';
+    expect([...titles.values()]).toEqual([title, title]);
+  });
+
   it('is not found for an edit that changes nothing', () => {
     expect(
       stepTo(

@@ -158,7 +158,7 @@ export function checkWrongStepClauses(
   moment: Moment,
 ): readonly (readonly [string, boolean])[] {
   const { current } = moment.deviations;
-  const subject = current && chooseDeviationSubject(current, scene.after.event.facts, moment);
+  const subject = current && chooseDeviationSubject(current, scene.after, moment);
   if (subject?.kind !== 'deviation') return [];
   const { node: id, actual } = subject.deviation;
   const reason = chooseReason(subject, moment);

@@ -14,6 +14,8 @@ export interface Deviations {
   readonly lines: readonly EditableLineName[];
   /** Each server's last deviation. */
   readonly latest: Readonly<Record<NodeId, DeviationFact>>;
+  /** The world after each server's last deviation that was no repetition. Playback describes that step for a while. */
+  readonly worlds: Readonly<Record<NodeId, World>>;
   /** For each server, the last vote that it forgot because of an edit. */
   readonly lostVotes: Readonly<Record<NodeId, LostVote>>;
 }
@@ -25,7 +27,13 @@ interface LostVote extends Pick<DeviationFact, 'bug'> {
 
 type Difference = Omit<DeviationFact, 'kind' | 'isRepeat'>;
 
-export const NO_DEVIATIONS: Deviations = { current: null, lines: [], latest: {}, lostVotes: {} };
+export const NO_DEVIATIONS: Deviations = {
+  current: null,
+  lines: [],
+  latest: {},
+  worlds: {},
+  lostVotes: {},
+};
 
 const isEmpty = (record: object): boolean => Object.keys(record).length === 0;
 
@@ -51,6 +59,7 @@ export function withDeviation(known: Deviations, before: World, after: World): D
     current,
     lines: [...new Set([...known.lines, ...lines])],
     latest: { ...known.latest, [node]: current },
+    worlds: isRepeat ? known.worlds : { ...known.worlds, [node]: after },
     lostVotes: losesVote
       ? { ...known.lostVotes, [node]: { candidate, term, bug } }
       : known.lostVotes,

@@ -2,15 +2,16 @@ import type { BugName } from '../../core/edits/bugs.js';
 import { repetitionKey } from '../../core/history/deviations.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { DeviationFact } from '../../core/simulation/deviation-fact.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { World } from '../../core/simulation/world.js';
 import { recentFacts } from '../explain/recent-facts.js';
 import type { LatestAction } from './latest-action.js';
 
-/** A step that correct Raft would not have taken, with the other facts of its event. */
+/** A step that correct Raft would not have taken. */
 export interface RecentDeviation {
   readonly event: number;
   readonly deviation: DeviationFact;
-  readonly facts: readonly Fact[];
+  /** The world after its event. It can be null for a repeated deviation. */
+  readonly world: World | null;
 }
 
 /**
@@ -32,10 +33,8 @@ export function findRecentDeviation(
   }
   if (found === null) return null;
   const { event, fact } = found;
-  const facts = [...recentFacts(moment, event - 1)]
-    .filter((timed) => timed.event === event && timed.fact !== fact)
-    .map((timed) => timed.fact);
-  return { event, deviation: fact, facts: facts.toReversed() };
+  const world = moment.deviations.worlds[fact.node];
+  return { event, deviation: fact, world: world?.events === event ? world : null };
 }
 
 /** Returns a bug that has made a server deviate, and that this server still has. */

@@ -11,7 +11,7 @@ import type { Entry } from '../../core/raft/log.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { DeviationFact } from '../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { findServer } from '../../core/simulation/world.js';
+import { findServer, type World } from '../../core/simulation/world.js';
 import { updatesVoteCount } from '../annotations/annotate-event.js';
 import type { RunEvent } from '../annotations/annotation-types.js';
 import { findClosedEpisode, reportEpisode } from '../episodes/episode.js';
@@ -74,7 +74,7 @@ export function chooseEventSubject(
   const { current } = moment.deviations;
   const deviation = current ?? facts.find((fact) => fact.kind === 'deviated');
   if (deviation !== undefined)
-    return chooseDeviationSubject(deviation, current ? moment.world.event.facts : facts, moment);
+    return chooseDeviationSubject(deviation, current && moment.world, moment);
   const mainFact = mainFactOf(facts);
   if (mainFact === undefined || isInitialSetupCrash(mainFact, moment.world.time))
     return { kind: 'conclusion', episode: findClosedEpisode(moment) };
@@ -85,16 +85,20 @@ export function chooseEventSubject(
   return eventSubject(mainFact, facts, moment);
 }
 
-/** Returns the subject of an event in which a bug or an edited rule has changed what a server does. */
+/**
+ * Returns the subject of an event in which a bug or an edited rule has changed what a server does. `world` is the one
+ * after that event, if it is known. `moment` can be later.
+ */
 export function chooseDeviationSubject(
   deviation: DeviationFact,
-  facts: readonly Fact[],
+  world: World | null,
   moment: Moment,
 ): HeadlineSubject {
+  const facts = world?.event.facts ?? [];
   const panic = facts.find((fact) => fact.kind === 'panicked');
   if (panic !== undefined) return eventSubject(panic, facts, moment);
-  const context = findWrongStepContext(deviation, facts, moment.world);
-  return { kind: 'deviation', deviation, facts, context };
+  const context = world && findWrongStepContext(deviation, world);
+  return { kind: 'deviation', deviation, world, context };
 }
 
 const nodeOf = (fact: Fact): NodeId | null => ('node' in fact ? fact.node : null);

@@ -43,7 +43,7 @@ export function listReasons(subject: HeadlineSubject, moment: Moment) {
     case 'violation':
       return listViolationReasons(subject, moment);
     case 'deviation':
-      return listWrongStepReasons(subject, moment.world);
+      return listWrongStepReasons(subject);
     case 'event':
       return listEventReasons(subject, moment);
     case 'decision':

@@ -8,6 +8,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import type { SafetyViolation } from '../../core/safety/safety-state.js';
 import type { DeviationFact } from '../../core/simulation/deviation-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
+import type { World } from '../../core/simulation/world.js';
 import type { ClosedEpisode, Episode } from '../episodes/episode-types.js';
 import type { LatestAction } from '../episodes/latest-action.js';
 import type { OpenQuestion } from '../episodes/open-question.js';
@@ -21,11 +22,11 @@ import type { WrongStepContext } from './wrong-step-context.js';
 
 export type HeadlineSubject =
   | { readonly kind: 'violation'; readonly violation: SafetyViolation }
-  /** A server does what correct Raft would not do. `facts` are those of the same event. */
+  /** A server does what correct Raft would not do. `world` is the one after that event, if it is known. */
   | {
       readonly kind: 'deviation';
       readonly deviation: DeviationFact;
-      readonly facts: readonly Fact[];
+      readonly world: World | null;
       readonly context: WrongStepContext | null;
     }
   | EventSubject

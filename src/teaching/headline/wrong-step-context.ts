@@ -12,26 +12,20 @@ import { because } from './reason.js';
 
 export type WrongStepContext = NonNullable<ReturnType<typeof findWrongStepContext>>;
 
-/** `facts` are those of the deviation's event. Returns null if the deviation speaks for itself. */
-export function findWrongStepContext(
-  deviation: DeviationFact,
-  facts: readonly Fact[],
-  world: World,
-) {
-  const own = facts.filter((fact) => 'node' in fact && fact.node === deviation.node);
+/** `world` is the one after the deviation's event. Returns null if the deviation speaks for itself. */
+export function findWrongStepContext(deviation: DeviationFact, world: World) {
+  const own = world.event.facts.filter((fact) => 'node' in fact && fact.node === deviation.node);
   const contexts = [
-    ...own.map((fact) => flawOf(fact, deviation, findDeliveredExchange(facts, world))),
+    ...own.map((fact) => flawOf(fact, deviation, findDeliveredExchange(world))),
     skippedRuleOf(deviation, world),
     ...(SIDE_EFFECTS.has(deviation.actual.does) ? listOccasions(own) : []),
   ];
   return contexts.find((context) => !!context) ?? null;
 }
 
-/** Returns the exchange that the network delivered in the world's event, if `facts` belong to that event. */
-export const findDeliveredExchange = (facts: readonly Fact[], { event }: World): Exchange | null =>
-  event.kind === 'message' && facts.some((fact) => event.facts.includes(fact))
-    ? event.exchange
-    : null;
+/** Returns the exchange of an event's message. A world does not keep one that was delivered by hand. */
+export const findDeliveredExchange = ({ event }: World): Exchange | null =>
+  event.kind === 'message' ? event.exchange : null;
 
 /** Says which check a decision should have failed. */
 function flawOf(fact: Fact, { actual, correct }: DeviationFact, exchange: Exchange | null) {
@@ -102,9 +96,9 @@ function skippedRuleOf({ node, actual, correct }: DeviationFact, world: World) {
   return does === 'await-successor' && correct.does === 'end-transfer' && because('past-limit');
 }
 
-function findReplyTerm({ event }: World): number | undefined {
-  if (event.kind !== 'message' || event.exchange.path === '/request') return undefined;
-  return event.exchange.reply?.body?.term;
+function findReplyTerm(world: World): number | undefined {
+  const exchange = findDeliveredExchange(world);
+  return exchange?.path === '/request' ? undefined : exchange?.reply?.body?.term;
 }
 
 /** What a server does in passing, while its event is about something else. */

@@ -98,14 +98,14 @@ export function currentSubjectOf(state: AppState): SubjectAtMoment | null {
 
 /** A repeated deviation leaves the title alone, which would otherwise have to come back afterwards. */
 function deviationHeadline(
-  { deviation, facts }: RecentDeviation,
+  { deviation, world }: RecentDeviation,
   state: AppState,
   words: Words,
 ): HeadlineContent {
   const { moment } = state;
   if (!deviation.isRepeat)
     return formatSubject(
-      { subject: chooseDeviationSubject(deviation, facts, moment), moment },
+      { subject: chooseDeviationSubject(deviation, world, moment), moment },
       words,
     );
   const subject = choosePlayingSubject(currentEpisode(state), false);

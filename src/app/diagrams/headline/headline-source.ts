@@ -174,6 +174,6 @@ function deviationToTell(state: AppState): RecentDeviation | null {
   const decisive = isAnimatingHighlight && highlight?.latest.isDecisive ? deviations.current : null;
   return (
     currentEpisode(state).deviation ??
-    (decisive && { event: world.events, deviation: decisive, facts: world.event.facts })
+    (decisive && { event: world.events, deviation: decisive, world })
   );
 }

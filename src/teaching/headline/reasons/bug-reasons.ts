@@ -95,14 +95,14 @@ export function listBugReasons(fact: Fact) {
 }
 
 /** Lists the reasons under a title that names a wrong step. */
-export const listWrongStepReasons = (subject: SubjectOf<'deviation'>, world: World) => [
-  replacedEntryReason(subject, world),
-  ...listDeviationReasons(subject.deviation),
+export const listWrongStepReasons = ({ deviation, world }: SubjectOf<'deviation'>) => [
+  world && replacedEntryReason(deviation, world),
+  ...listDeviationReasons(deviation),
 ];
 
 /** Says which entry a counted reply was really about, if the leader now has another one at that index. */
-function replacedEntryReason({ deviation, facts }: SubjectOf<'deviation'>, world: World) {
-  const [{ node, actual, bug }, exchange] = [deviation, findDeliveredExchange(facts, world)];
+function replacedEntryReason({ node, actual, bug }: DeviationFact, world: World) {
+  const exchange = findDeliveredExchange(world);
   if (bug === null || actual.does !== 'count-copies' || exchange?.path !== '/append_entries')
     return null;
   const { prevLogIndex, prevLogTerm, entries } = exchange.request;
