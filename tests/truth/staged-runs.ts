@@ -39,8 +39,22 @@ const link = { do: 'link', from: 'S1', to: 'S2', loss: 0.5 } as const;
 const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origin>?]> = {
   'crashes and restarts': [
     [
-      ...[crash('S3'), 5, timeOut('S3'), write(1, 'S3'), 5, restart('S3'), restart('S3'), 5],
-      ...[on('wipe', 'S2'), 5, restart('S2'), 5, crash('S1'), 5, write(2, 'S3'), 50],
+      crash('S3'),
+      5,
+      timeOut('S3'),
+      write(1, 'S3'),
+      5,
+      restart('S3'),
+      restart('S3'),
+      5,
+      on('wipe', 'S2'),
+      5,
+      restart('S2'),
+      5,
+      crash('S1'),
+      5,
+      write(2, 'S3'),
+      50,
     ],
   ],
   'a forwarded write for a crashed leader': [[crash('S1'), write(1, 'S2'), 50]],
@@ -48,8 +62,14 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
   'a forwarded write for a former leader': [[write(1, 'S2'), crash('S1'), restart('S1'), 50]],
   freezes: [
     [
-      ...[on('freeze', 'S3'), 5, timeOut('S3'), on('thaw', 'S3'), on('thaw', 'S3'), 5],
-      ...[on('freeze', 'S1'), 5],
+      on('freeze', 'S3'),
+      5,
+      timeOut('S3'),
+      on('thaw', 'S3'),
+      on('thaw', 'S3'),
+      5,
+      on('freeze', 'S1'),
+      5,
     ],
   ],
   'actions on messages': [
@@ -70,9 +90,17 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
   'a candidate that asks again': [[isolate('S2'), timeOut('S2'), 5, on('beat', 'S2')]],
   timers: [
     [
-      ...[setClock('S2', 2), setClock('S2', 1), 5, crash('S1'), { do: 'spread' } as const, 5],
-      ...[crash('S2'), { do: 'meet' } as const, { do: 'spread' } as const],
-      ...[crash('S3'), { do: 'meet' } as const],
+      setClock('S2', 2),
+      setClock('S2', 1),
+      5,
+      crash('S1'),
+      { do: 'spread' },
+      5,
+      crash('S2'),
+      { do: 'meet' },
+      { do: 'spread' },
+      crash('S3'),
+      { do: 'meet' },
     ],
   ],
   settings: [
@@ -104,9 +132,17 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
   ],
   'a snapshot that replaces a log': [
     [
-      ...[on('compact', 'S1'), write(1), 50, crash('S3'), write(2), write(3), 100],
+      on('compact', 'S1'),
+      write(1),
+      50,
+      crash('S3'),
+      write(2),
+      write(3),
+      100,
       { do: 'compact', node: 'S1', index: 9 },
-      ...[on('compact', 'S1'), restart('S3'), 300],
+      on('compact', 'S1'),
+      restart('S3'),
+      300,
     ],
     { capabilities: ['snapshots'] },
   ],
@@ -114,7 +150,10 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
     [
       changeVoters(),
       { ...changeVoters('S2'), to: 'S2' },
-      ...[write(1), 50, changeVoters('S2', 'S3'), 200],
+      write(1),
+      50,
+      changeVoters('S2', 'S3'),
+      200,
     ],
     { capabilities: ['joint-consensus'] },
   ],
@@ -156,7 +195,12 @@ const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origi
   'a refused log while a bug ignores logs': [
     [
       { do: 'mistake', mistake: 'no-up-to-date-check', node: 'S3' },
-      ...[isolate('S3'), write(1), 50, heal, timeOut('S3'), 10],
+      isolate('S3'),
+      write(1),
+      50,
+      heal,
+      timeOut('S3'),
+      10,
     ],
   ],
   'a single voter that crashes': [
