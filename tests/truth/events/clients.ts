@@ -82,7 +82,12 @@ export const clientClaims: readonly Claim[] = [
   claim('answers-no-leader', (scene, { node }) => isAnswered(scene, node)),
   claim(
     'answers-not-leader',
-    (scene, { node }) => isAnswered(scene, node) && scene.is(node).leadership === null,
+    // A server that forwarded the request may have become the leader before the rejection came back.
+    (scene, { node }) =>
+      isAnswered(scene, node) &&
+      (scene.exchange?.path === '/request' && scene.exchange.phase === 'reply'
+        ? 'error' in Object(scene.exchange.reply?.body)
+        : scene.is(node).leadership === null),
   ),
   claim('answers-overwritten', (scene, { node }) => isAnswered(scene, node)),
   claim('was-overwritten', (scene) => isOverwritten(scene, scene.titleNode)),

@@ -144,7 +144,7 @@ export const zhFactHeadlines = {
   'client-gives-up': '客户端放弃等待 {command}',
   'client-connection-broke': '客户端与 {node} 的连接中断',
   'answers-no-leader': '{node} 应答客户端：503，没有找到领导者',
-  'answers-not-leader': '{node} 应答客户端：503，{node} 不是领导者',
+  'answers-not-leader': '{node} 应答客户端：503，没有领导者接受这个请求',
   'answers-overwritten': '{node} 应答客户端：503，条目已被另一个条目覆盖',
   'answers-unreachable': '{node} 应答客户端：503，无法连接领导者',
   'no-stream': '现在没有自动发送的请求',
