@@ -1,5 +1,6 @@
 import type { StoryEvent } from '../teaching/scenarios/story-items.js';
 import { correctConductPhrase } from './describe/deviations.js';
+import { factTitle } from './describe/fact-titles.js';
 import { isCountLimitedToVoters } from './describe/phrase-parts.js';
 import { readResultPhrase } from './describe/read-results.js';
 import type { StoryWords } from './en/story.js';
@@ -39,10 +40,25 @@ export function formatStoryEvent(
   }
   return (
     entriesLine(item, words, doubts.copies) ??
-    (item.count > 1 ? runLine(item, words) : shortLine(item, words, doubts.votes)) ?? {
-      text: withoutFullStop(formatFactTitle(facts, item.fact)),
-    }
+    (item.count > 1 ? runLine(item, words) : shortLine(item, words, doubts.votes)) ??
+    titleLine(item, words, facts)
   );
+}
+
+/** Uses a fact's headline. The detail names a failed request, and counts repetitions. */
+function titleLine(
+  { fact, count, refusedRequest }: StoryEvent,
+  { lines }: StoryWords,
+  facts: PhraseTemplates,
+): StoryLine {
+  const text = withoutFullStop(formatFactTitle(facts, fact));
+  if (factTitle(fact).text === 'client-gives-up') return { text, detail: lines.resultUnknown };
+  const request = fact.kind === 'client-answered' ? fact.command : refusedRequest;
+  const notes = [
+    ...(request === undefined ? [] : [lines.requestWas(commandInSentence(request))]),
+    ...(count > 1 ? [`${count}×`] : []),
+  ];
+  return notes.length === 0 ? { text } : { text, detail: notes.join(' ') };
 }
 
 export const withoutFullStop = (sentence: string): string => sentence.replace(/[.。]$/, '');
@@ -85,6 +101,7 @@ function entriesLine(
 function runLine({ fact, count, nodes }: StoryEvent, { lines }: StoryWords): StoryLine | null {
   if (fact.kind === 'client-asked')
     return { text: lines.requests(count), detail: lines.sentTo(nodes) };
+  if (fact.kind === 'message-delivered') return { text: lines.delivered(count) };
   if (fact.kind === 'snapshot-taken')
     return { text: lines.snapshots(count), detail: lines.by(nodes) };
   if (fact.kind === 'election-started')

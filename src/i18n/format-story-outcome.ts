@@ -17,11 +17,12 @@ const MAX_NAMED_WRITES = 3;
 const formatLossReason = (loss: LostElection, facts: PhraseTemplates): string =>
   formatPhrases(facts, lossReasonPhrases(loss));
 
-/** Formats the row of the Story tab for an outcome. The detail is its reason. */
+/** Formats the row of the Story tab for an outcome. The detail is its reason. `doubts` is as in `formatStoryEvent`. */
 export function formatStoryOutcome(
   outcome: StoryOutcome,
   { lines, outcomes: words }: StoryWords,
   facts: PhraseTemplates,
+  doubts: { readonly copies: boolean } = { copies: false },
 ): StoryLine {
   switch (outcome.kind) {
     case 'lost-election': {
@@ -52,6 +53,14 @@ export function formatStoryOutcome(
         text: words.stuck(outcome.leader, nameWrites(outcome, words, facts)),
         detail: words.missingMajority[outcome.reason],
       };
+    case 'committed-write': {
+      const names = nameWrites(outcome, words, facts);
+      return {
+        text: doubts.copies
+          ? words.markedCommitted(outcome.leader, names)
+          : words.committed(names, outcome.writes.length),
+      };
+    }
     case 'lost-write':
       return {
         text: words.lost(nameWrites(outcome, words, facts), outcome.writes.length),

@@ -16,18 +16,14 @@ import { toRunDocument } from '../../src/app/store/runs/run-document.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { listNextEventChoices } from '../../src/core/simulation/next-event-choices.js';
 import { enStory } from '../../src/i18n/en/story.js';
-import { formatStoryEvent } from '../../src/i18n/format-story-event.js';
-import { formatStoryOutcome } from '../../src/i18n/format-story-outcome.js';
 import { loadAllLanguages, loadedWords } from '../../src/i18n/languages.js';
 import { zhStory } from '../../src/i18n/zh/story.js';
 import { LESSON_NAMES, type LessonName } from '../../src/teaching/scenarios/lesson-names.js';
 import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
-import { mainEventsOf } from '../../src/teaching/story/main-events.js';
-import { STORY_LIMITS } from '../../src/teaching/story/merge-events.js';
-import { withOutcomeRows } from '../../src/teaching/story/outcome-rows.js';
 import { openAsItem } from '../support/drafted-class.js';
 import { scenarioAt } from '../support/opened-scenario.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
+import { formatStoryRow, listStoryRows } from '../support/story-rows.js';
 import { createRandom, randomCapabilities, randomCommand } from '../truth/runs.js';
 import { createScreenRecorder } from './transcript-screen.js';
 
@@ -49,13 +45,10 @@ function createScreenLines(page: Raftarium, activity: string): () => string[] {
 }
 
 function* storyLines(page: Raftarium): Generator<string> {
-  const { feed, record } = page.playhead().moment;
-  const { items } = mainEventsOf(feed, undefined, STORY_LIMITS);
-  for (const row of withOutcomeRows(items, record.outcomes))
+  for (const row of listStoryRows(page.playhead().moment))
     for (const language of ['en', 'zh'] as const) {
       const [story, { facts }] = [STORY_WORDS[language], loadedWords(language)];
-      const { text, detail = '' } =
-        'fact' in row ? formatStoryEvent(row, story, facts) : formatStoryOutcome(row, story, facts);
+      const { text, detail = '' } = formatStoryRow(row, story, facts);
       yield `story\t${row.event}\trow-${language}\t${text} | ${detail}`;
     }
 }

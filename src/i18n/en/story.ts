@@ -31,6 +31,9 @@ export const enStory = {
       `by ${id}’s count, ${count} of ${size} ${amongVoters ? 'voter' : 'server'}${size === 1 ? '' : 's'} ${count === 1 ? 'has' : 'have'} ${entries === 1 ? 'it' : 'them'}`,
     request: (request: string, id: string) => `A client sends ${request} to ${id}`,
     requests: (count: number) => `Clients send ${count} ${count === 1 ? 'request' : 'requests'}`,
+    requestWas: (request: string) => `the request was ${request}`,
+    resultUnknown: 'it does not know whether the request is carried out',
+    delivered: (count: number) => `You delivered ${count} ${count === 1 ? 'message' : 'messages'}`,
     sentTo: (ids: readonly string[]) => `to ${ids.join(', ')}`,
     answeredBy: (id: string) => `answered by ${id}`,
     forwardedAndAnswered: (forwarder: string, id: string) =>
@@ -53,6 +56,9 @@ export const enStory = {
       'no-majority': 'it cannot reach a majority',
       'no-replies': 'its requests arrive, but too few replies get back',
     },
+    committed: (writes: string, count: number) =>
+      `${writes} ${count === 1 ? 'is' : 'are'} committed`,
+    markedCommitted: (id: string, writes: string) => `${id} marks ${writes} as committed`,
     lost: (writes: string, count: number) => `${writes} ${count === 1 ? 'is' : 'are'} lost`,
     overruled: (id: string) => `${id} has committed a conflicting entry`,
     caughtUp: (ids: readonly string[], leader: string) =>

@@ -1,7 +1,6 @@
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import { PersistentList } from '../../core/util/persistent-list.js';
 import { findStoredEntries } from '../explain/event-summary.js';
 import {
@@ -58,22 +57,33 @@ export function mainEventsOf(
   let { checkpoint } = known;
   let items: StoryEvent[] | null = null;
   for (let position = known.feed.length + 1; position <= feed.length; position++) {
-    const { fact, event, call } = feed.at(position);
+    const timed = feed.at(position);
+    const { fact, event } = timed;
     const isDue = position > checkpoint.feed.length + FACTS_PER_CHECKPOINT;
     // Take checkpoints only between events, because an item can depend on later facts of its event.
     if (isDue && feed.at(position - 1).event < event)
       checkpoint = checkpointOf(feed.truncate(position - 1), items ?? known.items, checkpoint);
     const isAppended = fact.kind === 'entry-stored' && fact.rule === 'leaders-2';
-    // The timeouts of automatic requests are too frequent to list.
-    const isGivenUp = isClientTimeout(fact) && call?.isAutomatic === false;
-    // An outline leaves out the reset of a set timer, which would move the stops of saved scenarios.
-    const isReset = fact.kind === 'timer-reset' && limits !== OUTLINE_LIMITS;
-    if (!isAppended && factTrait(fact, 'story') === null && !isGivenUp && !isReset) continue;
+    if (!isAppended && !isMainEvent(timed, limits === OUTLINE_LIMITS)) continue;
     items ??= [...known.items];
     if (isAppended) noteAppendedRequest(items, fact);
     else addStoryEvent(items, eventAt(feed, position, items), limits);
   }
   return { feed, items: items ?? known.items, checkpoint };
+}
+
+/** An outline has no reset of a set timer, and no failed request but a timeout. More would move the stops of saved scenarios. */
+function isMainEvent({ fact, call }: TimedFact, isOutline: boolean): boolean {
+  if (factTrait(fact, 'story') !== null) return true;
+  if (fact.kind === 'timer-reset') return !isOutline;
+  // The failures of automatic requests are too frequent to list.
+  if (fact.kind !== 'client-answered' || call?.isAutomatic !== false) return false;
+  const { answer } = fact;
+  if ('failure' in answer) return !isOutline || answer.failure === 'timed-out';
+  // These two errors are about a stored write, whose outcome has a row.
+  return (
+    !isOutline && 'error' in answer && !['overwritten', 'outcome-unknown'].includes(answer.error)
+  );
 }
 
 function checkpointOf(feed: Feed, items: readonly StoryEvent[], previous: Checkpoint): Checkpoint {
@@ -155,8 +165,3 @@ function entriesOf(
   }
   return { from, to };
 }
-
-const isClientTimeout = (fact: Fact): boolean =>
-  fact.kind === 'client-answered' &&
-  'failure' in fact.answer &&
-  fact.answer.failure === 'timed-out';

@@ -115,7 +115,7 @@ function standsFor(commits: StoryEvent, { kind, fact, count, entries, appended }
   return isCopy && entries !== undefined && from <= entries.to && entries.to <= to;
 }
 
-function mergeEvents(earlier: readonly StoryEvent[], last: StoryEvent): StoryEvent {
+export function mergeEvents(earlier: readonly StoryEvent[], last: StoryEvent): StoryEvent {
   const all = [...earlier, last];
   const [oldest = last] = earlier;
   const { at, event, fact, kind } = last;
@@ -132,6 +132,7 @@ function mergeEvents(earlier: readonly StoryEvent[], last: StoryEvent): StoryEve
     count: all.reduce((sum, item) => sum + item.count, 0),
     first: oldest.first.event <= last.first.event ? oldest.first : last.first,
     nodes: [...new Set(all.flatMap((item) => item.nodes))],
+    ...(all.some(({ isAutomatic }) => isAutomatic) && { isAutomatic: true }),
     ...(entries && { entries }),
     ...(appended && { appended }),
   };

@@ -1,5 +1,6 @@
 import type {
   RunOutcome,
+  CommittedWrites,
   ElectionOutcome,
   LogRepair,
   LostWrites,
@@ -10,8 +11,8 @@ import { OUTLINE_LIMITS } from './merge-events.js';
 import { isSettled } from '../explain/failed-election.js';
 import type { Moment } from '../../core/history/moment.js';
 
-/** An outcome with a row of its own. A commit, a read, a deletion, a step-down and an ordinary win are main events already. */
-export type StoryOutcome = ElectionOutcome | StuckWrites | LostWrites | LogRepair;
+/** An outcome with a row of its own. A read, a deletion, a step-down and an ordinary win are main events already. */
+export type StoryOutcome = ElectionOutcome | CommittedWrites | StuckWrites | LostWrites | LogRepair;
 
 export type MainRow = StoryEvent | StoryOutcome;
 
@@ -19,6 +20,34 @@ function hasOwnRow(outcome: RunOutcome): outcome is StoryOutcome {
   if (outcome.kind === 'lost-election') return !outcome.isRepeat;
   if (outcome.kind === 'won-election') return outcome.regained.length > 0;
   return ['split-election', 'stuck-write', 'lost-write', 'log-repair'].includes(outcome.kind);
+}
+
+/**
+ * Lists the committed writes that the rows of commits do not name. Such a row has at most its first and last command,
+ * as in "x = 1 … x = 3", which implies the others only if all are the user's writes.
+ */
+function listUnnamedCommits(
+  events: readonly StoryEvent[],
+  outcomes: readonly RunOutcome[],
+): readonly CommittedWrites[] {
+  const commits = events.filter(({ kind }) => kind === 'commit');
+  const byRow = new Map<StoryEvent | undefined, readonly CommittedWrites[]>();
+  for (const one of outcomes) {
+    if (one.kind !== 'committed-write') continue;
+    const row = commits.find(({ event, nodes }) => event >= one.event && nodes[0] === one.leader);
+    byRow.set(row, [...(byRow.get(row) ?? []), one]);
+  }
+  return [...byRow].flatMap(([row, own]) => {
+    if (row?.entries?.commands === undefined) return own;
+    const { from, to } = row.entries;
+    if (own.flatMap(({ writes }) => writes).length === to - from + 1) return [];
+    return own
+      .map((one) => ({
+        ...one,
+        writes: one.writes.filter(({ index }) => from < index && index < to),
+      }))
+      .filter(({ writes }) => writes.length > 0);
+  });
 }
 
 /** True if a step has told an outcome by a moment. A failed election is told only when its tallies are final. */
@@ -48,7 +77,11 @@ export function withOutcomeRows(
     return isListed;
   }
   const rows: MainRow[] = [];
-  const added = [...outcomes].filter(hasOwnRow).filter((outcome) => !isRepetition(outcome));
+  const all = [...outcomes];
+  const added = [
+    ...listUnnamedCommits(events, all),
+    ...all.filter(hasOwnRow).filter((outcome) => !isRepetition(outcome)),
+  ];
   for (const row of [...events, ...added].toSorted((a, b) => a.event - b.event))
     if ('fact' in row) rows.push(row);
     else addOutcome(rows, row);

@@ -7,16 +7,11 @@ import type { Moment } from '../../../src/core/history/moment.js';
 import { outcomesOfTerm } from '../../../src/core/history/record/term-outcomes.js';
 import { axisOf } from '../../../src/core/history/run-axis.js';
 import { enSpaceTime } from '../../../src/i18n/en/space-time.js';
-import { enStory } from '../../../src/i18n/en/story.js';
 import { en } from '../../../src/i18n/en/words.js';
-import { formatStoryEvent } from '../../../src/i18n/format-story-event.js';
-import { formatStoryOutcome } from '../../../src/i18n/format-story-outcome.js';
 import { formatPhrases } from '../../../src/i18n/phrases.js';
 import { collectSpaceTimeData } from '../../../src/teaching/explain/space-time-data.js';
-import { mainEventsOf } from '../../../src/teaching/story/main-events.js';
-import { STORY_LIMITS } from '../../../src/teaching/story/merge-events.js';
-import { withOutcomeRows } from '../../../src/teaching/story/outcome-rows.js';
 import { FRAME_MS } from '../../support/improvisations.js';
+import { formatStoryRow, listStoryRows } from '../../support/story-rows.js';
 import { enVotes } from '../../../src/i18n/en/votes.js';
 
 export interface Statement {
@@ -59,13 +54,9 @@ export function readHeadlines(
   throw new Error(`The run did not reach event ${end} while ${view}.`);
 }
 
-function readStory({ feed, record }: Moment): readonly Statement[] {
-  const { items } = mainEventsOf(feed, undefined, STORY_LIMITS);
-  return withOutcomeRows(items, record.outcomes).map((row) => {
-    const { text, detail = '' } =
-      'fact' in row
-        ? formatStoryEvent(row, enStory, en.facts)
-        : formatStoryOutcome(row, enStory, en.facts);
+function readStory(moment: Moment): readonly Statement[] {
+  return listStoryRows(moment).map((row) => {
+    const { text, detail = '' } = formatStoryRow(row);
     return { view: 'Story', text: `${text}. ${detail}`, since: row.event, event: row.event };
   });
 }

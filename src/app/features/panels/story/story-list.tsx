@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
+import { withActionRows } from '../../../../teaching/story/action-rows.js';
 import { isAnnounced, withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import {
@@ -74,16 +75,23 @@ function useSummaryRows(): readonly SummaryRow[] {
 const hasWrittenStops = (state: AppState): boolean =>
   isFollowingScenarioStops(state) && activeStops(state).every(({ explains }) => !explains);
 
+const haveSameRows = (a: Moment, b: Moment): boolean =>
+  a.record.outcomes === b.record.outcomes &&
+  a.record.actions === b.record.actions &&
+  a.deliveries === b.deliveries;
+
 function MainEvents({ follows }: Props) {
   const events = useMainEvents();
-  const outcomes = useAppState((state) => listedMomentOf(state).record.outcomes);
+  const moment = useAppState(listedMomentOf, haveSameRows);
   const unannounced = useAppState((state) => listUnannounced(listedMomentOf(state)), shallow);
   const summaries = useSummaryRows();
   const rows = useMemo(() => {
-    const announced = [...outcomes].filter((outcome) => !unannounced.includes(outcome));
+    const announced = [...moment.record.outcomes].filter(
+      (outcome) => !unannounced.includes(outcome),
+    );
     const main = withOutcomeRows(events, announced);
-    return main.length === 0 ? main : withSummaryRows(main, summaries);
-  }, [events, outcomes, unannounced, summaries]);
+    return main.length === 0 ? main : withSummaryRows(withActionRows(main, moment), summaries);
+  }, [events, moment, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.
   if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;
   return <Items items={rows} follows={follows} />;

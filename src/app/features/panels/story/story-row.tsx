@@ -61,12 +61,10 @@ function StoryItemText({ item }: { readonly item: RowItem }) {
     if (item.event !== undefined) return <StoryItemText item={item.event} />;
     return <>{withNonBreakingPhrases(stopMarkerLabel(item, playback.markers, language))}</>;
   }
+  const doubts = { votes: mayMiscountVotes(editedLines), copies: mayMiscountCopies(editedLines) };
   const { text, detail } = isOutcome(item)
-    ? formatStoryOutcome(item, words, facts)
-    : formatStoryEvent(item, words, facts, {
-        votes: mayMiscountVotes(editedLines),
-        copies: mayMiscountCopies(editedLines),
-      });
+    ? formatStoryOutcome(item, words, facts, doubts)
+    : formatStoryEvent(item, words, facts, doubts);
   return (
     <>
       {withNonBreakingPhrases(text)}{' '}
