@@ -1,10 +1,10 @@
 import type { Moment } from '../../core/history/moment.js';
-import { recentFacts } from '../explain/recent-facts.js';
-import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 
 /** Lists the actions in a moment's event. */
-export const actionsAt = (moment: Moment): readonly TimedFact[] =>
-  [...recentFacts(moment, moment.world.events - 1)].filter(isAction);
+export const actionsAt = ({ record, world }: Moment): readonly TimedFact[] =>
+  itemsSince(record.actions, world.events - 1);
 
 /** True at an action that disturbs the cluster. That is any action but a request, a new cluster, and the timeout that elects the first leader. */
 export function isAtFault(moment: Moment): boolean {

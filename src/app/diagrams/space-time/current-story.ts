@@ -27,6 +27,8 @@ export function currentStoryStart(
   return positionOf(starts[other + 1] ?? latest);
 }
 
+const NEARBY_ELECTIONS = 40;
+
 /** By this multiple of the longest latency, most votes have reached their candidate. */
 const VOTING_LATENCIES = 1.6;
 
@@ -35,19 +37,19 @@ const VOTING_LATENCIES = 1.6;
  * runs by hand are left out, because each of their events has its own room.
  */
 export function electionsAround(
-  feed: Moment['feed'],
+  { elections }: Moment['record'],
   axis: RunAxis,
   position: number,
   latencyMs: number,
 ): readonly TimeWindow[] {
   const reached = binarySearch(
     0,
-    feed.length,
-    (i) => axis.positionOf(feed.at(i + 1).at) > position,
+    elections.length,
+    (i) => axis.positionOf(elections.at(i + 1).at) > position,
   );
-  return feed
-    .slice(Math.max(1, reached - MAX_FACTS_SEARCHED), reached + MAX_FACTS_SEARCHED)
-    .filter(({ fact, event }) => startsElection(fact) && !axis.hasSlot(event + 1))
+  return elections
+    .slice(Math.max(1, reached - NEARBY_ELECTIONS), reached + NEARBY_ELECTIONS)
+    .filter(({ event }) => !axis.hasSlot(event + 1))
     .map(({ at, event }) => axis.positionOf(at, event))
     .map((from) => [from, from + VOTING_LATENCIES * latencyMs]);
 }

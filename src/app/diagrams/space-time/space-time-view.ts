@@ -50,7 +50,7 @@ export function spaceTimeViewOf(
     unfolded: unfoldedRangesOf(state),
     // Without folds, the user expects an even time axis.
     elections: state.preferences.skipQuiet
-      ? electionsAround(branch.tip.feed, axis, centre, branch.tip.world.settings.latency[1])
+      ? electionsAround(branch.tip.record, axis, centre, branch.tip.world.settings.latency[1])
       : [],
   };
   const now = Math.min(zoomedAt, Math.max(branch.tip.world.time, axis.pointAt(position).at));
