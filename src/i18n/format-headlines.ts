@@ -1,5 +1,9 @@
 import type { Fact } from '../core/simulation/facts.js';
-import { lossReasonPhrases, splitCountPhrase } from './describe/election-outcomes.js';
+import {
+  frozenCandidatePhrases,
+  lossReasonPhrases,
+  splitCountPhrase,
+} from './describe/election-outcomes.js';
 import { type FactTitle, factTitle } from './describe/fact-titles.js';
 import {
   commandAtIndexPhrase,
@@ -17,6 +21,7 @@ export type HeadlinePhrase =
       subject: typeof subjectTitle;
       reason: typeof reasonPhrase;
       loss: typeof lossReasonPhrases;
+      frozen: typeof frozenCandidatePhrases;
       split: typeof splitCountPhrase;
       entry: typeof entryByIndexPhrase;
       command: typeof commandAtIndexPhrase | typeof qualifiedCommandPhrase;

@@ -16,6 +16,10 @@ export function lossReasonPhrases(loss: LostElection) {
   ];
 }
 
+/** Says why an election stays undecided. */
+export const frozenCandidatePhrases = (candidates: readonly string[]) =>
+  candidates.map((candidate) => phrase('candidate-is-frozen', { candidate }));
+
 const VOTE_COUNTS = ['single-vote', 'two-votes'] as const;
 
 const votesPhrase = (count: number) => phrase(VOTE_COUNTS[count - 1] ?? 'more-votes', { count });

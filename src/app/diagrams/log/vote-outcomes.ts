@@ -10,7 +10,11 @@ import { termAt, type Log, type NodeId } from '../../../core/raft/node.js';
 import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasVotedFor } from '../../../core/simulation/initial-leader.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
-import { lossReasonPhrases, splitCountPhrase } from '../../../i18n/describe/election-outcomes.js';
+import {
+  frozenCandidatePhrases,
+  lossReasonPhrases,
+  splitCountPhrase,
+} from '../../../i18n/describe/election-outcomes.js';
 import { phrase, type Phrase } from '../../../i18n/phrases.js';
 import { isPendingRequest } from '../../../core/simulation/exchange.js';
 import { failureStands } from '../../../core/history/record/standing-failures.js';
@@ -49,6 +53,8 @@ export interface UnwonTerm {
   readonly label: 'split' | 'unreachable' | 'unanswered' | 'open' | 'stalled' | 'over';
   readonly split: SplitElection | null;
   readonly losses: readonly LostElection[];
+  /** The candidates whose elections are undecided because they are frozen. */
+  readonly frozen?: readonly NodeId[];
 }
 
 /** Explains a term from its outcomes. A failure is left out while a repair lets its candidate win after all. */
@@ -66,7 +72,9 @@ export function explainUnwonTerm(
   };
   const losses = outcomes
     .filter((one) => one.kind === 'lost-election')
-    .filter((loss) => loss.absent.length === 0 || failureStands(loss, votes, world));
+    .filter((loss) => loss.absent.length === 0 || failureStands(loss, votes, world))
+    // A candidate that has lost its disk can stand in the same term again.
+    .filter(({ reason, candidate }) => reason !== 'crashed' || !isCampaigning(candidate));
   const split = findSplitAmong(outcomes, votes);
   if (split !== null && failureStands(split, votes, world))
     return { label: 'split', split, losses };
@@ -85,7 +93,10 @@ export function explainUnwonTerm(
   const isOpen =
     (isLatest && losses.length === 0) ||
     undecided.some(({ candidate }) => isCampaigning(candidate) || hasRequestInFlight(candidate));
-  if (isOpen) return { label: 'open', split: null, losses };
+  const frozen = [...new Set(undecided.map(({ candidate }) => candidate))].filter(
+    (id) => isCampaigning(id) && findServer(world, id)?.status === 'paused',
+  );
+  if (isOpen) return { label: 'open', split: null, losses, frozen };
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
   );
@@ -97,8 +108,9 @@ export function explainUnwonTerm(
 }
 
 /** Returns the sentences below a term's row. */
-export const unwonTermPhrases = ({ split, losses }: UnwonTerm): readonly Phrase[] => [
+export const unwonTermPhrases = ({ split, losses, frozen = [] }: UnwonTerm): readonly Phrase[] => [
   ...(split === null ? [] : [splitCountPhrase(split)]),
   ...(split?.absent.length ? [phrase('lost-without', split)] : []),
   ...losses.flatMap<Phrase>(lossReasonPhrases),
+  ...frozenCandidatePhrases(frozen),
 ];

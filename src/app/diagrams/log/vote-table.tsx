@@ -135,7 +135,7 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
     const unwon = explainUnwonTerm(votes, outcomes, moment.world);
     return { label: unwon.label, reasons: formatPhrases(facts, unwonTermPhrases(unwon)) };
   });
-  // A candidate that crashed has no outcome.
+  // An election has no outcome if a later term was won first.
   const candidates = [...new Set(votes.ballots.map(({ candidate }) => candidate))].toSorted();
   const fallback =
     label === 'over' && unseenWin === null

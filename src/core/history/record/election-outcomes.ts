@@ -93,8 +93,12 @@ export function updateElections(
     } else if (fact.kind === 'became-leader') {
       const own = open.find(({ candidate }) => candidate === fact.node);
       ended.push(winOf(fact, own?.start, known, context, now));
-      // The win also ends the elections of its rivals.
-      open = open.filter(({ term }) => term > fact.term);
+      // The win also ends the elections of its rivals. A frozen candidate can still count the votes of an earlier term.
+      open = open.flatMap((one) => {
+        if (one.term > fact.term) return one;
+        const isFrozen = findServer(context.world, one.candidate)?.status === 'paused';
+        return isFrozen && one.term < fact.term ? { ...one, isFolded: true } : [];
+      });
     } else if (isRefusedVote(fact)) open = open.map((one) => withRefusal(one, fact, now.event));
   }
   // The crash itself is the news, so the loss only explains its term.

@@ -31,6 +31,7 @@ export const enOutcomeHeadlines = {
   'have-stored-missing': '{caughtUp} {count|has|have} caught up with {leader}.',
   'took-over-with-no-op': '{who}, and has committed its no-op.',
   'lost-crashed': '{candidate} crashed before it had counted enough votes.',
+  'candidate-is-frozen': '{candidate} is frozen, so it counts no votes until it resumes.',
   'lost-no-majority': '{candidate} cannot reach a majority.',
   'lost-no-replies': '{candidate}’s requests arrive, but too few replies get back.',
 } as const;

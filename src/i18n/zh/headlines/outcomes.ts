@@ -30,7 +30,8 @@ export const zhOutcomeHeadlines = {
   'still-leads': '{leader} 仍是领导者',
   'have-stored-missing': '{caughtUp} 已跟上 {leader}',
   'took-over-with-no-op': '{who}，并已提交空操作',
-  'lost-crashed': '{candidate} 在收齐足够的选票之前崩溃了。',
+  'lost-crashed': '{candidate} 还没有收到足够的选票就宕机了。',
+  'candidate-is-frozen': '{candidate} 已冻结，恢复运行后才能计票。',
   'lost-no-majority': '{candidate} 联系不上多数派。',
   'lost-no-replies': '{candidate} 的请求能送达，但收到的应答太少。',
 } as const;
