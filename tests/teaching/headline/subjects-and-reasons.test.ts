@@ -347,16 +347,16 @@ describe('The subject and reason of the last round', () => {
   });
 });
 
-describe('Servers that delete the same entry', () => {
-  /** S1 wins, and its first write makes S2 and S3 delete entries at the same time. */
-  const deletionsIn = (logs: string) => {
-    const moments = [...momentsOfMoves([timeOut('S1'), 25, write(4), 60], originOfLogs(logs))];
-    return moments
-      .slice(1)
-      .flatMap((moment, i) => annotateEvent(moments[i]!.world, moment) ?? [])
-      .filter(({ fact }) => fact.kind === 'entries-deleted');
-  };
+/** S1 wins, and its first write makes S2 and S3 delete entries at the same time. */
+const deletionsIn = (logs: string) => {
+  const moments = [...momentsOfMoves([timeOut('S1'), 25, write(4), 60], originOfLogs(logs))];
+  return moments
+    .slice(1)
+    .flatMap((moment, i) => annotateEvent(moments[i]!.world, moment) ?? [])
+    .filter(({ fact }) => fact.kind === 'entries-deleted');
+};
 
+describe('Servers that delete the same entry', () => {
   it.each([
     ['are all in the title if they delete the same range', '1,3/1,2/1,2', undefined],
     ['are named by the reason if they delete different ranges', '1,3/1,2/1,2,2', ['S2']],
