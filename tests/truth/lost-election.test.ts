@@ -67,7 +67,12 @@ function claimsAbout(since: readonly Scene[]) {
         voters,
         (scene, id) =>
           leads(scene, id) ||
-          scene.after.time - history.contactOf(id) <= after.settings.electionTimeout[0],
+          scene.after.time - history.contactOf(id) <= after.settings.electionTimeout[0] ||
+          // With leases, a server that has just restarted cannot know whether it had heard from a leader.
+          (after.capabilities.includes('lease-reads') &&
+            scene.is(id).leaderId === null &&
+            scene.after.time - (scene.is(id).leaderHeardAt ?? -Infinity) <=
+              after.settings.electionTimeout[0]),
       ),
     ),
     claim('lost-already-voted', ({ history }, { candidate, term, voters }) =>

@@ -530,7 +530,12 @@ const clientClaims = [
 
 export const verdictClaims: readonly Claim[] = [
   // A verdict has no subject, so its row must be that of the server that acted.
-  claim('row', ({ actor }, { node }) => node === actor),
+  claim(
+    'row',
+    // The end of random faults restarts several servers at once.
+    (scene, { node }) =>
+      scene.command('weather') ? scene.was(node) !== scene.is(node) : node === scene.actor,
+  ),
   claim('follows-edit', ({ before }) => Object.keys(before.edits).length > 0),
   claim(
     'marks-it-committed',

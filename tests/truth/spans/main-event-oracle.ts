@@ -62,6 +62,9 @@ const nextIndexesIn = ({ servers }: World) =>
 const repeatsVote = ({ event }: World): boolean =>
   event.facts.some((fact) => fact.kind === 'vote-granted' && fact.votedFor === fact.candidate);
 
+const withholdsCommit = ({ event }: World): boolean =>
+  event.facts.some(({ kind }) => kind === 'commit-withheld');
+
 /**
  * Playback has shown every change in turn, so after a pause only the latest one must be named. A recent change that is
  * still `shown` is accepted instead, if it matters as much. A rejection changes no state, so it need not stay.
@@ -78,6 +81,12 @@ function latestChanges(
   if (latest.every(isRejection)) return [];
   // A vote that was repeated since then is the later news, although it changes no state.
   if (worlds.some((world) => world.events > latest[0]!.after.events && repeatsVote(world)))
+    return [];
+  // So is a leader's decision not to commit, if the page shows that.
+  if (
+    shown.length === 0 &&
+    worlds.some((world) => world.events > latest[0]!.after.events && withholdsCommit(world))
+  )
     return [];
   // So is a leader that has tried an earlier entry.
   if (shown.length === 0 && nextIndexesIn(latest[0]!.after) !== nextIndexesIn(worlds.at(-1)!))

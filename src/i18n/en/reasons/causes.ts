@@ -100,7 +100,7 @@ export const enCauseReasons = {
   'again-by-slow-heartbeat':
     '{leader}’s heartbeats need {ms} ms to reach {node}, so {node} times out first.',
   'lost-already-voted': '{voters} had already voted in term {term}.',
-  'lost-has-leader': '{voters} refused, because a leader had just been active.',
+  'lost-has-leader': '{voters} refused, because a leader might still be active.',
   'lost-log-behind': '{voters} refused, because {candidate}’s log was less up to date.',
   'lost-stale-term': '{voters} refused, because {candidate}’s term was out of date.',
   'equal-timeouts': 'Every election timeout is {min} ms, so servers tend to time out together.',
