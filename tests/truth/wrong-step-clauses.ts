@@ -2,11 +2,14 @@
 import type { Moment } from '../../src/core/history/moment.js';
 import type { RaftNode } from '../../src/core/raft/node.js';
 import type { ServerBehaviour } from '../../src/core/simulation/deviation-fact.js';
+import { deviationTitle } from '../../src/i18n/describe/deviations.js';
 import { chooseReason } from '../../src/teaching/headline/choose-reason.js';
 import { chooseDeviationSubject } from '../../src/teaching/headline/step-subject.js';
 import type { WrongStepContext } from '../../src/teaching/headline/wrong-step-context.js';
 import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js';
 import type { Scene } from './scene.js';
+
+type ContrastKey = 'in-one-step' | 'too-early' | 'not-for-commit' | 'past-limit';
 
 interface WrongStep {
   readonly scene: Scene;
@@ -52,7 +55,10 @@ const acceptsEntries = (step: WrongStep, hasEntries: boolean): boolean =>
   answers(step, true);
 
 const CHECKS: Readonly<
-  Record<WrongStepContext['kind'] | 'entry-replaced-wrong', (step: WrongStep) => boolean>
+  Record<
+    WrongStepContext['kind'] | ContrastKey | 'entry-replaced-wrong',
+    (step: WrongStep) => boolean
+  >
 > = {
   'without-new-term': ({ was, is }) => is.currentTerm === was.currentTerm,
   'although-already-voted': ({ was, is, said }) =>
@@ -100,6 +106,7 @@ const CHECKS: Readonly<
     appendReply(step)!.request.term < step.was.currentTerm,
   'by-old-reply': (step) => appendReply(step)!.request.term < step.was.currentTerm,
   'although-confirmed': ({ scene, id, said, index }) =>
+    scene.received('/append_entries', 'reply')?.reply.success === false &&
     scene.matchOf(id, String(said['peer'])) >= index,
   'although-earlier-term': ({ is, index }) => termIn(is.log, index)! < is.currentTerm,
   'although-behind': ({ scene, id, is, said }) =>
@@ -162,7 +169,13 @@ export function checkWrongStepClauses(
   if (subject?.kind !== 'deviation') return [];
   const { node: id, actual } = subject.deviation;
   const reason = chooseReason(subject, moment);
-  const clauses = [subject.context, reason?.kind === 'entry-replaced-wrong' ? reason : null];
+  const { values: parts } = deviationTitle(subject.deviation);
+  const contrast = 'clause' in parts ? { kind: parts.clause.text, values: {} } : null;
+  const clauses = [
+    subject.context,
+    contrast,
+    reason?.kind === 'entry-replaced-wrong' ? reason : null,
+  ];
   return clauses
     .filter((clause) => clause !== null)
     .map(({ kind, values }) => {

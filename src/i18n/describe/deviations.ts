@@ -34,8 +34,22 @@ export const deviationParts = ({ node, actual, correct }: DeviationFact) => ({
   would: conductPhrase(correct, node, 0),
 });
 
-export const deviationTitle = (deviation: DeviationFact) =>
-  phrase('deviates', deviationParts(deviation));
+/** Returns the clause that follows from comparing the two behaviours alone, so that Story can show it too. */
+function contrastClause({ actual: { does }, correct }: DeviationFact) {
+  if (does === 'use-voters' && correct.does === 'use-joint') return phrase('in-one-step');
+  if (does === 'use-voters' && correct.does === 'keep-voters') return phrase('too-early');
+  if (does === 'confirm-read' && correct.does === 'delay-read') return phrase('not-for-commit');
+  return does === 'await-successor' && correct.does === 'end-transfer'
+    ? phrase('past-limit')
+    : null;
+}
+
+export function deviationTitle(deviation: DeviationFact) {
+  const [parts, clause] = [deviationParts(deviation), contrastClause(deviation)];
+  return clause === null
+    ? phrase('deviates', parts)
+    : phrase('deviates-with', { ...parts, clause });
+}
 
 type ContextPhrase<C = Exclude<WrongStepContext, { kind: 'stores-but' }>> =
   C extends WrongStepContext ? Phrase<C['kind'], C['values']> : never;

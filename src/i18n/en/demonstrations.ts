@@ -4,9 +4,25 @@ import type { SetUpCounts } from '../../teaching/bug-lab/demonstration-stops.js'
 import { formatMs } from '../format-ms.js';
 import { formatList } from './grammar.js';
 
+/** The texts for one run in `BUG_REPROS`. */
+export interface BugDemonstrationTexts {
+  /** What plays before the first stop. */
+  readonly setUp: string;
+  /** Explains a term that a reader of the Raft paper may not know, under the set-up. */
+  readonly note?: string;
+  /** What plays between the wrong step and the harm, unless they are one event. */
+  readonly next?: string;
+  /** The title at the end, if the general one would be too abstract. */
+  readonly harm?: string;
+  /** How the bug has led to the harm. */
+  readonly cause: string;
+}
+
 /** What the page says while a bug's demonstration or an edited rule's counterexample plays, and at its end. */
 export interface DemonstrationWords {
-  /** The line under a bug's set-up. */
+  /** Marks a text as a plan, because it stays while its events play. */
+  readonly comingUp: (plan: string) => string;
+  /** The line under a bug's set-up, if it has no note. */
   readonly setsUp: string;
   /** Separates two sentences. */
   readonly gap: string;
@@ -20,16 +36,24 @@ export interface DemonstrationWords {
       (harm: MeasuredHarm) => readonly [title: string, correct: string, badge: string]
     >
   >;
-  /** What each run in `BUG_REPROS` sets up, and how its bug leads to the harm. */
-  readonly bugs: Readonly<Record<BugName, readonly [setUp: string, cause: string]>>;
+  readonly bugs: Readonly<Record<BugName, BugDemonstrationTexts>>;
 }
 
 const counted = (count: number, singular: string, plural = `${singular}s`): string =>
   `${count} ${count === 1 ? singular : plural}`;
 
+const LEASE = 'A lease lets a leader read alone: followers promise not to vote.';
+const NO_OP = 'A no-op is the empty entry with which a leader starts its term.';
+const HINT = 'A rejection has a hint from which entry the leader should retry.';
+const PRE_VOTE = 'A pre-vote asks for support before an election, and binds nobody.';
+const CHECK_QUORUM = 'With CheckQuorum, followers ignore candidates while a leader is heard.';
+const SESSION = 'A session records a client’s requests, so that a retry is skipped.';
+const LEARNER = 'A learner gets the log, but is not a voter.';
+
 const STILL_LEADS = 'With correct Raft, the first leader would still lead.';
 
 export const enDemonstrations: DemonstrationWords = {
+  comingUp: (plan) => `Coming up: ${plan}`,
   setsUp: 'This sets up the bug.',
   gap: ' ',
   follows: 'What follows from that step?',
@@ -76,257 +100,370 @@ export const enDemonstrations: DemonstrationWords = {
     ],
   },
   bugs: {
-    'one-timer': [
-      'Three healthy servers elect a leader.',
-      'Heartbeats came so rarely that followers timed out.',
-    ],
-    'log-from-zero': [
-      'S1 becomes leader, and replicates x = 1.',
-      'Every server has x = 1, but S1 counts each follower one entry short.',
-    ],
-    'reply-term-ignored': [
-      'S1 is cut off while S2 wins term 2. Then S1 reaches S3 again.',
-      'S1 ignored the term in S3’s replies, and accepted x = 1, which it cannot commit.',
-    ],
-    'reply-success-ignored': [
-      'S2 and S3 lack entry 1, so they reject the new leader, S1.',
-      'S1 counted rejections as copies, and committed y = 2, which only S1 had.',
-    ],
-    'no-bounds-check': [
-      'S3 lacks entry 1 when the new leader’s heartbeat arrives.',
-      'S3 looked up prevLogIndex without checking its log’s length. In correct Raft, it would reject the request.',
-    ],
-    'votes-for-anyone': [
-      'S1 and S2 both ask S3 for its vote in term 1.',
-      'S3 voted for both, so each had a majority.',
-    ],
-    'vote-forgotten': [
-      'S3 votes for S1 in term 1, and then crashes.',
-      'S3 forgot its vote for S1, and also voted for S2 after its restart.',
-    ],
-    'term-forgotten': [
-      'S3 votes for S1 in term 1, and then crashes.',
-      'S3 forgot its term and its vote for S1, and also voted for S2 after its restart.',
-    ],
-    'half-is-majority': [
-      'Four servers are split into two pairs, each with a candidate.',
-      'Each of them took 2 of 4 votes for a majority.',
-    ],
-    'no-up-to-date-check': [
-      'S3 misses the committed x = 1, and then starts an election.',
-      'The voters did not compare logs, so S3 won without x = 1.',
-    ],
-    'longer-log-wins': [
-      'S1 has a long, old log. It misses y = 3, and then starts an election.',
-      'The voters preferred S1’s longer log, although it lacks y = 3 from a later term.',
-    ],
-    'later-term-wins': [
-      'S3 gets x = 1 but misses y = 2, and then starts an election.',
-      'All logs end in term 1, and the voters overlooked that S3’s is shorter: it lacks y = 2.',
-    ],
-    'late-votes-counted': [
-      'S3’s vote for S1 is slow. Meanwhile, S1 and S2 compete for term 2.',
-      'S1 counted S3’s late vote from term 1, but in term 2, S3 voted for S2. In correct Raft, S1 would ignore it.',
-    ],
-    'votes-counted-twice': [
-      'S1 and S2 compete, and the network duplicates S3’s vote for S1.',
-      'S1 counted S3’s vote twice, and won with only 2 of 5 voters. In correct Raft, each voter counts once.',
-    ],
-    'vote-freed-on-yielding': [
-      'S1, S2 and S3 compete for term 1, and S1 wins.',
-      'S2 cleared its vote for itself, and then voted for S3. S3 still lacks a majority, so S1 stays the only leader.',
-    ],
-    'candidate-keeps-term': [
-      'S1’s election timer runs out.',
-      'Neither S1 nor S2 raised its term, so both elections took place in term 0.',
-    ],
-    'timeouts-not-random': [
-      'All five election timers run out at the same moment.',
-      'With equal timeouts, all five servers split the vote three times in a row.',
-    ],
-    'heartbeats-do-not-count': [
-      'A healthy cluster elects a leader, which sends empty heartbeats.',
-      'The heartbeats arrived, but did not reset the timers, so followers timed out.',
-    ],
-    'old-terms-restart-timer': [
-      'S1 hears nobody, and keeps sending heartbeats. Its successor, S2, crashes.',
-      'S1’s outdated heartbeats kept resetting the timers, so nobody replaced S2, and x = 1 is stuck.',
-    ],
-    'refusals-restart-timer': [
-      'The leader crashes. S3 lacks x = 1 and cannot win, but times out first.',
-      'Each of S3’s hopeless elections reset the timer of S2, which could have won.',
-    ],
-    'log-forgotten': [
-      'x = 1 is committed on S1 and S2 only. Then both crash.',
-      'S1 and S2 lost x = 1 in their crashes, so S2 voted for S3, which never had it.',
-    ],
-    'log-cut-on-stepping-down': [
-      'S2 takes over without knowing that x = 1 is committed. Then S3 times out.',
-      'S2 deleted x = 1 when it stepped down, and then voted for S3, which never had it.',
-    ],
-    'heartbeats-unchecked': [
-      'S1 is cut off with x = 1, while the others commit y = 2. Then it returns.',
-      'S1 accepted a heartbeat unchecked, and applied its own x = 1 instead of y = 2. In correct Raft, it would reject it.',
-    ],
-    'always-truncates': [
-      'A request with x = 1 is so slow that it reaches S2 after y = 2.',
-      'The late request made S2 delete y = 2, which was committed. Then S1 crashed.',
-    ],
-    'tail-kept': [
-      'S2 has two entries from S1. A new leader, S3, sends it another entry 1.',
-      'S2 replaced entry 1 with y = 3, but kept the old x = 2 after it. In correct Raft, it would delete both.',
-    ],
-    'appends-blindly': [
-      'S2’s reply for x = 1 is lost, so S1 sends it again with y = 2.',
-      'S2 appended x = 1 a second time, where S1 has y = 2. In correct Raft, it would skip entries that it has.',
-    ],
-    'commits-old-terms': [
-      'As in Figure 8, S1 is elected again, and copies its old x = 1 to S3.',
-      'S1 committed x = 1 from term 1 by counting copies. S2’s log ends in term 2, so S2 could still win.',
-    ],
-    'commits-own-tail': [
-      'S3 has an old x = 1, and misses the commit of x = 2. Then a heartbeat arrives.',
-      'S3 took the leader’s commitIndex to cover its own x = 1. In correct Raft, it would wait for x = 2.',
-    ],
-    'commits-blindly': [
-      'S3 misses the commit of x = 2. Then an empty heartbeat arrives.',
-      'S3 copied the leader’s commitIndex, and tried to apply an entry that it lacks. In Raft, commitIndex never passes the end of the log.',
-    ],
-    'late-acks-counted': [
-      'S2’s replies to S1 are slow. Meanwhile, S1’s log is overwritten, and S1 leads again.',
-      'S1 counted a reply from term 2 as S2’s copy of z = 4, and committed it with only 2 of 5 copies.',
-    ],
-    'match-is-last-index': [
-      'S1 appends x = 1 while the reply to an earlier heartbeat is on its way.',
-      'S1 took S2’s reply for x = 1 to confirm y = 2 as well, and committed y = 2, which only S1 had.',
-    ],
-    'match-not-reset': [
-      'S1 notes that S2 has entry 2, and then loses its leadership.',
-      'Elected again, S1 took S2’s old entry 2 for a copy of z = 4, and committed it with only 2 of 5 copies.',
-    ],
-    'no-op-of-old-term': [
-      'S1 is cut off, and appends x = 1 in term 1. Then S2 wins term 2.',
-      'S2 labelled its no-op with term 1, like S1’s x = 1 at the same index. In correct Raft, it would use term 2.',
-    ],
-    'no-op-not-understood': [
-      'S1 becomes leader, and replicates its no-op.',
-      'S1’s state machine took the no-op for a command. In Raft, it skips that entry.',
-    ],
-    'hint-is-own-end': [
-      'S3 is down, so S1 needs S2, whose log conflicts with its own.',
-      'S2’s hint keeps pointing past the conflict, so S1 never repairs S2’s log.',
-    ],
-    'late-hint-believed': [
-      'S2’s first rejection is delayed until S2 has caught up.',
-      'S1 acted on the outdated rejection, and sent S2 its whole log again.',
-    ],
-    'pre-vote-is-vote': [
-      'S1 starts its election while S3’s reply to the pre-vote is on its way.',
-      'S1 won on S3’s pre-vote, which promises nothing. S3 then gave its real vote to S2.',
-    ],
-    'pre-vote-term-ignored': [
-      'S3 is down. S1 has the longer log, and S2 has the higher term.',
-      'S1 never adopts S2’s term, so S1 and S2 keep refusing each other’s pre-votes.',
-    ],
-    'pre-vote-restarts-timer': [
-      'S1 asks for pre-votes, but no reply can reach it.',
-      'S1’s requests keep resetting the timers of S2 and S3, so neither starts an election.',
-    ],
-    'sticky-without-check': [
-      'S1 becomes leader, and will soon hear from nobody.',
-      'S1 hears nobody, but does not step down. Its heartbeats make S2 ignore S3’s elections, so x = 1 is stuck.',
-    ],
-    'sticky-adopts-term': [
-      'S3 loses its link to the leader, S1, and asks S2 for a vote.',
-      'S2 adopted S3’s term, and its next reply made S1 step down.',
-    ],
-    'leader-counts-late-answers': [
-      'S1 becomes leader, and its followers’ replies renew its lease.',
-      'A slow reply renewed S1’s lease after S2 had taken over, so S1 answered the read alone.',
-    ],
-    'transfer-to-laggard': [
-      'S3 misses x = 1. Then S1 is asked to hand over to S3.',
-      'S3’s election deposed S1, but S3 could not win without x = 1.',
-    ],
-    'commands-during-transfer': [
-      'S1 hands over to S2, and a client sends x = 1 at that moment.',
-      'S2’s election deposed S1, but the new x = 1 had left S2’s log behind, so S2 lost.',
-    ],
-    'transfer-never-ends': [
-      'S1 tries to hand over to S2, which has crashed.',
-      'S1 still waits for S2, so it rejected x = 1.',
-    ],
-    'reads-unconfirmed': [
-      'S1 is cut off while S2 takes over and commits x = 1. Then S1 gets a read.',
-      'S1 answered alone, unaware that S2 had replaced it. In correct Raft, it would first ask a majority.',
-    ],
-    'reads-before-first-commit': [
-      'S2 takes over without knowing that x = 1 is committed, and gets a read.',
-      'S2 answered before it had committed its no-op, so it had not applied x = 1 yet.',
-    ],
-    'lease-trusts-clock': [
-      'S1 has a slow clock, and is cut off. S2 takes over, and commits x = 1.',
-      'By S1’s slow clock, its lease was still valid, so it answered alone. In correct Raft, a lease ends earlier to allow for drift.',
-    ],
-    'lease-outlives-transfer': [
-      'S1 hands over to S2, and is cut off. S2 commits x = 1.',
-      'S1 still trusted its lease after handing over to S2. In correct Raft, a handover ends the lease.',
-    ],
-    'lease-forgotten': [
-      'S1’s lease depends on S2 alone. Then S2 crashes and restarts.',
-      'S2 voted for S3 during S1’s lease. S3 committed x = 1, while S1 still answered reads alone.',
-    ],
-    'old-snapshot-installed': [
-      'A second copy of S1’s snapshot reaches S2 after x = 2 is committed.',
-      'S2 installed the old snapshot again, which deleted x = 2. It then voted for S3, which never had it.',
-    ],
-    'restart-from-nothing': [
-      'S2 saves x = 1 in a snapshot, and then crashes and restarts.',
-      'S2 restarted with an empty state machine. In correct Raft, it would load x = 1 from its snapshot.',
-    ],
-    'snapshot-of-now': [
-      'Two entries each add 1 to x. Then S2 takes a snapshot up to entry 1.',
-      'S2’s snapshot of entry 1 already included entry 2, and S2 loaded it after a restart.',
-    ],
-    'sessions-of-the-leader': [
-      'A client adds 1 to x through S1, and will later retry through S2.',
-      'As a follower, S2 did not record the request. As the leader, it executed the retry, so x = 2.',
-    ],
-    'sessions-not-in-snapshot': [
-      'A client adds 1 to x. Then S2 takes a snapshot.',
-      'S2 restarted from a snapshot without sessions, so it executed a retry that S1 skipped.',
-    ],
-    'learner-counted': [
-      'Two of three voters are running. S1 adds S4, which is down, as a learner.',
-      'S1 counts the learner S4 as a voter, so 2 copies are too few.',
-    ],
-    'learner-refuses-vote': [
-      'S3 never hears that it has become a voter. Then the leader crashes.',
-      'S2 needs S3’s vote, but S3 believes that it is still a learner, and refuses.',
-    ],
-    'learner-stands': [
-      'S4 joins as a learner, and will soon stop hearing from the leader.',
-      'The learner S4 timed out, and its election deposed S1.',
-    ],
-    'no-joint': [
-      'S2 and S3 are cut off. S1 replaces them with S4 and S5.',
-      'Without joint consensus, S2 won among the old voters, and S4 among the new ones.',
-    ],
-    'one-majority': [
-      'S2 and S3 are cut off. S1 replaces them with S4 and S5.',
-      'S1 committed the change without a majority of the old voters, so S2 and S3 could elect a leader that lacks it.',
-    ],
-    'removed-leader-counts-itself': [
-      'The leader, S1, replaces itself with S4.',
-      'S1 counted its own copy among the new voters. It committed the last entry of the change, which S2 and S3 lack.',
-    ],
-    'single-without-no-op': [
-      'S1 is cut off while it removes S2. S2 takes over, and removes S1 at once.',
-      'S2 changed the voters before committing its no-op. S2 and S3 then formed one majority, and S1 and S4 another.',
-    ],
-    'changes-overlap': [
-      'S2 and S3 are cut off. S1 adds S4, and then S5 before that is committed.',
-      'After two changes at once, S1, S4 and S5 formed one majority, and S2 and S3 another.',
-    ],
+    'one-timer': {
+      setUp: 'Three healthy servers elect a leader.',
+      next: 'The followers wait for heartbeats.',
+      cause: 'Heartbeats came so rarely that followers timed out.',
+    },
+    'log-from-zero': {
+      setUp: 'S1 becomes leader, and replicates x = 1.',
+      next: 'S1 counts the replies.',
+      harm: 'x = 1 is on every server, but is not marked as committed.',
+      cause: 'S1 counts each follower one entry short.',
+    },
+    'reply-term-ignored': {
+      setUp: 'S1 is cut off while S2 wins term 2. Then S1 reaches S3 again.',
+      next: 'A client sends x = 1 to the old leader, S1.',
+      cause: 'S1 ignored the term in S3’s replies, and accepted x = 1, which it cannot commit.',
+    },
+    'reply-success-ignored': {
+      setUp: 'S1 becomes leader. S2 and S3 lack entry 1, so they reject its AppendEntries.',
+      next: 'S1 commits y = 2, and crashes. S2 takes over.',
+      cause: 'S1 counted rejections as copies, and committed y = 2, which only S1 had.',
+    },
+    'no-bounds-check': {
+      setUp: 'S3 lacks entry 1 when the new leader’s heartbeat arrives.',
+      cause:
+        'S3 looked up prevLogIndex without checking its log’s length. In correct Raft, it would reject the request.',
+    },
+    'votes-for-anyone': {
+      setUp: 'S1 and S2 both ask S3 for its vote in term 1.',
+      next: 'The candidates count their votes.',
+      cause: 'S3 voted for both, so each had a majority.',
+    },
+    'vote-forgotten': {
+      setUp: 'S3 votes for S1 in term 1, and then crashes.',
+      next: 'S3 restarts, and S2 asks for its vote in term 1.',
+      cause: 'S3 forgot its vote for S1, and also voted for S2 after its restart.',
+    },
+    'term-forgotten': {
+      setUp: 'S3 votes for S1 in term 1, and then crashes.',
+      next: 'S3 restarts, and S2 asks for its vote in term 1.',
+      cause: 'S3 forgot its term and its vote for S1, and also voted for S2 after its restart.',
+    },
+    'half-is-majority': {
+      setUp: 'Four servers are split into two pairs, each with a candidate.',
+      next: 'The candidates count their votes.',
+      cause: 'Each of them won with 2 of 4 votes, but a majority is 3.',
+    },
+    'no-up-to-date-check': {
+      setUp: 'S3 misses the committed x = 1, and then starts an election.',
+      next: 'S3 counts that vote.',
+      cause: 'The voters did not compare logs, so S3 won without x = 1.',
+    },
+    'longer-log-wins': {
+      setUp: 'S1 has a long, old log. It misses y = 3, and then starts an election.',
+      next: 'S1 counts that vote.',
+      cause: 'The voters preferred S1’s longer log, although it lacks y = 3 from a later term.',
+    },
+    'later-term-wins': {
+      setUp: 'S3 gets x = 1 but misses y = 2, and then starts an election.',
+      next: 'S3 counts that vote.',
+      cause:
+        'All logs end in term 1, and the voters overlooked that S3’s is shorter: it lacks y = 2.',
+    },
+    'late-votes-counted': {
+      setUp: 'S3’s vote for S1 is slow. Meanwhile, S1 and S2 compete for term 2.',
+      cause:
+        'S1 counted S3’s late vote from term 1, but in term 2, S3 voted for S2. In correct Raft, S1 would ignore it.',
+    },
+    'votes-counted-twice': {
+      setUp: 'S1 and S2 compete, and the network duplicates S3’s vote for S1.',
+      cause:
+        'S1 counted S3’s vote twice, and won with only 2 of 5 voters. In correct Raft, each voter counts once.',
+    },
+    'vote-freed-on-yielding': {
+      setUp: 'S1, S2 and S3 compete for term 1, and S1 wins.',
+      next: 'S3’s request reaches S2.',
+      cause:
+        'S2 cleared its vote for itself, and then voted for S3. S3 still lacks a majority, so S1 stays the only leader.',
+    },
+    'candidate-keeps-term': {
+      setUp: 'S1’s election timer runs out.',
+      next: 'S1 wins. Then S2 times out, and asks S3 for its vote.',
+      cause: 'Neither S1 nor S2 raised its term, so both elections took place in term 0.',
+    },
+    'timeouts-not-random': {
+      setUp: 'All five election timers run out at the same moment.',
+      next: 'All five time out together, again and again.',
+      cause: 'With equal timeouts, all five servers split the vote three times in a row.',
+    },
+    'heartbeats-do-not-count': {
+      setUp: 'A healthy cluster elects a leader, which sends empty heartbeats.',
+      next: 'The followers’ timers run on between the heartbeats.',
+      cause: 'The heartbeats arrived, but did not reset the timers, so followers timed out.',
+    },
+    'old-terms-restart-timer': {
+      setUp: 'The old leader, S1, can send but not receive. S2 takes over, and crashes.',
+      next: 'S1’s heartbeats keep coming, and a client sends x = 1.',
+      harm: 'The cluster has no working leader, so x = 1 is stuck.',
+      cause: 'S1’s outdated heartbeats kept resetting the timers, so nobody replaced S2.',
+    },
+    'refusals-restart-timer': {
+      setUp: 'The leader crashes. S3 lacks x = 1 and cannot win, but times out first.',
+      next: 'S3 times out again before S2 does.',
+      cause: 'Each of S3’s hopeless elections reset the timer of S2, which could have won.',
+    },
+    'log-forgotten': {
+      setUp: 'S1 commits x = 1, which only S1 and S2 have. Then S1 crashes.',
+      next: 'S2 crashes too, and restarts. Then S3 asks for its vote.',
+      cause: 'S1 and S2 lost x = 1 in their crashes, so S2 voted for S3, which never had it.',
+    },
+    'log-cut-on-stepping-down': {
+      setUp: 'S1 commits x = 1. S2 takes over without knowing that, and then S3 times out.',
+      next: 'S3 counts that vote.',
+      cause: 'S2 deleted x = 1 when it stepped down, and then voted for S3, which never had it.',
+    },
+    'heartbeats-unchecked': {
+      setUp: 'S1 is cut off with an old x = 1, while the others commit y = 2. Then S1 returns.',
+      harm: 'At index 1, S2 applied y = 2, but S1 applied x = 1.',
+      cause:
+        'S1 accepted a heartbeat without comparing logs, and so committed its old entry. In correct Raft, it would reject the heartbeat.',
+    },
+    'always-truncates': {
+      setUp: 'An AppendEntries with x = 1 is so slow that it reaches S2 after y = 2.',
+      next: 'S1 crashes, and S2 takes over.',
+      cause: 'The late request made S2 delete y = 2, which was committed. Then S1 crashed.',
+    },
+    'tail-kept': {
+      setUp: 'S2 gets two entries from S1. A new leader, S3, then sends S2 a different entry 1.',
+      harm: 'S1 and S2 share entry 2, but their entry 1 differs.',
+      cause:
+        'S2 replaced entry 1 with y = 3, but kept the old x = 2 after it. In correct Raft, it would delete both.',
+    },
+    'appends-blindly': {
+      setUp: 'S1 never hears that S2 has x = 1, so it resends x = 1 together with y = 2.',
+      harm: 'Entry 2 from term 1 is y = 2 on S1, but x = 1 on S2.',
+      cause:
+        'S2 appended the resent x = 1 a second time. In correct Raft, it would skip entries that it has.',
+    },
+    'commits-old-terms': {
+      setUp: 'As in Figure 8, S1 is elected again, and copies its old x = 1 to S3.',
+      next: 'S2 appends x = 2 in term 2, and then starts an election.',
+      cause:
+        'S1 committed x = 1 from term 1 by counting copies. S2’s log ends in term 2, so S2 could still win.',
+    },
+    'commits-own-tail': {
+      setUp: 'S3 has an old x = 1, and misses the commit of x = 2. Then a heartbeat arrives.',
+      harm: 'At index 1, S1 applied x = 2, but S3 applied x = 1.',
+      cause:
+        'S3 took the leader’s commitIndex to cover its own x = 1. In correct Raft, it would wait for x = 2.',
+    },
+    'commits-blindly': {
+      setUp: 'S3 misses the commit of x = 2. Then an empty heartbeat arrives.',
+      cause:
+        'S3 copied the leader’s commitIndex, and tried to apply an entry that it lacks. In Raft, commitIndex never passes the end of the log.',
+    },
+    'late-acks-counted': {
+      setUp: 'S2’s replies to S1 are slow. Meanwhile, S1’s log is overwritten, and S1 leads again.',
+      next: 'Another old reply makes S1 commit z = 4. S1 crashes, and S3 takes over.',
+      cause:
+        'S1 counted a reply from term 2 as S2’s copy of z = 4, and committed it with only 2 of 5 copies.',
+    },
+    'match-is-last-index': {
+      setUp: 'S1 appends x = 1 while the reply to an earlier heartbeat is on its way.',
+      next: 'S1 miscounts y = 2 in the same way, and crashes. S2 takes over.',
+      cause:
+        'S1 took S2’s reply for x = 1 to confirm y = 2 as well, and committed y = 2, which only S1 had.',
+    },
+    'match-not-reset': {
+      setUp: 'S1 notes that S2 has entry 2. Then S1 loses its leadership.',
+      next: 'S1 leads again, commits z = 4, and crashes. S3 takes over.',
+      cause:
+        'Elected again, S1 took S2’s old entry 2 for a copy of z = 4, and committed it with only 2 of 5 copies.',
+    },
+    'no-op-of-old-term': {
+      setUp: 'S1 is cut off, and appends x = 1 in term 1. Then S2 wins term 2.',
+      harm: 'Entry 2 from term 1 is x = 1 on S1, but a no-op on S2.',
+      cause:
+        'S2 leads term 2, but labelled its no-op with term 1. In correct Raft, it would use its own term.',
+      note: NO_OP,
+    },
+    'no-op-not-understood': {
+      setUp: 'S1 becomes leader, and replicates its no-op.',
+      cause: 'S1’s state machine took the no-op for a command. In Raft, it skips that entry.',
+      note: NO_OP,
+    },
+    'hint-is-own-end': {
+      setUp: 'S3 is down, so the leader, S1, needs S2. Their logs conflict.',
+      next: 'S1 tries again with a new write, y = 1.',
+      harm: 'S1 cannot repair S2’s log, so y = 1 is stuck.',
+      cause: 'S2’s hint keeps pointing past the conflict, so S1 never goes back far enough.',
+      note: HINT,
+    },
+    'late-hint-believed': {
+      setUp: 'S2 rejects S1’s first heartbeat. That reply is delayed until S2 has caught up.',
+      next: 'The entries reach S2 again.',
+      cause:
+        'S1 acted on the outdated rejection, and sent S2 its whole log again. That is only waste.',
+      note: HINT,
+    },
+    'pre-vote-is-vote': {
+      setUp: 'S1 starts its election while S3’s reply to the pre-vote is on its way.',
+      next: 'S1 is cut off, and S2 asks S3 for its vote in term 1.',
+      cause: 'S1 won on S3’s pre-vote, which promises nothing. S3 then gave its real vote to S2.',
+      note: PRE_VOTE,
+    },
+    'pre-vote-term-ignored': {
+      setUp: 'S3 is down. S1 has the longer log, and S2 has the higher term.',
+      next: 'S1 and S2 both try again.',
+      cause: 'S1 never adopts S2’s term, so S1 and S2 keep refusing each other’s pre-votes.',
+      note: PRE_VOTE,
+    },
+    'pre-vote-restarts-timer': {
+      setUp: 'S1 asks for pre-votes, but no reply can reach it.',
+      next: 'S1 keeps asking.',
+      cause: 'S1’s requests keep resetting the timers of S2 and S3, so neither starts an election.',
+      note: PRE_VOTE,
+    },
+    'sticky-without-check': {
+      setUp: 'S1 becomes leader.',
+      next: 'S1 stops hearing its followers. S3 tries to take over, and a client sends x = 1.',
+      harm: 'S1 can neither commit x = 1 nor be replaced.',
+      cause:
+        'S1 hears nobody, but does not step down. Its heartbeats make S2 ignore S3’s elections.',
+      note: CHECK_QUORUM,
+    },
+    'sticky-adopts-term': {
+      setUp: 'S3 loses its link to the leader, S1, and asks S2 for a vote.',
+      next: 'S2 replies to S1’s next heartbeat.',
+      cause: 'S2 adopted S3’s term, and its next reply made S1 step down.',
+      note: CHECK_QUORUM,
+    },
+    'leader-counts-late-answers': {
+      setUp: 'S1 becomes leader, and its followers’ replies renew its lease.',
+      next: 'S2 takes over, and commits x = 1. An old reply reaches S1, and then a read.',
+      cause:
+        'A slow reply renewed S1’s lease after S2 had taken over, so S1 answered the read alone.',
+      note: LEASE,
+    },
+    'transfer-to-laggard': {
+      setUp: 'S3 misses x = 1. Then S1 is asked to hand its leadership to S3.',
+      next: 'S3 asks for votes with a log that is behind.',
+      cause: 'S3’s election deposed S1, but S3 could not win without x = 1.',
+    },
+    'commands-during-transfer': {
+      setUp: 'S1 hands its leadership to S2, and a client sends x = 1 at that moment.',
+      next: 'S2 asks for votes, but lacks x = 1.',
+      cause: 'S2’s election deposed S1, but the new x = 1 had left S2’s log behind, so S2 lost.',
+    },
+    'transfer-never-ends': {
+      setUp: 'S1 tries to hand its leadership to S2, which has crashed.',
+      next: 'A client sends x = 1 to S1.',
+      harm: 'S1 has refused the write x = 1, although it has a majority.',
+      cause: 'S1 takes no writes during a handover, and still waits for the crashed S2.',
+    },
+    'reads-unconfirmed': {
+      setUp: 'S1 is cut off while S2 takes over and commits x = 1. Then S1 gets a read.',
+      cause:
+        'S1 answered alone, unaware that S2 had replaced it. In correct Raft, it would first ask a majority.',
+    },
+    'reads-before-first-commit': {
+      setUp: 'S1 commits x = 1. S2 takes over without knowing that, and gets a read.',
+      next: 'S3 rejects the no-op, but its reply confirms that S2 leads.',
+      cause:
+        'S2 knew that it leads, but not yet what is committed. It answered before it had committed its no-op and applied x = 1.',
+      note: NO_OP,
+    },
+    'lease-trusts-clock': {
+      setUp: 'S1 has a slow clock, and is cut off. S2 commits x = 1, and S1 gets a read.',
+      cause:
+        'By S1’s slow clock, its lease was still valid, so it answered alone. In correct Raft, a lease ends earlier to allow for drift.',
+      note: LEASE,
+    },
+    'lease-outlives-transfer': {
+      setUp: 'S1 hands its leadership to S2, and is cut off. S2 commits x = 1, and S1 gets a read.',
+      cause:
+        'S1 still trusted its lease after handing over to S2. In correct Raft, a handover ends the lease.',
+      note: LEASE,
+    },
+    'lease-forgotten': {
+      setUp: 'S1’s lease rests on S2’s promise alone. Then S1 is cut off, and S2 restarts.',
+      next: 'S2 votes for S3, which commits x = 1. Then S1 gets a read.',
+      cause:
+        'S2 had promised S1 not to vote, but forgot that, and elected S3. S1 still trusted the promise, and read without asking.',
+      note: LEASE,
+    },
+    'old-snapshot-installed': {
+      setUp: 'A second copy of S1’s snapshot reaches S2 after x = 2 is committed.',
+      next: 'S3 asks S2 for its vote.',
+      cause:
+        'S2 installed the old snapshot again, which deleted x = 2. It then voted for S3, which never had it.',
+    },
+    'restart-from-nothing': {
+      setUp: 'S2 saves x = 1 in a snapshot, and then crashes and restarts.',
+      harm: 'S2 has lost x = 1, which it had applied.',
+      cause:
+        'S2 restarted with an empty state machine. In correct Raft, it would load x = 1 from its snapshot.',
+    },
+    'snapshot-of-now': {
+      setUp: 'Two entries each add 1 to x. Then S2 takes a snapshot up to entry 1.',
+      next: 'S2 restarts from that snapshot.',
+      harm: 'After entry 1, S2 has x = 2, where it should have x = 1.',
+      cause:
+        'S2’s snapshot of entry 1 already included entry 2. S2 will apply entry 2 again, and reach x = 3.',
+    },
+    'sessions-of-the-leader': {
+      setUp: 'A client adds 1 to x through the leader, S1.',
+      next: 'S2 takes over, and the client retries its request.',
+      cause:
+        'As a follower, S2 did not record the request. As the leader, it executed the retry, so x = 2.',
+      note: SESSION,
+    },
+    'sessions-not-in-snapshot': {
+      setUp: 'A client adds 1 to x. Then S2 takes a snapshot.',
+      next: 'S2 restarts from that snapshot, and the client retries its request.',
+      harm: 'S2 has executed one request twice: it has x = 2 instead of x = 1.',
+      cause:
+        'S2 restarted from a snapshot without sessions, so it executed a retry that S1 skipped.',
+      note: SESSION,
+    },
+    'learner-counted': {
+      setUp: 'Two of three voters are running. S1 adds S4, which is down, as a learner.',
+      harm: 'S1 does not commit, although two of three voters have the entry.',
+      cause: 'S1 counts the learner S4 as a voter, so 2 copies are too few.',
+      note: LEARNER,
+    },
+    'learner-refuses-vote': {
+      setUp: 'S3 never hears that it has become a voter. Then the leader crashes.',
+      next: 'S2 waits for a majority.',
+      cause: 'S2 needs S3’s vote, but S3 believes that it is still a learner, and refuses.',
+      note: LEARNER,
+    },
+    'learner-stands': {
+      setUp: 'S4 joins the cluster as a learner.',
+      next: 'S4 stops hearing from the leader, and times out.',
+      cause: 'The learner S4 timed out, and its election deposed S1.',
+      note: LEARNER,
+    },
+    'no-joint': {
+      setUp: 'S2 and S3 are cut off. S1 replaces them as voters with S4 and S5.',
+      next: 'S2 already leads the old voters. S4 asks the new ones for their votes.',
+      cause: 'Without joint consensus, S2 won among the old voters, and S4 among the new ones.',
+    },
+    'one-majority': {
+      setUp: 'S2 and S3 are cut off. S1 replaces them as voters with S4 and S5.',
+      next: 'S2 asks S3 for its vote, under the old configuration.',
+      cause:
+        'S1 committed the change without a majority of the old voters, so S2 and S3 could elect a leader that lacks it.',
+    },
+    'removed-leader-counts-itself': {
+      setUp: 'The leader, S1, removes itself from the voters, and adds S4.',
+      next: 'S2 and S3 miss the last entry of the change, and hold an election.',
+      cause:
+        'S1 counted its own copy among the new voters. It committed the last entry of the change, which S2 and S3 lack.',
+    },
+    'single-without-no-op': {
+      setUp: 'S1 starts to remove S2, but is cut off. S2 takes over, and removes S1 at once.',
+      next: 'S2 commits its change with S3. Then S1 asks S4 for its vote.',
+      cause:
+        'S2 changed the voters before committing its no-op. S2 and S3 then formed one majority, and S1 and S4 another.',
+      note: NO_OP,
+    },
+    'changes-overlap': {
+      setUp: 'S2 and S3 are cut off. S1 adds S4 as a voter, and then S5 without waiting.',
+      next: 'S2 asks S3 for its vote, under the old configuration.',
+      cause: 'After two changes at once, S1, S4 and S5 formed one majority, and S2 and S3 another.',
+    },
   },
 };

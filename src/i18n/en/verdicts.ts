@@ -97,8 +97,8 @@ export const enVerdicts = defineEnglishTemplates<VerdictPhrase & { values: { ser
     'won-without': 'elected without {name}',
     'applied-entry': 'applied {name}',
     'applied-other': 'applied something else',
-    computed: 'ended up with {key} = {value}',
-    'computed-nothing': 'ended up without {key}',
+    computed: '{key} = {value} after entry {index}',
+    'computed-nothing': 'no {key} after entry {index}',
 
     // Compared values
     'message-term': '{sender} sent term {sent}, {node} has term {own}',

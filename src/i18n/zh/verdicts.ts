@@ -90,8 +90,8 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'won-without': '缺少 {name}却当选',
   'applied-entry': '应用了 {name}',
   'applied-other': '应用了别的内容',
-  computed: '结果是 {key} = {value}',
-  'computed-nothing': '结果中没有 {key}',
+  computed: '条目 {index} 之后 {key} = {value}',
+  'computed-nothing': '条目 {index} 之后没有 {key}',
 
   'message-term': '{sender} 发来任期 {sent}，{node} 是任期 {own}',
   'asked-earlier': '请求发于任期 {requestTerm}，现为任期 {currentTerm}',

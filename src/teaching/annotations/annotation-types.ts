@@ -128,7 +128,12 @@ export type ViolatingServerAction =
       readonly term: number;
     })
   | { readonly did: 'applied-other'; readonly index: number }
-  | { readonly did: 'computed'; readonly key: string; readonly value: string | null };
+  | {
+      readonly did: 'computed';
+      readonly index: number;
+      readonly key: string;
+      readonly value: string | null;
+    };
 
 /** Two acts that together violate a safety property. */
 export interface ContradictionAnnotation {

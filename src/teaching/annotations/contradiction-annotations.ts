@@ -82,8 +82,8 @@ function findActs(
         const { key, values } = differs;
         return actsIn(
           index,
-          { did: 'computed', key, value: values[0] },
-          { did: 'computed', key, value: values[1] },
+          { did: 'computed', index, key, value: values[0] },
+          { did: 'computed', index, key, value: values[1] },
         );
       }
       const entry = firstSeenIn(safety.applied);

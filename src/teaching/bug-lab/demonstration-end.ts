@@ -10,7 +10,7 @@ export interface DemonstrationEnd {
   readonly event: number;
   /** How the bug has led to the harm. */
   readonly why: LocalizedText;
-  /** A violation or a crash has its own title and its own note beside the logs. */
+  /** Without these, the violation or the crash supplies the title and the note beside the logs. */
   readonly title?: LocalizedText;
   readonly badge?: LocalizedText;
 }

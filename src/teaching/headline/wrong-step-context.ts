@@ -86,14 +86,10 @@ function skippedRuleOf({ node, actual, correct }: DeviationFact, world: World) {
     return because('although-higher-term', { term });
   if ((does === 'set-timer' && correct.does === 'run-no-timer') || does === 'campaign')
     return !isVoter && because('although-non-voter');
-  if (does === 'resend') {
-    const confirmed = server?.node.leadership?.matchIndex[actual.peer] ?? 0;
-    return actual.index <= confirmed && because('although-confirmed', actual);
-  }
-  if (does === 'use-voters' && correct.does === 'use-joint') return because('in-one-step');
-  if (does === 'use-voters' && correct.does === 'keep-voters') return because('too-early');
-  if (does === 'confirm-read' && correct.does === 'delay-read') return because('not-for-commit');
-  return does === 'await-successor' && correct.does === 'end-transfer' && because('past-limit');
+  if (does !== 'resend' || !world.event.facts.some(({ kind }) => kind === 'next-index-lowered'))
+    return null;
+  const confirmed = server?.node.leadership?.matchIndex[actual.peer] ?? 0;
+  return actual.index <= confirmed && because('although-confirmed', actual);
 }
 
 function findReplyTerm(world: World): number | undefined {

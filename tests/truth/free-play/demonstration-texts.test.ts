@@ -16,8 +16,8 @@ const STALE_READ =
   'S1 wins t1; S2 wins t2; S2 commits x = 1; S1 is asked GET x; no S1 holds x = 1; no S1 steps down';
 
 /**
- * What the two texts of each demonstration claim, as the beginnings of lines from `observe`. These must occur in this
- * order before the end. A line after "no" must never occur.
+ * What the texts of each demonstration claim, as the beginnings of lines from `observe`. These must occur in this
+ * order before the end. A line after "no" must never occur, and one after "later" must occur soon after the end.
  */
 const CLAIMS: Readonly<Record<BugName, string>> = {
   'one-timer': NEEDLESS,
@@ -26,7 +26,7 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'reply-term-ignored':
     'S1 wins t1; S2 wins t2; S3 gets append_entries S1; S1 hears no S3; S1 stores x = 1; no S1 steps down; no S1 commits',
   'reply-success-ignored':
-    'S1 wins; S1 hears no S2; S1 counts S2; S1 commits y = 2; S1 hears no S3; S2 wins; no S2 stores; no S3 stores',
+    'S1 wins; S1 hears no S2; S1 counts S2; S1 commits y = 2; S1 hears no S3; S1 crashes; S2 wins; no S2 stores; no S3 stores',
   'no-bounds-check': 'S1 wins; S3 gets append_entries S1; S3 panics; no S3 stores',
   'votes-for-anyone': 'S3 votes S1 t1; S3 votes S2 t1; S1 wins t1; S2 wins t1',
   'vote-forgotten':
@@ -46,7 +46,7 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
     'S2 votes S2; S1 hears yes S3; S1 hears yes S3; S1 wins; no S4 votes S1; no S5 votes S1; no S2 votes S1',
   'vote-freed-on-yielding':
     'S2 votes S2 t1; S3 votes S3 t1; S1 wins t1; S2 votes nobody; S2 votes S3 t1; no S4 votes S3; no S5 votes S3; no S1 steps down',
-  'candidate-keeps-term': 'S1 votes S1 t0; S1 wins t0; S2 votes S2 t0; S2 wins t0',
+  'candidate-keeps-term': 'S1 votes S1 t0; S1 wins t0; S2 votes S2 t0; S3 votes S2; S2 wins t0',
   'timeouts-not-random':
     'S1 votes S1 t1; S5 votes S5 t1; S1 votes S1 t2; S5 votes S5 t2; S1 votes S1 t3; S5 votes S5 t3; S5 hears no S1 request_vote t3; no S1 votes S1 t4',
   'heartbeats-do-not-count': NEEDLESS,
@@ -61,26 +61,26 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'heartbeats-unchecked':
     'S1 stores x = 1; S1 misses S2; S2 commits y = 2; S1 gets append_entries; S1 holds x = 1; no S1 stores y = 2',
   'always-truncates':
-    'S1 stores x = 1; S2 stores y = 2; S1 commits y = 2; S2 loses y = 2; S1 crashes',
+    'S1 stores x = 1; S2 stores y = 2; S1 commits y = 2; S2 loses y = 2; S1 crashes; S2 wins',
   'tail-kept':
     'S1 wins; S2 stores x = 1; S2 stores x = 2; S3 wins; S2 loses x = 1; S2 stores y = 3; no S2 loses x = 2',
   'appends-blindly':
-    'S2 stores x = 1; S1 misses S2; S1 stores y = 2; S2 stores x = 1; S2 stores y = 2',
+    'S2 stores x = 1; S1 misses S2; S1 stores y = 2 t1; S2 stores x = 1 t1; S2 stores y = 2',
   'commits-old-terms':
     'S1 stores x = 1 t1; S1 wins t3; S3 stores x = 1 t1; S1 commits x = 1 t1; S2 stores x = 2 t2; S2 wins t4',
   'commits-own-tail':
     'S3 stores x = 1; S1 commits x = 2; S3 gets append_entries; S3 commits x = 1; no S3 stores x = 2',
   'commits-blindly': 'S1 commits x = 2; S3 gets append_entries; S3 panics; no S3 stores',
   'late-acks-counted':
-    'S1 wins t2; S1 loses x = 1; S1 wins t4; S4 stores z = 4; S1 hears yes S2 append_entries t2; S1 counts S2 at 2; S1 commits z = 4; no S2 stores z; no S3 stores z; no S5 stores z',
+    'S1 wins t2; S1 loses x = 1; S1 wins t4; S4 stores z = 4; S1 hears yes S2 append_entries t2; S1 counts S2 at 2; S1 commits z = 4; S1 crashes; S3 wins; no S2 stores z; no S3 stores z; no S5 stores z',
   'match-is-last-index':
-    'S1 stores x = 1; S1 counts S2 at 1; S2 stores x = 1; S1 stores y = 2; S1 hears yes S2; S1 commits y = 2; no S2 stores y; no S3 stores y',
+    'S1 stores x = 1; S1 counts S2 at 1; S2 stores x = 1; S1 stores y = 2; S1 hears yes S2; S1 commits y = 2; S1 crashes; S2 wins; no S2 stores y; no S3 stores y',
   'match-not-reset':
-    'S1 counts S2 at 2; S1 steps down; S1 wins t4; S1 counts S2 at 2; S4 stores z = 4; S1 commits z = 4; no S2 stores z; no S3 stores z; no S5 stores z',
+    'S1 counts S2 at 2; S1 steps down; S1 wins t4; S1 counts S2 at 2; S4 stores z = 4; S1 commits z = 4; S1 crashes; S3 wins; no S2 stores z; no S3 stores z; no S5 stores z',
   'no-op-of-old-term': 'S1 stores x = 1 t1; S2 wins t2; S2 stores no-op t1; no S2 stores x',
   'no-op-not-understood': 'S1 wins; S2 stores no-op; S1 panics',
   'hint-is-own-end':
-    'S3 crashes; S1 wins; S1 hears no S2; S1 hears no S2; no S1 counts S2; no S2 loses',
+    'S3 crashes; S1 wins; S1 hears no S2; S1 stores y = 1; S1 hears no S2; no S1 commits; no S1 counts S2; no S2 loses',
   'late-hint-believed': 'S1 counts S2 at 5; S1 hears no S2; S2 gets append_entries S1',
   'pre-vote-is-vote':
     'S1 votes S1 t1; S1 hears yes S3 pre_vote; S1 wins t1; S3 votes S2 t1; no S3 votes S1',
@@ -93,15 +93,16 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'sticky-adopts-term':
     'S1 wins; S3 misses S1; S2 gets request_vote S3; S2 enters t2; S1 hears no S2; S1 steps down',
   'leader-counts-late-answers':
-    'S1 wins; S1 hears yes; S2 wins; S1 hears yes S2; S1 is asked GET x; no S1 steps down',
+    'S1 wins; S1 hears yes; S2 wins; S1 hears yes S2; S2 commits x = 1; S1 is asked GET x; no S1 steps down',
   'transfer-to-laggard':
     'S1 commits x = 1; S3 gets timeout_now S1; S3 votes S3; S1 steps down; no S3 stores; no S3 wins',
   'commands-during-transfer':
     'S1 stores x = 1; S2 gets timeout_now S1; S1 steps down; S2 hears no; no S2 stores; no S2 wins',
-  'transfer-never-ends': 'S1 wins; S2 crashes; S1 is asked x = 1; no S1 stores; no S1 steps down',
+  'transfer-never-ends':
+    'S1 wins; S2 crashes; S1 hears yes S3; S1 is asked x = 1; no S1 stores; no S1 steps down',
   'reads-unconfirmed': STALE_READ,
   'reads-before-first-commit':
-    'S1 commits x = 1; S2 wins; S2 stores no-op t2; S2 is asked GET x; no S2 commits no-op t2; no S2 holds x = 1',
+    'S1 commits x = 1; S2 wins; S2 stores no-op t2; S2 is asked GET x; S2 hears no S3; no S2 commits no-op t2; no S2 holds x = 1',
   'lease-trusts-clock': STALE_READ,
   'lease-outlives-transfer':
     'S2 gets timeout_now S1; S2 wins t2; S2 commits x = 1; S1 is asked GET x; no S1 steps down',
@@ -111,11 +112,12 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
     'S2 gets install_snapshot S1; S1 commits x = 2; S2 gets install_snapshot S1; S2 loses x = 2; S2 votes S3; no S3 stores x = 2',
   'restart-from-nothing':
     'S2 holds x = 1; S2 has snapshot 1; S2 crashes; S2 holds x = undefined; S2 restarts',
-  'snapshot-of-now': 'S2 holds x = 2; S2 has snapshot 1; S2 crashes; S2 restarts; S2 holds x = 2',
+  'snapshot-of-now':
+    'S2 holds x = 1; S2 holds x = 2; S2 has snapshot 1; S2 crashes; S2 restarts; S2 holds x = 2; later S2 holds x = 3',
   'sessions-of-the-leader':
     'S1 is asked ADD x 1; S2 holds x = 1; S2 wins; S2 is asked ADD x 1; S2 holds x = 2',
   'sessions-not-in-snapshot':
-    'S1 is asked ADD x 1; S2 has snapshot; S2 restarts; S1 is asked ADD x 1; S2 holds x = 2; no S1 holds x = 2',
+    'S1 is asked ADD x 1; S1 holds x = 1; S2 has snapshot; S2 restarts; S1 is asked ADD x 1; S2 holds x = 2; no S1 holds x = 2',
   'learner-counted':
     'S3 crashes; S4 crashes; S1 stores MEMBERS S1 S2 S3 LEARNERS S4; S1 counts S2 at 1; no S1 commits',
   'learner-refuses-vote':
@@ -146,10 +148,14 @@ function findUntrueClaims(bug: BugName): readonly string[] {
   const worlds = [createWorld(origin)];
   while (worlds.length <= stops.at(-1)!.events!) worlds.push(advanceWorldOneEvent(worlds.at(-1)!));
   const events = observe(worlds);
+  const afterwards = [worlds.at(-1)!];
+  while (afterwards.length < 30) afterwards.push(advanceWorldOneEvent(afterwards.at(-1)!));
   const find = (claim: string, from: number): number =>
     events.findIndex((lines, i) => i >= from && lines.some((line) => line.startsWith(claim)));
   let [position, previous] = [0, ''];
   return CLAIMS[bug].split('; ').filter((claim) => {
+    if (claim.startsWith('later '))
+      return !observe(afterwards).slice(1).flat().includes(claim.slice('later '.length));
     if (claim.startsWith('no ')) return find(claim.slice('no '.length), 0) >= 0;
     const found = find(claim, claim === previous ? position + 1 : position);
     [position, previous] = [Math.max(position, found), claim];
@@ -170,7 +176,7 @@ describe('The texts of a bug’s demonstration', () => {
 
   it('name only servers, commands and terms about which a claim is checked', () => {
     const unchecked = bugs.flatMap((bug) =>
-      namesIn(demonstrationWords.en.bugs[bug].join(' '))
+      namesIn(Object.values(demonstrationWords.en.bugs[bug]).join(' '))
         .filter((name) => !CLAIMS[bug].includes(name))
         .map((name) => `${bug}: ${name}`),
     );
@@ -179,7 +185,12 @@ describe('The texts of a bug’s demonstration', () => {
 
   it('name the same things in both languages', () => {
     const [en, zh] = [demonstrationWords.en, demonstrationWords.zh].map((words) =>
-      bugs.map((bug) => `${bug}: ${words.bugs[bug].map(namesIn).join(' / ')}`),
+      bugs.map(
+        (bug) =>
+          `${bug}: ${Object.entries(words.bugs[bug])
+            .map(([key, text]) => `${key} ${namesIn(text).join()}`)
+            .join(' / ')}`,
+      ),
     );
     expect(zh).toEqual(en);
   });

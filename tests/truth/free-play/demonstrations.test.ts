@@ -120,8 +120,10 @@ async function expectEndingOf(bug: BugName): Promise<void> {
   expect([second.hasPaused, headlineKindOf(state)]).toEqual([true, 'broken']);
 
   const faulty = worldsOf(page);
-  const [setUp, cause] = demonstrationWords.en.bugs[bug];
-  expect(first.headlines.map((shown) => shown.title)).toEqual([setUp]);
+  const { setUp, next, harm, cause } = demonstrationWords.en.bugs[bug];
+  expect(first.headlines.map((shown) => shown.title)).toEqual([`Coming up: ${setUp}`]);
+  expect(second.headlines.map((shown) => shown.title)).toEqual(next ? [`Coming up: ${next}`] : []);
+  expect(title).toBe(harm ?? title);
   expect(first.playedMs).toBeGreaterThan(readingTimeMs(setUp, 'en'));
   expect(why).toContain(cause);
   // The red banner never stands above a plain "Safety holds".
@@ -132,7 +134,8 @@ async function expectEndingOf(bug: BugName): Promise<void> {
   await openRerunWithoutBug(page, state.moment, 'correct');
   const { world, safety } = page.playhead().moment;
   expect([world.oddities.mistakes, safety.violations]).toEqual([{}, []]);
-  const numbers = `${title} ${why.slice(why.indexOf('With correct'))}`.match(/\d[\d,]*/g) ?? [];
+  const numbers =
+    `${harm ? '' : title} ${why.slice(why.indexOf('With correct'))}`.match(/\d[\d,]*/g) ?? [];
   const check = HARM_CHECKS[BUG_REPROS[bug].breaks];
   const values = numbers.map((number) => Number(number.replaceAll(',', '')));
   expect(check?.(values, faulty, worldsOf(page)) ?? true, `${title} ${why}`).toBe(true);

@@ -77,7 +77,7 @@ export const enDeviationHeadlines = {
   'to-track-contact': '{s|keeps|keep} checking that a majority replies',
   'to-track-no-contact': '{s|skips|skip} the check that a majority still replies',
   'to-assume-leader': '{s|waits|wait} out any lease before voting',
-  'to-assume-no-leader': '{s|is|be} ready to vote at once',
+  'to-assume-no-leader': '{s|forgets|forget} any promise not to vote during a lease',
 
   // What makes a step wrong
   'without-new-term': ' without raising its term',
@@ -98,7 +98,7 @@ export const enDeviationHeadlines = {
   'although-refused': ', although {follower} rejected the request',
   'by-reply-from': ', trusting a reply from term {term}',
   'by-old-reply': ', trusting a reply from an earlier term',
-  'although-confirmed': ', although {peer} has already confirmed that entry',
+  'although-confirmed': ', because a rejection arrives for entries that {peer} has confirmed',
   'although-earlier-term': ', although it is from an earlier term',
   'although-behind': ', although {to} has not confirmed every entry',
   'although-higher-term': ', although it gets a reply from term {term}',

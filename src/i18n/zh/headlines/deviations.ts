@@ -76,7 +76,7 @@ export const zhDeviationHeadlines = {
   'to-track-contact': '持续检查多数派是否应答',
   'to-track-no-contact': '不检查多数派是否还在应答',
   'to-assume-leader': '等可能存在的租约到期后再投票',
-  'to-assume-no-leader': '立即就可以投票',
+  'to-assume-no-leader': '忘记在租约期内不投票的承诺',
 
   // What makes a step wrong
   'without-new-term': '，却没有增加任期',
@@ -97,7 +97,7 @@ export const zhDeviationHeadlines = {
   'although-refused': '，尽管 {follower} 拒绝了请求',
   'by-reply-from': '，依据的却是任期 {term} 的应答',
   'by-old-reply': '，依据的却是更早任期的应答',
-  'although-confirmed': '，尽管 {peer} 已经确认过该条目',
+  'although-confirmed': '，因为收到了拒绝，而 {peer} 已确认过这些条目',
   'although-earlier-term': '，尽管该条目属于更早的任期',
   'although-behind': '，尽管 {to} 还没有确认全部条目',
   'although-higher-term': '，尽管收到了任期 {term} 的应答',

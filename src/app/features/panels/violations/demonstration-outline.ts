@@ -27,11 +27,17 @@ export function outlineDemonstration(
   const { wrongStep, harm, setUp } = found;
   const first = {
     ...(wrongStep ?? harm),
-    watch: write((words) => (bug === null ? words.setUpOf(setUp) : words.bugs[bug][0])),
-    ...(bug !== null && { watchReason: write((words) => words.setsUp) }),
+    watch: write((words) =>
+      bug === null ? words.setUpOf(setUp) : words.comingUp(words.bugs[bug].setUp),
+    ),
+    ...(bug !== null && { watchReason: write((words) => words.bugs[bug].note ?? words.setsUp) }),
     pauses: true,
   };
-  const second = { ...harm, watch: write((words) => words.follows), pauses: true };
+  const watch = write(({ bugs, comingUp, follows }) => {
+    const next = bug && bugs[bug].next;
+    return next ? comingUp(next) : follows;
+  });
+  const second = { ...harm, watch, pauses: true };
   const stops = numberStops(
     { at: 0, events: 0 },
     wrongStep === null ? [] : [first],

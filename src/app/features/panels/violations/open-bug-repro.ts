@@ -24,8 +24,11 @@ export function openBugRepro(raftarium: Raftarium, bug: BugName): void {
 }
 
 function describeEnd(bug: BugName, event: number, harm: MeasuredHarm | null): DemonstrationEnd {
-  const cause = (words: DemonstrationWords): string => words.bugs[bug][1];
-  if (harm === null) return { event, why: inAllLanguages(demonstrationWords, cause) };
+  const cause = (words: DemonstrationWords): string => words.bugs[bug].cause;
+  const ownTitle = demonstrationWords.en.bugs[bug].harm !== undefined && {
+    title: inAllLanguages(demonstrationWords, (words) => words.bugs[bug].harm!),
+  };
+  if (harm === null) return { event, why: inAllLanguages(demonstrationWords, cause), ...ownTitle };
   const textsOf = (words: DemonstrationWords) => words.harms[harm.metric](harm);
   return {
     event,
@@ -34,6 +37,7 @@ function describeEnd(bug: BugName, event: number, harm: MeasuredHarm | null): De
       `${cause(words)}${words.gap}${textsOf(words)[1]}`.trim(),
     ),
     badge: inAllLanguages(demonstrationWords, (words) => textsOf(words)[2]),
+    ...ownTitle,
   };
 }
 
