@@ -30,6 +30,18 @@ const members = (to: string, voters: string[]): Move => ({
 
 export const EXAMPLE_RUNS: Readonly<Record<string, readonly [readonly Move[], Partial<Origin>?]>> =
   {
+    'a write that an automatic request overrules': [
+      [
+        timeOut('S1'),
+        50,
+        isolate('S1'),
+        write(9, 'S1'),
+        timeOut('S2'),
+        30,
+        { do: 'stream', to: 'leader', every: 100 },
+        150,
+      ],
+    ],
     'two timers set to the same time': [[setTimer('S1', 20), setTimer('S2', 20), crash('S3'), 60]],
     'two timers set close together': [[setTimer('S1', 20), setTimer('S2', 22), crash('S3'), 60]],
     'a race between two timers': [[setTimer('S1', 20), setTimer('S2', 22), 80]],

@@ -20,6 +20,8 @@ import { RunAccount, type Candidacy, type Deletion, type RefusalReason } from '.
 import { createRandom } from './runs.js';
 
 const RUNS = Number(process.env['RUNS'] ?? 20);
+/** These runs have the rarest stories: refused candidates, and a forced timeout in a minority. */
+const STAGED_SEEDS = [10_002, 10_007, 10_009];
 const ACTIONS = 12;
 /** Ten words at 300 words a minute. */
 const READING_MS = 2000;
@@ -428,7 +430,8 @@ function judgeStories(run: PlayedRun) {
 
 describe('The headline of a random run with faults', () => {
   it('tells every election and deletion, with its reason and servers', { timeout: 0 }, () => {
-    const runs = Array.from({ length: RUNS }, (_, i) => play(SEED * 10_000 + i));
+    const seeds = Array.from({ length: RUNS }, (_, i) => SEED * 10_000 + i);
+    const runs = Array.from(new Set([...STAGED_SEEDS, ...seeds]), play);
     const stories = runs.flatMap(judgeStories);
     const counts: Record<string, Record<string, number>> = {};
     for (const { kind, verdict } of stories)

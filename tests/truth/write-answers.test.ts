@@ -17,8 +17,8 @@ const WATCHING_MS = 90_000;
 const MIN_SHOWN_MS = 1000;
 /** The headline has this long to tell a result. */
 const RESULT_MS = 15_000;
-/** These runs have a write that is lost, and one that stays open. */
-const STAGED_SEEDS = [6, 8];
+/** In these runs, a write stays open, and one is lost. */
+const STAGED_SEEDS = [6, 16];
 
 interface Frame {
   readonly world: World;

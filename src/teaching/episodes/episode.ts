@@ -32,7 +32,7 @@ import {
   type OpenQuestion,
 } from './open-question.js';
 import { findClusterResult } from './cluster-result.js';
-import { findNoOpCommitter, findRequestResult, isStuck } from './request-result.js';
+import { findNoOpCommit, findRequestResult, isStuck } from './request-result.js';
 import { findRecentDeviation, type RecentDeviation } from './recent-deviation.js';
 import { findShownOutcome, listTrueOutcomes, type ShownOutcome } from './shown-outcome.js';
 
@@ -79,7 +79,7 @@ export function reportEpisode(moment: Moment, beforeHighlight: World | null = nu
     episode,
     action,
     outcome: successor ?? findShownOutcome(before, episode, action),
-    noOpCommitter: isWorking ? findNoOpCommitter(moment) : null,
+    noOpCommitter: (isWorking ? findNoOpCommit(moment)?.leader.id : null) ?? null,
     deviation: sinceDeviation.every(isRepeatedLoss) ? deviation : null,
   };
 }

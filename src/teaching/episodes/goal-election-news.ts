@@ -58,7 +58,7 @@ export function listElectionNews(start: Moment, end: Moment): readonly ElectionN
   const after = start.world.events;
   const facts = Array.from(recentFacts(end, after), ({ fact }) => fact).toReversed();
   const refusals = groupRefusals(facts.filter((fact) => fact.kind === 'vote-refused'));
-  const outcomes = [...outcomesSince(end.record, after)].toReversed();
+  const outcomes = outcomesSince(end.record, after).toReversed();
   const win = outcomes.findLast((one) => one.kind === 'won-election');
   const isActive = ({ id }: RaftNode): boolean =>
     facts.some((fact) =>

@@ -54,7 +54,7 @@ export function listLogNews(start: Moment, end: Moment): readonly LogNews[] {
 }
 
 function writeNews(start: Moment, { world, record, safety }: Moment): readonly LogNews[] {
-  const commit = [...outcomesSince(record, start.world.events)].find(
+  const commit = outcomesSince(record, start.world.events).find(
     ({ kind }) => kind === 'committed-write',
   );
   const committed =

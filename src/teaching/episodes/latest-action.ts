@@ -63,7 +63,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
     leader: repeats.length === 1 ? leaderHitBy(moment, action.fact) : null,
     isSettled:
       since.some((timed) => endsEpisode(moment, timed)) ||
-      [...outcomesSince(moment.record, action.event)].some(isRefusedCandidate),
+      outcomesSince(moment.record, action.event).some(isRefusedCandidate),
   };
 }
 

@@ -11,8 +11,10 @@ import {
   nodesReachableFrom,
 } from '../../core/simulation/reachable-nodes.js';
 import { type World, findServer } from '../../core/simulation/world.js';
-import { findLastFact, recentFacts } from '../explain/recent-facts.js';
-import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
+import { latestActionEventOf, outcomesSince } from '../../core/history/record/run-record.js';
+import type { WonElection } from '../../core/history/record/outcome-types.js';
+import type { TimedFact } from '../../core/history/timed-fact.js';
 import { findTimeoutOf } from './takeover-cause.js';
 
 export interface LeaderCycle {
@@ -39,29 +41,26 @@ function calmMsOf({ settings, oddities }: World): number {
 
 /** Returns the cycle that is under way, which needs two deposed leaders in a row since the last action or delivery by hand. */
 export function findLeaderCycle(moment: Moment): LeaderCycle | null {
-  const { world } = moment;
-  const action = findLastFact(
-    moment,
-    (fact, timed) => isAction(timed) || fact.kind === 'message-delivered',
-  );
-  const facts = [...recentFacts(moment, action?.event)].toReversed();
+  const { world, record, deliveries } = moment;
+  const since = Math.max(latestActionEventOf(record), deliveries.last() ?? 0);
+  const starts = itemsSince(record.elections, since).toReversed();
+  const wins = outcomesSince(record, since).filter((one) => one.kind === 'won-election');
   let deposals: MissedHeartbeat[] = [];
-  let win: TimedFact | undefined;
+  let win: WonElection | undefined;
   let challenge: TimedFact | undefined;
-  for (const [i, timed] of facts.entries()) {
-    if (challenge === undefined && isChallenge(world, timed.fact)) {
-      challenge = findTimeoutOf(facts.slice(0, i + 1));
+  for (const item of [...starts, ...wins].toSorted((a, b) => a.event - b.event))
+    if (!('fact' in item)) {
+      deposals = challenge?.missed ? [...deposals, challenge.missed] : [];
+      [win, challenge] = [item, undefined];
+    } else if (challenge === undefined && isChallenge(world, item.fact)) {
+      challenge = findTimeoutOf(starts.slice(0, starts.indexOf(item) + 1));
       if (challenge.at - (win?.at ?? 0) > calmMsOf(world)) deposals = [];
     }
-    if (timed.fact.kind !== 'became-leader') continue;
-    deposals = challenge?.missed ? [...deposals, challenge.missed] : [];
-    [win, challenge] = [timed, undefined];
-  }
-  if (deposals.length < 2 || win?.fact.kind !== 'became-leader') return null;
+  if (deposals.length < 2 || win === undefined) return null;
   const cycle = describeCycle(deposals);
   const hasCalmed = challenge === undefined && world.time - win.at > calmMsOf(world);
   // Two servers that cannot hear each other both follow a third.
-  const hasMediator = cycle.isMutual && !cycle.nodes.includes(win.fact.node);
+  const hasMediator = cycle.isMutual && !cycle.nodes.includes(win.candidate);
   return hasCalmed || hasMediator ? null : cycle;
 }
 

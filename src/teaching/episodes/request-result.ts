@@ -78,12 +78,21 @@ function findLatestAnswer(moment: Moment, since: number): RequestResult | null {
   return null;
 }
 
+interface LatestCommit {
+  readonly event: number;
+  readonly leader: RaftNode;
+  /** The commitIndex before. */
+  readonly from: number;
+  readonly entry: Entry;
+}
+
 /**
  * Returns the latest commit and its leader, if that leader has committed its whole log and nothing has happened to the
  * cluster since. The record has no item for a no-op or a configuration, because no client waits for them.
  */
-function findLatestCommit(moment: Moment): { leader: RaftNode; from: number; entry: Entry } | null {
-  const fact = findLastFact(moment, (one) => factTrait(one, 'episode') !== null)?.fact;
+function findLatestCommit(moment: Moment): LatestCommit | null {
+  const { fact, event = 0 } =
+    findLastFact(moment, (one) => factTrait(one, 'episode') !== null) ?? {};
   if (fact?.kind !== 'committed') return null;
   const leader = findServer(moment.world, fact.node)?.node;
   if (leader?.leadership == null || leader.log.length !== fact.to) return null;
@@ -92,16 +101,14 @@ function findLatestCommit(moment: Moment): { leader: RaftNode; from: number; ent
   const entry = leader.log.has(fact.to)
     ? leader.log.at(fact.to)
     : committed.slice(fact.to, fact.to)[0]?.entry;
-  return entry?.term === leader.currentTerm ? { leader, from: fact.from, entry } : null;
+  return entry?.term === leader.currentTerm ? { event, leader, from: fact.from, entry } : null;
 }
 
-/** Returns the leader, if the last thing that happened to the cluster was the commit of its no-op. */
-export function findNoOpCommitter(moment: Moment): NodeId | null {
+/** Returns the commit of the leader's no-op, if that is the last thing that happened to the cluster. */
+export function findNoOpCommit(moment: Moment): LatestCommit | null {
   const { world } = moment;
   const commit = world.stream === null ? findLatestCommit(moment) : null;
-  return commit?.entry.command === '' && commit.leader.id === findLeader(world)?.id
-    ? commit.leader.id
-    : null;
+  return commit?.entry.command === '' && commit.leader.id === findLeader(world)?.id ? commit : null;
 }
 
 function findReconfiguration(moment: Moment): Reconfiguration | null {

@@ -22,12 +22,13 @@ import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js'
 import { findLeader, findServer } from '../../core/simulation/world.js';
 import { hasWholeLog } from '../explain/leader-log.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
+import { areCommitsSafe } from '../explain/entry-status.js';
 import { findDeletion, type Deletion } from './deletions.js';
 import type { ClosedEpisode, Episode } from './episode-types.js';
 import { isViableElectionStart, type LatestAction } from './latest-action.js';
 import { isChallenge } from './leader-cycle.js';
 import { isCycle, type OpenQuestion } from './open-question.js';
-import { findNoOpCommitter, eventBeforeResultsOf } from './request-result.js';
+import { eventBeforeResultsOf, findNoOpCommit } from './request-result.js';
 
 /** An outcome of the record, or what is still true of it. */
 export type ShownOutcome =
@@ -68,19 +69,20 @@ export const isAnswer = ({ kind }: { readonly kind: string }): boolean =>
   ['committed-write', 'lost-write', 'served-read'].includes(kind);
 
 /** True if an outcome does not interrupt an open question. */
-function isRoutineUnder(
+export function isRoutineUnder(
   question: OpenQuestion,
   outcome: RunOutcome,
   action: LatestAction | null,
 ): boolean {
   // A leader's later request will end with an answer that includes this one.
-  if (isAnswer(outcome)) return REQUEST_QUESTIONS.has(question.kind);
+  if (isAnswer(outcome)) return REQUEST_QUESTIONS.has(question.kind) || isOlderThanRun(outcome);
   if (isCycle(question) || question.kind === 'random-faults') return true;
   switch (outcome.kind) {
     case 'won-election':
       return !['election', 'handover'].includes(question.kind);
     case 'step-down':
-      return action !== null;
+      // During an election, only the winner is worth a title.
+      return action !== null && (outcome.isDuringElection || question.kind !== 'election');
     case 'deletion':
     case 'log-repair':
       return (
@@ -92,6 +94,11 @@ function isRoutineUnder(
       return outcome.kind !== 'split-election';
   }
 }
+
+/** Nobody has asked about a write that a leader had when the run began. */
+const isOlderThanRun = (outcome: RunOutcome): boolean =>
+  outcome.kind === 'committed-write' &&
+  outcome.writes.every(({ start }) => start.fact.kind === 'committed');
 
 const REQUEST_QUESTIONS: ReadonlySet<OpenQuestion['kind']> = new Set([
   'write',
@@ -118,7 +125,9 @@ function isMinorBeside(episode: ClosedEpisode, outcome: RunOutcome): boolean {
 function isCoveredBy(episode: ClosedEpisode, outcome: RunOutcome, moment: Moment): boolean {
   const result = episode.phase === 'decided' ? episode.outcome : null;
   const isAnswered = result !== null && (isAnswer(result) || result.kind === 'reconfigured');
-  if (isAnswer(outcome)) return isAnswered || findNoOpCommitter(moment) !== null;
+  const noOp = findNoOpCommit(moment);
+  if (isAnswer(outcome)) return isAnswered || noOp !== null;
+  if (noOp !== null && noOp.event >= outcome.event) return true;
   if (
     episode.phase === 'waiting' &&
     (!episode.canAnyLead || isCausedByNonMembers(episode.situation))
@@ -129,28 +138,33 @@ function isCoveredBy(episode: ClosedEpisode, outcome: RunOutcome, moment: Moment
       return true;
     case 'step-down':
       return result?.kind === 'lost-election';
-    case 'log-repair':
-      if (result?.kind === 'still-leads') return result.caughtUp.length > 0;
-      // A request or a no-op also repairs the logs that it reaches, and its answer must follow its question.
-      return (
-        isAnswered ||
-        (outcome.start.fact.kind === 'became-leader' && findNoOpCommitter(moment) !== null)
-      );
     case 'deletion':
-      return isAnswered;
+    case 'log-repair': {
+      if (result?.kind === 'still-leads' && noOp === null)
+        return outcome.kind === 'log-repair' && result.caughtUp.length > 0;
+      // A request or a no-op also repairs the logs that it reaches, and its answer must stay in the title.
+      const action = moment.record.actions.last();
+      const isRoutine =
+        outcome.kind === 'log-repair' &&
+        outcome.deletions.length === 0 &&
+        outcome.start.event > (action?.event ?? 0);
+      return (isAnswered || noOp !== null) && (action?.fact.kind === 'client-asked' || isRoutine);
+    }
     default:
       return false;
   }
 }
 
 /** Returns what can still be said of an outcome at a moment. Returns null if it is outdated, or only a conclusion tells it. */
-export function stillTrueOf(outcome: RunOutcome, moment: Moment): ShownOutcome | null {
+function stillTrueOf(outcome: RunOutcome, moment: Moment): ShownOutcome | null {
   const { world } = moment;
   switch (outcome.kind) {
     case 'committed-write':
-    case 'lost-write':
     case 'served-read':
       return outcome;
+    case 'lost-write':
+      // A bug or a lost disk can bring a write back.
+      return areCommitsSafe(moment) ? outcome : null;
     case 'won-election':
       return findServer(world, outcome.candidate)?.node.leadership ? outcome : null;
     case 'step-down': {

@@ -110,7 +110,7 @@ function findElectionOutcome(
   moment: Moment,
   after: number,
 ): WonElection | SplitElection | undefined {
-  return [...outcomesSince(moment.record, after)].find(
+  return outcomesSince(moment.record, after).find(
     (one) => one.kind === 'won-election' || one.kind === 'split-election',
   );
 }

@@ -52,10 +52,11 @@ export function listWriteFates(
   ].filter(({ writes }) => writes.length > 0);
 }
 
-/** Lists the writes that have been committed or lost after an event. */
-export function listDecidedWrites({ record }: Moment, afterEvent: number): readonly WriteFate[] {
-  const outcomes = outcomesSince(record, afterEvent).toReversed();
+/** Lists the writes that have been committed or lost after an event. With a bug or a lost disk, no loss is final. */
+export function listDecidedWrites(moment: Moment, afterEvent: number): readonly WriteFate[] {
+  const outcomes = outcomesSince(moment.record, afterEvent).toReversed();
   return (['committed', 'lost'] as const)
+    .filter((fate) => fate === 'committed' || areCommitsSafe(moment))
     .map((fate) => ({
       fate,
       writes: outcomes.flatMap((one) =>
@@ -67,7 +68,8 @@ export function listDecidedWrites({ record }: Moment, afterEvent: number): reado
 }
 
 function fateOf(write: OpenWrite, moment: Moment, leader: RaftNode | null): Fate {
-  if (isEntryCommitted(moment, write.index, write) && areCommitsSafe(moment)) return 'safe';
+  if (!areCommitsSafe(moment)) return 'waiting';
+  if (isEntryCommitted(moment, write.index, write)) return 'safe';
   if (leader === null || write.term >= leader.currentTerm) return 'waiting';
   if (!hasEntryAt(leader.log, write.index, write)) return 'missing';
   return isReplicating(leader) ? 'waiting' : 'inherited';
@@ -90,13 +92,11 @@ export interface OlderWrites {
   readonly lost: readonly IndexedEntry[];
 }
 
-/** Finds the latest such commit among some facts, which are newest first, if its server still leads. */
+/** Finds the latest such commit among some facts, which are newest first. */
 export function findOlderWrites(moment: Moment, facts: readonly TimedFact[]): OlderWrites | null {
   for (const { fact, event } of facts) {
     if (fact.kind !== 'committed') continue;
-    const server = findServer(moment.world, fact.node);
-    if (server?.status !== 'up' || server.node.leadership === null) continue;
-    const committed = olderWritesCommittedBy(moment, fact, server.node);
+    const committed = olderWritesCommittedBy(moment, fact);
     const lost = outcomesSince(moment.record, event - 1).flatMap((one) =>
       one.kind === 'lost-write' && one.event === event ? one.writes : [],
     );
@@ -109,13 +109,13 @@ export function findOlderWrites(moment: Moment, facts: readonly TimedFact[]): Ol
 function olderWritesCommittedBy(
   moment: Moment,
   { from, to }: FactOfKind<'committed'>,
-  leader: RaftNode,
 ): readonly IndexedEntry[] {
   const marked = moment.safety.committed;
   const termAt = (index: number): number => (index > 0 ? marked.at(index).entry.term : 0);
-  const { currentTerm } = leader;
-  if (to > marked.length || from >= to || termAt(from) === currentTerm) return [];
-  if (termAt(to) !== currentTerm) return [];
+  if (to > marked.length || from >= to) return [];
+  // A leader commits with an entry of its own term.
+  const currentTerm = termAt(to);
+  if (termAt(from) === currentTerm) return [];
   let known = to;
   while (known > 0 && marked.at(known).term === currentTerm) known--;
   return marked

@@ -4,6 +4,7 @@ import type { NodeId } from '../../core/raft/node.js';
 import { isForcedTimer } from '../../core/simulation/command.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
 import { isEntryCommitted } from './entry-status.js';
 import { findEventDetails, type EventDetails } from './event-details.js';
 import { findLeftoverEntries, type LeftoverEntries } from './leftover-entries.js';
@@ -86,7 +87,9 @@ function findSetTimerMs(start: Fact, moment: Moment): number | null {
   if (event.kind !== 'timer' || !startsElection(start)) return null;
   const timer = oddities.timers?.[start.node];
   if (timer?.deadline !== time || timer.duration !== start.waited) return null;
-  const set = findLastFact(moment, (fact) => fact.kind === 'timer-set' && fact.node === start.node);
+  const set = itemsSince(moment.record.actions, 0).find(
+    ({ fact }) => fact.kind === 'timer-set' && fact.node === start.node,
+  );
   return set?.fact.kind === 'timer-set' ? set.fact.ms : null;
 }
 

@@ -194,7 +194,7 @@ class LaneRecorder {
       const event = toLaneEvent(fact, world);
       if (event !== null) this.#events.push(event);
     }
-    this.#events.push(...[...outcomesSince(record, world.events - 1)].flatMap(toFailureEvents));
+    this.#events.push(...outcomesSince(record, world.events - 1).flatMap(toFailureEvents));
     if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, moment));
     else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, moment).slice(-1));
   }

@@ -8,11 +8,11 @@ import type { Moment } from '../../core/history/moment.js';
 import { repeatsElections, startsElection } from '../../core/history/news.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
 import { findServer } from '../../core/simulation/world.js';
+import { itemsSince } from '../../core/history/record/latest-items.js';
 import { conclusionOf } from '../episodes/episode-types.js';
 import { findClosedEpisode } from '../episodes/episode.js';
 import { findOpenQuestion, isCycle } from '../episodes/open-question.js';
-import { isImpossibleAction, recentFacts } from '../explain/recent-facts.js';
-import { isAction } from '../../core/history/timed-fact.js';
+import { isImpossibleAction } from '../explain/recent-facts.js';
 import { isCausedByNonMembers } from '../explain/situations/situation-types.js';
 import type { PastMoments } from '../spans/span-events.js';
 import type { HeadlineSubject } from './subject.js';
@@ -46,10 +46,11 @@ export function namesCycle(moment: Moment, { at }: PastMoments): boolean {
   if (findCycleSubject(moment) === null) return false;
   const { node } = moment.world.event.facts.find(startsElection)!;
   // It is named again after an action or an answer to a client, so that stepping comes to rest after those too.
-  for (const timed of recentFacts(moment, moment.record.calls.ended.last()?.end.event)) {
-    const { fact, event } = timed;
-    if (isAction(timed) && !isImpossibleAction(timed)) break;
-    if (!startsElection(fact) || event === moment.world.events) continue;
+  const { actions, calls, elections } = moment.record;
+  const action = itemsSince(actions, 0).find((one) => !isImpossibleAction(one));
+  const since = Math.max(calls.ended.last()?.end.event ?? 0, (action?.event ?? 1) - 1);
+  for (const { fact, event } of itemsSince(elections, since)) {
+    if (event === moment.world.events) continue;
     if (findCycleSubject(at(event)) !== null) return false;
     if (fact.node === node) break;
   }

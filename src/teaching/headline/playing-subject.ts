@@ -14,6 +14,7 @@ import { conclusionOf } from '../episodes/episode-types.js';
 import { findClosedEpisode, type EpisodeReport } from '../episodes/episode.js';
 import { isRefusal, type LatestAction } from '../episodes/latest-action.js';
 import { isCycle } from '../episodes/open-question.js';
+import { isAnswer, isRoutineUnder } from '../episodes/shown-outcome.js';
 import type { HeadlineSubject } from './subject.js';
 
 /** `isFast` leaves out questions and single random faults, which nobody could read at a high speed. */
@@ -54,11 +55,13 @@ function isAnswered(action: LatestAction, { episode, moment }: EpisodeReport): b
   if (episode.phase === 'decided' && episode.outcome.kind === 'lost-election')
     return episode.outcome.event > action.event || action.fact.kind === 'pre-vote-started';
   const outcomes = outcomesSince(moment.record, action.event);
-  // These have had the title, to which the action must not return.
-  const hasHadTitle = ({ kind }: RunOutcome): boolean =>
-    kind === 'split-election' || kind === 'deletion';
-  const isRepair = episode.phase === 'open' && episode.opening.kind === 'repair';
-  if (action.request === null && !isRepair && outcomes.some(hasHadTitle)) return true;
+  // The title must not return to the action. A failed election is never the result of a client's request.
+  const hasHadTitle = (outcome: RunOutcome): boolean =>
+    episode.phase === 'open'
+      ? outcome.kind !== 'lost-election' && !isRoutineUnder(episode.opening, outcome, action)
+      : outcome.kind === 'split-election' || outcome.kind === 'deletion';
+  if (outcomes.some((one) => hasHadTitle(one) && (action.request === null || isAnswer(one))))
+    return true;
   // The headline does not tell a failed pre-vote during another election, so its question is still the same.
   const isUndecided =
     action.refusedRequest === undefined &&

@@ -48,7 +48,7 @@ describe('The headline', () => {
   it('tells a lost write while automatic requests are on', () => {
     const stream = { do: 'stream', to: 'leader', every: 100 } as const;
     expect(headlineAfter(isolate('S1'), write(9), timeOut('S2'), 30, stream, 150)).toBe(
-      'x = 9 is lost. S2 has committed a conflicting entry.',
+      'x = 9 is lost. It conflicts with the entries that S2 has committed.',
     );
   });
 });

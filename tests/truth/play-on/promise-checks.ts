@@ -94,11 +94,11 @@ const ofSeveral =
     return sentence.entries.filter((entry) => check(sentence, entry)).length >= Number(count);
   };
 
-/** For the writes that a leader lacks: each named one must pass the check, and so must as many others as are counted. */
+/** For a list of writes: each named one must pass the check, and so must as many others as are counted. */
 const ofListed =
   (check: EntryCheck): Check =>
   (sentence) => {
-    const list = / lacks ([^.]+), which are/.exec(sentence.context)![1]!;
+    const list = sentence.values['names']!.split('; ').at(-1)!;
     const named = [...(list.match(/\w = \d+/g) ?? [])];
     const passing = sentence.entries.filter((entry) => check(sentence, entry));
     return (
@@ -274,6 +274,14 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'committed-kept': keepsCommitted,
   'commit-unknown': keepsCommitted,
 
+  'fate-committed': withIntactDisks(ofListed(cannotBeLost)),
+  'fate-safe': ofListed(inEveryOrder(cannotBeLost)),
+  'fate-inherited': ofListed(
+    (sentence, entry) =>
+      has(sentence, conclusionOf(sentence), entry) && nextWriteApplies(sentence, entry),
+  ),
+  'fate-lost': ofListed(inEveryOrder(isLost)),
+  overruled: withIntactDisks(winnersHaveCommitted),
   'older-write-lost': ofEntry(inEveryOrder(isLost)),
   'older-writes-lost': ofSeveral(inEveryOrder(isLost)),
   'deleted-uncommitted-entry': ofEntry(canBeLost),

@@ -1,5 +1,5 @@
 import { originOfLogs } from '../../support/staged-run.js';
-import { crash, cutOneWay, restart, timeOut, write } from '../../support/short-runs.js';
+import { crash, cutOneWay, restart, timeOut, write, isolate } from '../../support/short-runs.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
@@ -192,6 +192,43 @@ export function* scriptedHeadlines(): Generator<ShownHeadline> {
           [start, [100, write(1)], [at, crash('S1')], [at, timeOut('S2')], [200, write(2)]],
         ] as const,
     ),
+    // S1 is cut off with two writes, of which the others have the first. The last action decides both.
+    ...[write(3), { do: 'stream', to: 'leader', every: 100 } as const].map(
+      (last) =>
+        [
+          STEADY,
+          [
+            start,
+            [100, write(1)],
+            [115, isolate('S1')],
+            [115, write(2, 'S1')],
+            [130, timeOut('S2')],
+            [200, last],
+          ],
+        ] as const,
+    ),
+    [
+      STEADY,
+      [
+        start,
+        [100, isolate('S1')],
+        [100, write(1, 'S1')],
+        [130, timeOut('S2')],
+        [200, { do: 'stream', to: 'leader', every: 100 }],
+      ],
+    ],
+    // Only S2 gets the first of two writes, and is elected.
+    [
+      { ...STEADY, nodes: 5 },
+      [
+        start,
+        [100, isolate('S1', 'S2')],
+        [100, write(1, 'S1')],
+        [130, isolate('S1')],
+        [130, write(2, 'S1')],
+        [130, timeOut('S2')],
+      ],
+    ],
     [{}, [start, [100, cutOneWay('S1', 'S2')], [100, cutOneWay('S3', 'S2')], [100, timeOut('S2')]]],
     [{}, [start, [100, cutOneWay('S2', 'S1')], [100, cutOneWay('S3', 'S1')], [300, write(1)]]],
     [{ ...originOfLogs('1/1/1/1,1/1,1'), capabilities: ['pre-vote'] }, [start]],

@@ -9,7 +9,11 @@ import { findClosedEpisode, type EpisodeReport } from '../../../teaching/episode
 import { conclusionOf, type Episode } from '../../../teaching/episodes/episode-types.js';
 import type { PictureMark } from '../../../teaching/scenarios/picture-needs.js';
 import { listOpenWrites } from '../../../core/history/record/run-record.js';
-import { findOlderWrites } from '../../../teaching/episodes/write-fates.js';
+import {
+  findOlderWrites,
+  isAnswerDue,
+  listWriteFates,
+} from '../../../teaching/episodes/write-fates.js';
 import type { ShownOutcome } from '../../../teaching/episodes/shown-outcome.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
@@ -77,6 +81,9 @@ function subjectOfEpisode(report: EpisodeReport): TextSubject {
     ...listOpenWrites(record).filter(({ command }) => command === action?.request?.command),
     ...(older === null ? [] : [...older.lost, ...older.committed]),
     disagreement,
+    ...(isAnswerDue(moment) || hasUnconfirmedWrite(episode) ? listWriteFates(moment) : []).flatMap(
+      ({ writes }) => writes,
+    ),
   ];
   return {
     discussed: entries.flatMap((entry) => entry?.index ?? []),

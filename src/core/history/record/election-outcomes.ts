@@ -39,6 +39,8 @@ export const isElectionStart = (timed: TimedFact): timed is ElectionStart =>
 
 interface KnownElections extends OutcomeLists {
   readonly actions: PersistentList<TimedFact>;
+  /** It includes those of the present event. */
+  readonly elections: PersistentList<ElectionStart>;
   readonly openElections: readonly OpenElection[];
 }
 
@@ -91,8 +93,7 @@ export function updateElections(
       const started = { candidate, term, isPreVote, start, refusals: [], isFolded };
       open = [...open.filter((one) => one !== last), started];
     } else if (fact.kind === 'became-leader') {
-      const own = open.find(({ candidate }) => candidate === fact.node);
-      ended.push(winOf(fact, own?.start, known, context, now));
+      ended.push(winOf(fact, known, context, now));
       // The win also ends the elections of its rivals. A frozen candidate can still count the votes of an earlier term.
       open = open.flatMap((one) => {
         if (one.term > fact.term) return one;
@@ -259,7 +260,6 @@ const logEndOf = ({ log }: RaftNode): { index: number; term: number } => ({
 
 function winOf(
   win: FactOfKind<'became-leader'>,
-  openSince: TimedFact | undefined,
   record: KnownElections,
   { votes, world }: EventContext,
   now: EventTime,
@@ -269,7 +269,9 @@ function winOf(
     .filter((one) => one.kind !== 'won-election')
     .filter((one) => candidatesOf(one).includes(candidate));
   // The election of a real server may have begun unobserved.
-  const start = openSince ?? failures[0]?.start ?? { ...now, fact: win };
+  const start = itemsSince(record.elections, 0).find(
+    ({ fact }) => fact.node === candidate && fact.term === term,
+  ) ?? { ...now, fact: win };
   const voters = (findTermVotes(votes, term)?.ballots ?? [])
     .filter((ballot) => ballot.candidate === candidate && ballot.state === 'counted')
     .map(({ voter }) => voter)

@@ -19,8 +19,8 @@ export interface LeaderlessPeriod {
 
 type Periods = PersistentList<LeaderlessPeriod>;
 
-/** Returns the leader that can exchange messages with a majority that has not moved on to a later term, if there is one. */
-export function findWorkingLeader(world: World): RaftNode | null {
+/** True if a leader can exchange messages with a majority that has not moved on to a later term. */
+function hasWorkingLeader(world: World): boolean {
   const isWorking = (leader: RaftNode): boolean => {
     const connected = nodesConnectedTo(world, leader.id);
     const followers = world.servers
@@ -28,15 +28,11 @@ export function findWorkingLeader(world: World): RaftNode | null {
       .map(({ id }) => id);
     return hasQuorum(voterSetsOf(leader), followers, rulesOf(world));
   };
-  return (
-    world.servers.find(({ node }) => node.leadership !== null && isWorking(node))?.node ?? null
-  );
+  return world.servers.some(({ node }) => node.leadership !== null && isWorking(node));
 }
 
 export const firstLeaderlessPeriods = (world: World): Periods =>
-  findWorkingLeader(world) === null
-    ? PersistentList.of([{ start: null, end: null }])
-    : PersistentList.empty;
+  hasWorkingLeader(world) ? PersistentList.empty : PersistentList.of([{ start: null, end: null }]);
 
 /** Requests and their replication are by far the most frequent events, and change nobody's role or reach. */
 const mayChangeLeader = (fact: Fact): boolean =>
@@ -46,7 +42,7 @@ export function updateLeaderlessPeriods(known: Periods, world: World, now: Event
   const facts = world.event.facts.filter(mayChangeLeader);
   const last = known.last();
   const wasLeaderless = last?.end === null;
-  if (facts.length === 0 || wasLeaderless === (findWorkingLeader(world) === null)) return known;
+  if (facts.length === 0 || wasLeaderless !== hasWorkingLeader(world)) return known;
   const cause = { ...now, fact: mostImportantFact(facts) ?? facts[0]! };
   return wasLeaderless
     ? known.withLast({ ...last, end: cause })

@@ -75,12 +75,12 @@ export interface StepDown extends EventTime {
   readonly kind: 'step-down';
   readonly leader: NodeId;
   readonly reason: 'higher-term' | 'no-contact' | 'removed';
+  /** True if a running server was asking for votes at that time. */
+  readonly isDuringElection: boolean;
 }
 
 /** A client's write, as a leader stored it. Automatic requests are left out. */
 export interface StoredWrite extends Started {
-  /** The ID of the client's call, or null if the request to a real server was not observed. */
-  readonly call: number | null;
   readonly command: string;
   readonly index: number;
   readonly term: number;

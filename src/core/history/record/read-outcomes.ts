@@ -58,7 +58,8 @@ export function listReadOutcomes(
     const { node = fact.node, by = null } = itemsSince(known, start.event).find(awaitsResult) ?? {};
     served.push({ kind: 'served-read', ...now, start, node, key: result.key, by, result });
   }
-  return [...served, ...stuck];
+  // A bug can make a leader answer without its majority.
+  return served.length > 0 ? served : stuck;
 }
 
 /** Lists the commands that a fact allows a server to answer. */

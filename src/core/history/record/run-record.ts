@@ -45,6 +45,10 @@ export const repairsSince = (record: RunRecord, afterEvent: number): readonly Lo
 /** Returns the event of the latest action, or 0. */
 export const latestActionEventOf = ({ actions }: RunRecord): number => actions.last()?.event ?? 0;
 
+/** Returns the start of a server's latest election or pre-vote. */
+export const findLatestStartOf = ({ elections }: RunRecord, id: NodeId): ElectionStart | null =>
+  itemsSince(elections, 0).find(({ fact }) => fact.node === id) ?? null;
+
 /** Returns the latest win, unless an action has followed it. */
 export const findWinSinceAction = (record: RunRecord): WonElection | null =>
   outcomesSince(record, latestActionEventOf(record) - 1).find(

@@ -43,17 +43,18 @@ const appendAll = <Item>(
 export function updateRecord(known: RunRecord, context: EventContext): RunRecord {
   const { world, facts, calls } = context;
   const now = { at: world.time, event: world.events };
-  const elections = updateElections(known, context, now);
+  const starts = appendAll(known.elections, facts.filter(isElectionStart));
+  const elections = updateElections({ ...known, elections: starts }, context, now);
   const writes = updateWrites(known.openWrites, context, now);
   const reads = listReadOutcomes(known.outcomes, context, now);
   const repairs = updateRepairs(known.openRepairs, context, now);
   const record: RunRecord = {
     actions: appendAll(known.actions, facts.filter(isAction)),
     calls,
-    elections: appendAll(known.elections, facts.filter(isElectionStart)),
+    elections: starts,
     leaderless: updateLeaderlessPeriods(known.leaderless, world, now),
     outcomes: appendAll(withLateRefusals(known.outcomes, world), [
-      ...world.event.facts.flatMap((fact) => stepDownOf(fact, now) ?? []),
+      ...world.event.facts.flatMap((fact) => stepDownOf(fact, world, now) ?? []),
       ...elections.ended,
       ...repairs.ended,
       // The answer to the latest request comes last.
@@ -74,12 +75,18 @@ function sendingEventOf(outcome: RunOutcome): number {
   return 'start' in outcome ? outcome.start.event : 0;
 }
 
-function stepDownOf(fact: Fact, now: EventTime): StepDown | null {
-  if (fact.kind === 'term-adopted' && fact.role === 'leader')
-    return { kind: 'step-down', ...now, leader: fact.node, reason: 'higher-term' };
-  if (fact.kind === 'logged' && fact.act === 'loses-quorum')
-    return { kind: 'step-down', ...now, leader: fact.node, reason: 'no-contact' };
+function stepDownOf(fact: Fact, { servers }: World, now: EventTime): StepDown | null {
+  const reason = stepDownReasonOf(fact);
+  if (reason === null || !('node' in fact) || fact.node === null) return null;
+  const isDuringElection = servers.some(
+    ({ status, node }) => status === 'up' && node.candidacy !== null,
+  );
+  return { kind: 'step-down', ...now, leader: fact.node, reason, isDuringElection };
+}
+
+function stepDownReasonOf(fact: Fact): StepDown['reason'] | null {
+  if (fact.kind === 'term-adopted' && fact.role === 'leader') return 'higher-term';
+  if (fact.kind === 'logged' && fact.act === 'loses-quorum') return 'no-contact';
   if (fact.kind !== 'stepped-down') return null;
-  const reason = fact.rule === 'check-quorum' ? 'no-contact' : 'removed';
-  return { kind: 'step-down', ...now, leader: fact.node, reason };
+  return fact.rule === 'check-quorum' ? 'no-contact' : 'removed';
 }

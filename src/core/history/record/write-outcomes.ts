@@ -45,9 +45,12 @@ export function updateWrites(
       open = withWrite(open, fact, context, now);
   const hasStored = open !== known;
   const commit = facts.find((fact) => fact.kind === 'committed');
-  if (commit !== undefined && open.length > 0) {
+  if (commit !== undefined) {
     const settled = { 'committed-write': [] as StoredWrite[], 'lost-write': [] as StoredWrite[] };
-    open = open.flatMap((queue) => withoutSettledWrites(queue, commit, context, settled) ?? []);
+    if (open.length > 0)
+      open = open.flatMap((queue) => withoutSettledWrites(queue, commit, context, settled) ?? []);
+    if (!settled['committed-write'].some(({ index }) => index === commit.to))
+      settled['committed-write'].push(...listUnseenWrites(commit, context.world, now));
     for (const kind of ['lost-write', 'committed-write'] as const) {
       const writes = settled[kind].toSorted((a, b) => a.start.event - b.start.event);
       if (writes.length > 0) ended.push({ kind, ...now, leader: commit.node, writes });
@@ -97,7 +100,6 @@ function withWrite(
   const start = call ? { at: call.at, event: call.event, fact: call.request } : { ...now, fact };
   const write = {
     start,
-    call: call?.request.call ?? null,
     command,
     index,
     term,
@@ -138,6 +140,22 @@ function resultOf(
   const log = findServer(world, commit.node)?.node.log;
   const isCommitted = index <= commit.to && log?.has(index) && log.at(index).term === term;
   return isCommitted ? 'committed-write' : null;
+}
+
+/** Lists a commit's last entry if it is a write of the leader's term. It was stored before the run began, or unobserved. */
+function listUnseenWrites(
+  commit: FactOfKind<'committed'>,
+  world: World,
+  now: EventTime,
+): readonly StoredWrite[] {
+  const node = findServer(world, commit.node)?.node;
+  if (world.stream !== null || !node?.log.has(commit.to)) return [];
+  const { command, term, configuration } = node.log.at(commit.to);
+  const isWrite = command !== '' && configuration === undefined && keyReadBy(command) === null;
+  const start = { ...now, fact: commit };
+  return isWrite && term === node.currentTerm
+    ? [{ start, command, index: commit.to, term, isOverlapping: false }]
+    : [];
 }
 
 const endsLeadership = (fact: Fact): boolean => factTrait(fact, 'story') === 'step-down';

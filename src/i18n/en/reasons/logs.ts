@@ -47,7 +47,7 @@ export const enLogReasons = {
     '{nodes} had an entry {prevLogIndex} from term {ownTerm}, but {leader}’s is from term {prevLogTerm}. {leader} has to try an earlier entry.',
   'retry-was-skipped': '{command} was a retry, so {node} did not apply it again.',
   'write-fates': '{fates}.',
-  overruled: '{leader} has committed a conflicting entry.',
+  overruled: '{count|It conflicts|They conflict} with the entries that {leader} has committed.',
   'older-write-lost':
     'The older write {command} is lost: it was never committed, and {leader} does not have it.',
   'older-writes-lost':

@@ -35,7 +35,7 @@ export const zhLogReasons = {
     '{nodes} 当时的条目 {prevLogIndex} 属于任期 {ownTerm}，而 {leader} 的属于任期 {prevLogTerm}。{leader} 要从更早的条目重试。',
   'retry-was-skipped': '{command} 是重试，所以 {node} 没有再次应用。',
   'write-fates': '{fates}。',
-  overruled: '{leader} 已提交与之冲突的条目。',
+  overruled: '{leader} 已经提交了与之冲突的条目。',
   'older-write-lost': '较早的写入 {command} 丢失了：它从未提交，{leader} 也没有它。',
   'older-writes-lost': '{count} 个未提交的条目丢失了：后来的领导者在没有它们的情况下提交了新条目。',
   'older-write-committed':

@@ -26,7 +26,7 @@ import {
   listTakeoverCauseReasons,
   listTimerReasons,
 } from './cause-reasons.js';
-import { listCommitReasons, listMixedFateReasons } from './commit-reasons.js';
+import { listCommitReasons } from './commit-reasons.js';
 import { lossReason, majorityReason } from './obstacle-reasons.js';
 import { listSituationReasons } from './situation-reasons.js';
 
@@ -54,11 +54,14 @@ export function listAnswerReasons(answer: CommittedWrites | ServedRead, moment: 
     ];
   }
   const write = { ...answer.writes.at(-1)!, leader: answer.leader };
+  const undecided = isAnswerDue(moment)
+    ? listWriteFates(moment).filter(({ fate }) => fate !== 'committed')
+    : [];
   // An entry from an earlier term is not committed by counting its copies.
-  const isOwn = moment.safety.committed.slice(write.index, write.index)[0]?.term === write.term;
+  const isOwn = findServer(moment.world, answer.leader)?.node.currentTerm === write.term;
   return [
     ...listLatestCommitReasons(moment),
-    ...listMixedFateReasons(moment),
+    undecided.length > 0 && because('write-fates', { fates: undecided }),
     isAfterDrop(moment) && because('outlasts-drop', write),
     isOwn &&
       areCommitsSafe(moment) &&
@@ -139,6 +142,7 @@ function listTakeoverReasons(
     write?.isCommitted && isGuaranteed && because('was-on-majority', write),
     write && because(write.isCommitted ? 'next-marks-it' : 'waits-for-new-write', write),
     ...listRivalLeaderReasons(moment),
+    ...listLateWinReasons(moment),
     ...listDroppedWriteReasons(result),
     isAnswerDue(moment) && fates.length > 0 && because('write-fates', { fates }),
     // A commit index that only lags by a heartbeat surprises less than the cause.
@@ -148,7 +152,6 @@ function listTakeoverReasons(
         leader,
         index: unknownCommit.index,
       }),
-    ...listLateWinReasons(moment),
     disruption && because('forced-election', { ...disruption, leader }),
     ...listTimerReasons(findTimerResult(moment)),
     ...listTakeoverCauseReasons(result.cause, moment),

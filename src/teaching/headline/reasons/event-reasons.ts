@@ -7,13 +7,13 @@ import type { Moment } from '../../../core/history/moment.js';
 import type { NodeId } from '../../../core/raft/node.js';
 import type { Fact, FactOfKind } from '../../../core/simulation/facts.js';
 import { findServer } from '../../../core/simulation/world.js';
+import { findLatestStartOf } from '../../../core/history/record/run-record.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
 import { findLatestAction, isViableElectionStart } from '../../episodes/latest-action.js';
 import { findDeletion } from '../../episodes/deletions.js';
 import { findTimerResult } from '../../episodes/timer-result.js';
 import { isCorrectFixedMemberCluster } from '../../explain/entry-status.js';
 import type { EventSummary, Restart } from '../../explain/event-summary.js';
-import { findLastFact } from '../../explain/recent-facts.js';
 import type { Restraint } from '../../explain/restraints.js';
 import { because, entryRange, namedEntries } from '../reason.js';
 import type { SubjectOf } from '../subject.js';
@@ -29,7 +29,6 @@ import { listCommitReasons } from './commit-reasons.js';
 import { listFactReasons } from './fact-reasons.js';
 import { listLostDiskReasons } from './fault-reasons.js';
 import { listObstacleReasons, majorityReason } from './obstacle-reasons.js';
-import { startsElection } from '../../../core/history/news.js';
 
 /** Lists the reasons for what one server did in one event. */
 export const listEventReasons = (subject: SubjectOf<'event'>, moment: Moment) => [
@@ -53,7 +52,7 @@ function listContextReasons({ event, otherDeleters }: SubjectOf<'event'>, moment
     case 'pre-vote-started':
       return listTimeoutReasons(fact, event, moment);
     case 'votes-requested-again': {
-      const start = findLastFact(moment, (one) => startsElection(one) && one.node === fact.node);
+      const start = findLatestStartOf(moment.record, fact.node);
       return [start && because('no-answer-yet', { ...fact, ms: moment.world.time - start.at })];
     }
     case 'vote-granted': {
@@ -134,7 +133,7 @@ function listTimeoutReasons(
   const isViable = isViableElectionStart(moment.world, fact);
   // A candidate was waiting for votes, not for a heartbeat.
   const wasCandidate = fact.kind === 'election-started' && fact.rule === 'candidates-4';
-  const missed = wasCandidate ? undefined : findLastFact(moment, startsElection)?.missed;
+  const missed = wasCandidate ? undefined : moment.record.elections.last()?.missed;
   return [
     facts.some(({ kind }) => kind === 'timed-out-by-hand') &&
       fact.kind === 'election-started' &&

@@ -10,7 +10,7 @@ import { listRepeatedTimeouts } from '../../story/election-notes.js';
 import { trailNoteOf } from '../../story/server-notes.js';
 import { because } from '../reason.js';
 import type { HeadlineSubject } from '../subject.js';
-import { findLastFact, recentFacts } from '../../explain/recent-facts.js';
+import { recentFacts } from '../../explain/recent-facts.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
 import { deletesSameEntry } from '../../spans/span-changes.js';
 import { listOverwriteReasons } from './event-reasons.js';
@@ -93,13 +93,9 @@ export function listCoveringReasons(
       return [isPlain && others.length > 0 && because('has-rivals', { ...fact, others })];
     }
     case 'became-leader': {
-      const win = [...outcomesSince(moment.record, world.events - 1)].find(
-        ({ kind }) => kind === 'won-election',
-      );
-      const voters = win?.kind === 'won-election' ? win.voters : [];
-      const start = findLastFact(moment, (_, timed) =>
-        isOfServer(timed, 'election-started', fact.node),
-      );
+      const { voters = [], start } =
+        outcomesSince(moment.record, world.events - 1).find((one) => one.kind === 'won-election') ??
+        {};
       return [
         own === 'majority-is-unique' &&
           unseen.some(({ event }) => event === start?.event) &&

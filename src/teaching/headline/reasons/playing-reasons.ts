@@ -99,7 +99,9 @@ function listStateReasons(episode: ClosedEpisode, action: LatestAction, moment: 
     restart &&
       moment.world.preset !== 'memory-only' &&
       because('restarts-from-disk', { node: restart.node }),
-    preVote?.kind === 'pre-vote-started' && because('stays-in-term', preVote),
+    preVote?.kind === 'pre-vote-started' &&
+      findServer(moment.world, preVote.node)?.node.currentTerm === preVote.term - 1 &&
+      because('stays-in-term', preVote),
     // The title of a request that no leader has taken does not give the cluster's state.
     ...(request !== null && taker === null && !isStalled
       ? []
@@ -190,14 +192,14 @@ export function listOutcomeReasons(outcome: ShownOutcome, moment: Moment) {
     case 'won-election':
       return [
         ...listRivalLeaderReasons(moment),
-        ...listDueWriteReasons(moment),
         ...listLateWinReasons(moment),
+        ...listDueWriteReasons(moment),
       ];
     case 'committed-write':
     case 'served-read':
       return listAnswerReasons(outcome, moment);
     case 'lost-write':
-      return [because('overruled', outcome)];
+      return [because('overruled', { ...outcome, count: outcome.writes.length })];
     case 'step-down':
       return [
         ...listLeftoverReasons(outcome.leader, moment),

@@ -5,6 +5,10 @@ import { kindsOf, outcomesOf } from './examples.js';
 const read = (to = 'S1', mode?: 'local') =>
   ({ do: 'request', to, command: 'GET x', ...(mode && { read: mode }) }) as const;
 
+/** The answers to requests that a leader commits together after a partition. */
+const lastKindsOf = (...requests: Move[]) =>
+  kindsOf(playWithLeader([isolate('S1'), ...requests, 30, heal, 300])).slice(-2);
+
 describe('A read', () => {
   it('through the log is served by its commit, and is no write', () => {
     expect(outcomesOf(playWithLeader([write(1), 30, read(), 30])).slice(1)).toMatchObject([
@@ -39,10 +43,6 @@ describe('A read', () => {
   });
 
   it('comes after an earlier write of the same commit, and before a later one', () => {
-    const lastKindsOf = (...requests: Move[]) =>
-      kindsOf(playWithLeader([isolate('S1'), ...requests, 30, heal, 120])).filter((kind) =>
-        /^(served|committed)/.test(kind),
-      );
     expect(lastKindsOf(read(), write(1))).toEqual(['served-read', 'committed-write']);
     expect(lastKindsOf(write(1), read())).toEqual(['committed-write', 'served-read']);
   });

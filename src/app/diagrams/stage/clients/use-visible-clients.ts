@@ -8,8 +8,7 @@ import {
 } from '../../../../core/history/tracked-client-requests.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer } from '../../../../core/simulation/world.js';
-import { recentFacts } from '../../../../teaching/explain/recent-facts.js';
-import { isAction } from '../../../../core/history/timed-fact.js';
+import { itemsSince } from '../../../../core/history/record/latest-items.js';
 import { currentLessonStep } from '../../../store/modes/lesson-view.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { useDeepEqualSlice } from '../../../ui/use-deep-equal-slice.js';
@@ -51,9 +50,7 @@ export function drawnClients(
     (selection?.kind === 'clients' && selection.node === node);
   const hasJustEnded = (end: TrackedClientResult): boolean =>
     ageOf(end, moment) < resultDisplayMs(state) &&
-    ![...recentFacts(moment, end.event)].some(
-      (timed) => isAction(timed) && timed.fact.kind !== 'client-asked',
-    );
+    itemsSince(moment.record.actions, end.event).every(({ fact }) => fact.kind === 'client-asked');
   const usual = visibleClients(state).filter(
     ({ node, end }) => end === null || keepsClients || isSelected(node) || hasJustEnded(end),
   );
