@@ -1,3 +1,5 @@
+import { momentAfterCommand, nextMoment, type Moment } from '../src/core/history/moment.js';
+import { nextEventAt } from '../src/core/simulation/world.js';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Run } from '../src/core/history/run.js';
@@ -22,13 +24,54 @@ import { buildRun } from './workload.js';
  * 9,400 log entries, 2,400 terms and 21,000 timeline markers.
  */
 
-const FULL_SIZE = { runLengths: [10_000, 100_000, 1_000_000], seeks: 4000 };
+const FULL_SIZE = { runLengths: [10_000, 100_000, 1_000_000], seeks: 4000, openWrites: 2000 };
 const COMMAND_INTERVAL_MS = 1600;
 const SEEKS_PER_DRAG = 50;
 const DRAWN_FRAMES = 300;
 
-export function measureHistory({ runLengths, seeks } = FULL_SIZE): readonly Measurement[] {
-  return runLengths.flatMap((events) => measureLength(events, seeks));
+export function measureHistory({
+  runLengths,
+  seeks,
+  openWrites,
+} = FULL_SIZE): readonly Measurement[] {
+  return [
+    ...runLengths.flatMap((events) => measureLength(events, seeks)),
+    ...measureOpenWrites(openWrites),
+  ];
+}
+
+/** Compares the cost of a write among many open ones with that among a tenth as many, with and without a majority. */
+function measureOpenWrites(count: number): readonly Measurement[] {
+  const elected = buildRun(
+    () => ({ at: 0, command: { do: 'time-out', node: 'S1' } }),
+    (_, commands) => commands === 1,
+  ).branch(0).tip;
+  const leading = playUntil(elected, 100);
+  const cutOff = momentAfterCommand(leading, { at: 100, command: { do: 'isolate', node: 'S1' } });
+  const timePerWrite = (start: Moment, writes: number): number =>
+    medianOfRounds(5, () =>
+      cpuTimeOf(() => {
+        let moment = start;
+        for (let i = 0; i < writes; i++)
+          moment = momentAfterCommand(moment, {
+            at: 100,
+            command: { do: 'request', to: 'S1', command: 'SET k = 1' },
+          });
+        playUntil(moment, 160);
+      }),
+    ) / writes;
+  return Object.entries({ open: leading, stuck: cutOff }).map(([name, start]) => ({
+    name: `history.${name}_writes_ratio`,
+    value: timePerWrite(start, count) / timePerWrite(start, count / 10),
+    unit: '×',
+    atMost: 2,
+  }));
+}
+
+function playUntil(start: Moment, time: number): Moment {
+  let moment = start;
+  while (nextEventAt(moment.world) <= time) moment = nextMoment(moment);
+  return moment;
 }
 
 function measureLength(events: number, seeks: number): readonly Measurement[] {

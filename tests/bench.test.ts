@@ -11,7 +11,7 @@ import { measureTraces } from '../bench/trace-loading.js';
 // The groups that need a browser are in browser/bench.spec.ts.
 it.each([
   ['engine', () => measureEngine({ rounds: 1, messages: 50, fewEntries: 2, manyEntries: 10 })],
-  ['history', () => measureHistory({ runLengths: [500], seeks: 50 })],
+  ['history', () => measureHistory({ runLengths: [500], seeks: 50, openWrites: 10 })],
   ['keys', () => measureKeys({ keyCounts: [50], commands: 20 })],
   ['search', () => measureSearch(SAFETY_BUGS.slice(1, 3))],
   ['link', measureLinks],
