@@ -55,7 +55,7 @@ const AREAS = {
     testFiles: ['tests/core/history/majority-outlook.test.ts'],
   },
   outcomes: {
-    mutate: ['src/core/history/record/*.ts'],
+    mutate: ['src/core/history/record/*.ts', '!src/core/history/record/client-calls.ts'],
     testFiles: ['tests/core/history/record/*.test.ts'],
   },
   requests: {
