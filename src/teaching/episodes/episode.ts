@@ -10,6 +10,7 @@ import {
   outcomesSince,
   latestActionEventOf,
   recordUpTo,
+  findWinSinceAction,
 } from '../../core/history/record/run-record.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { type World } from '../../core/simulation/world.js';
@@ -59,6 +60,10 @@ export interface EpisodeReport {
  */
 export function reportEpisode(moment: Moment, beforeHighlight: World | null = null): EpisodeReport {
   const before = beforeHighlight === null ? moment : momentBefore(moment, beforeHighlight);
+  // A loss can have the title until the next election is won.
+  const isWinAnimated =
+    before !== moment && findWinSinceAction(moment.record)?.event === moment.world.events;
+  if (isWinAnimated && findRefusedCandidate(before) !== null) return reportEpisode(before);
   const earlier = beforeHighlight && shownOpening(before);
   const current = shownOpening(moment);
   const opening = earlier ?? current;

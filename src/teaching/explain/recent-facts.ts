@@ -2,7 +2,6 @@ import type { Moment } from '../../core/history/moment.js';
 import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { Fact } from '../../core/simulation/facts.js';
 import { binarySearch } from '../../core/util/binary-search.js';
-import { itemsSince } from '../../core/history/record/latest-items.js';
 
 /** A world with the facts of its run. Facts of later events are ignored. */
 export type WorldWithFacts = Pick<Moment, 'world' | 'feed'>;
@@ -45,6 +44,7 @@ export function findLastFact(
 export const isImpossibleAction = ({ fact, refusedRequest }: TimedFact): boolean =>
   fact.kind === 'command-refused' && refusedRequest === undefined;
 
-export const isAtImpossibleAction = ({ world, record }: Moment): boolean =>
-  world.event.kind === 'command' &&
-  itemsSince(record.actions, world.events - 1).some(isImpossibleAction);
+/** An automatic request that finds no leader counts too, although it is no action. */
+export const isAtImpossibleAction = (run: WorldWithFacts): boolean =>
+  run.world.event.kind === 'command' &&
+  [...recentFacts(run, run.world.events - 1)].some(isImpossibleAction);

@@ -193,7 +193,7 @@ const explainsWin: Check = (one, account, all) => {
     : later.some(
         ({ text }) =>
           text.includes(`${win.candidate} regained contact`) ||
-          /acts? as (a leader|leaders)|from an earlier term|every possible winner|only with a new write|safe on a majority/.test(
+          /acts? as (a leader|leaders)|from an earlier term|every possible winner|safe on a majority/.test(
             text,
           ),
       );

@@ -19,7 +19,8 @@ export const enShownOutcomeHeadlines = {
   'fate-committed': '{names} {count|is|are} committed',
   'fate-safe': '{names} {count|is|are} safe on a majority, but not marked as committed',
   'fate-waiting': '{names} {count|is|are} still waiting',
-  'fate-inherited': '{names} can be committed only with a new write',
+  'fate-inherited':
+    '{names} {count|is|are} from an earlier term and {count|needs|need} a new write',
   'fate-missing': '{names} {count|is|are} missing from {leader}’s log',
   'fate-lost': '{names} {count|is|are} lost',
   'listed-write': '{command}',

@@ -25,15 +25,9 @@ export function listCommitReasons(moment: Moment, since: number) {
     .filter((fact) => fact.kind === 'duplicate-skipped')
     .find(({ node, first }) => first !== null && findServer(moment.world, node)?.node.leadership);
   const { lost = [], committed = [], leader = '' } = findOlderWrites(moment, timed) ?? {};
-  const lastTerm = moment.safety.committed.last()?.term ?? 0;
-  const fates = listDecidedWrites(moment, since - 1).map((fate) => ({
-    ...fate,
-    writes: fate.writes.filter(({ term }) => term < lastTerm),
-  }));
   return [
     disagreement?.kind === 'repeated' && repeatedWriteReason(disagreement),
     retry && because('retry-was-skipped', retry),
-    fates.filter(({ writes }) => writes.length > 0).length > 1 && because('write-fates', { fates }),
     lost.length > 0 &&
       because(lost.length === 1 ? 'older-write-lost' : 'older-writes-lost', {
         ...namedEntries(lost),
@@ -46,6 +40,15 @@ export function listCommitReasons(moment: Moment, since: number) {
       }),
     disagreement?.kind === 'unconfirmed' && because('client-unaware', disagreement),
   ];
+}
+
+/** Names the user's older writes, if the commits since an event have saved some of them and lost others. */
+export function listSplitFateReasons(moment: Moment, since: number) {
+  const lastTerm = moment.safety.committed.last()?.term ?? 0;
+  const fates = listDecidedWrites(moment, since - 1)
+    .map((fate) => ({ ...fate, writes: fate.writes.filter(({ term }) => term < lastTerm) }))
+    .filter(({ writes }) => writes.length > 0);
+  return [fates.length > 1 && because('write-fates', { fates })];
 }
 
 /** Keeps the user's open writes in view while the title is about elections. */

@@ -26,7 +26,7 @@ import {
   listTakeoverCauseReasons,
   listTimerReasons,
 } from './cause-reasons.js';
-import { listCommitReasons } from './commit-reasons.js';
+import { listCommitReasons, listSplitFateReasons } from './commit-reasons.js';
 import { lossReason, majorityReason } from './obstacle-reasons.js';
 import { listSituationReasons } from './situation-reasons.js';
 
@@ -41,8 +41,10 @@ export const readReason = (by: keyof typeof READ_REASONS, node: NodeId) =>
   because(READ_REASONS[by], { node });
 
 /** Lists what the commits since the latest action or win have meant for other writes and for clients. */
-export const listLatestCommitReasons = (moment: Moment) =>
-  listCommitReasons(moment, latestActionOrWinOf(moment.record));
+export function listLatestCommitReasons(moment: Moment) {
+  const since = latestActionOrWinOf(moment.record);
+  return [...listSplitFateReasons(moment, since), ...listCommitReasons(moment, since)];
+}
 
 export function listAnswerReasons(answer: CommittedWrites | ServedRead, moment: Moment) {
   if (answer.kind === 'served-read') {
