@@ -7,7 +7,14 @@ import { findServer, startsNewCluster } from '../../src/core/simulation/world.js
 import type { Phrase } from '../../src/i18n/phrases.js';
 import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
-import { crash, playMoves, restart, timeOut, type Move } from '../support/short-runs.js';
+import {
+  crash,
+  playMoves,
+  restart,
+  timeOut,
+  momentsOfMoves,
+  type Move,
+} from '../support/short-runs.js';
 import { randomRuns } from './runs.js';
 import { scenesOf } from './scene.js';
 
@@ -47,7 +54,12 @@ it.each<[string, readonly Move[], string]>([
 it('Votes says that a candidate crashed or is frozen only if that is so', { tags: 'slow' }, () => {
   const failures: string[] = [];
   const seen = new Set<string>();
-  for (const { name, worlds } of randomRuns(SEED * 10_000, runCount(40, 400))) {
+  const moves = [timeOut('S5'), 15, freeze, ...S1_WINS, crash('S5')];
+  const staged = {
+    name: 'staged',
+    worlds: Array.from(momentsOfMoves(moves, { nodes: 5 }), ({ world }) => world),
+  };
+  for (const { name, worlds } of [staged, ...randomRuns(SEED * 10_000, runCount(40, 400))]) {
     const crashed = new Set<string>();
     for (const { before, after, moment } of scenesOf(worlds)) {
       if (startsNewCluster(after)) crashed.clear();

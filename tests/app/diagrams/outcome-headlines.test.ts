@@ -179,9 +179,7 @@ describe('The headline about a new leader', () => {
   ])('names the write that survived, and x = %i, which did not', (value, survivor, other) => {
     const { title, why } = playing([write(5), write(value), crash('S1'), 15, timeOut('S2'), 50]);
     expect(title).toContain(`${survivor} survived`);
-    expect(why).toBe(
-      `${survivor} is safe on a majority, but not marked as committed; ${other} is missing from S2’s log.`,
-    );
+    expect(why).toBe(`${survivor} is safe on a majority; ${other} is missing from S2’s log.`);
   });
 
   it.each([

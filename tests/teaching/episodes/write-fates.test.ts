@@ -28,7 +28,7 @@ const INTERRUPTED = [write(1), 30, write(2), 10, isolate('S1'), write(3), crash(
 describe('The headline', () => {
   it('says what became of each write when a new leader takes over', () => {
     expect(headlineAfter(...INTERRUPTED, timeOut('S2'), 30)).toBe(
-      'S2 took over, and x = 2 survived. x = 2 is safe on a majority, but not marked as committed; x = 3 is missing from S2’s log.',
+      'S2 took over, and x = 2 survived. x = 2 is safe on a majority; x = 3 is missing from S2’s log.',
     );
   });
 

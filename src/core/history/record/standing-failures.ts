@@ -19,15 +19,22 @@ export function failureStands(
   const running = world.servers.filter(
     ({ id, node }) => candidatesOf(failure).includes(id) && node.candidacy?.term === failure.term,
   );
-  // A split vote is counted anew as soon as a voter is back whose absence was its reason.
-  const isVoterBack =
-    failure.kind === 'split-election' &&
-    world.servers.some(
-      (voter) =>
-        failure.absent.includes(voter.id) &&
-        running.some(({ id, status }) => status === 'up' && canReplyTo(world, voter, id)),
-    );
-  return !isVoterBack && !running.some((server) => canWin(server, failure, votes, world));
+  const isRecounted = failure.kind === 'split-election' && mayChangeVotes(failure, running, world);
+  return !isRecounted && !running.some((server) => canWin(server, failure, votes, world));
+}
+
+/** True if a voter is back whose absence caused a split vote, or a candidate has lost its disk and can vote again. */
+function mayChangeVotes(
+  { term, candidates, absent }: SplitElection,
+  running: readonly RaftServer[],
+  world: World,
+): boolean {
+  const isBack = (voter: RaftServer): boolean =>
+    absent.includes(voter.id) &&
+    running.some(({ id, status }) => status === 'up' && canReplyTo(world, voter, id));
+  const hasForgotten = ({ id, node }: RaftServer): boolean =>
+    candidates.includes(id) && node.currentTerm <= term && node.votedFor !== id;
+  return world.servers.some((server) => isBack(server) || hasForgotten(server));
 }
 
 function canWin(

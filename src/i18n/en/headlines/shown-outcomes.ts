@@ -17,7 +17,7 @@ export const enShownOutcomeHeadlines = {
   'command-at-index-from-term': '{command} (entry {index} from term {term})',
   'two-fates': '{first}; {second}',
   'fate-committed': '{names} {count|is|are} committed',
-  'fate-safe': '{names} {count|is|are} safe on a majority, but not marked as committed',
+  'fate-safe': '{names} {count|is|are} safe on a majority',
   'fate-waiting': '{names} {count|is|are} still waiting',
   'fate-inherited':
     '{names} {count|is|are} from an earlier term and {count|needs|need} a new write',

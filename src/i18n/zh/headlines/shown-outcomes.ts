@@ -17,7 +17,7 @@ export const zhShownOutcomeHeadlines = {
   'command-at-index-from-term': '{command}（任期 {term} 的条目 {index}）',
   'two-fates': '{first}；{second}',
   'fate-committed': '{names} 已提交',
-  'fate-safe': '{names} 已存入过半数的服务器，不会丢失，但还没有标记为已提交',
+  'fate-safe': '{names} 已存入过半数的服务器，不会丢失',
   'fate-waiting': '{names} 仍在等待',
   'fate-inherited': '{names} 属于之前的任期，只能随新的写入一起提交',
   'fate-missing': '{leader} 的日志里没有 {names}',
