@@ -10,6 +10,10 @@ export interface BugDemonstrationTexts {
   readonly setUp: string;
   /** Explains a term that a reader of the Raft paper may not know, under the set-up. */
   readonly note?: string;
+  /** The title at the wrong step, if the general one would not name the mistake plainly. */
+  readonly mistake?: string;
+  /** Replaces the general line under `mistake`, and says what correct Raft does. */
+  readonly instead?: string;
   /** What plays between the wrong step and the harm, unless they are one event. */
   readonly next?: string;
   /** The title at the end, if the general one would be too abstract. */
@@ -22,8 +26,6 @@ export interface BugDemonstrationTexts {
 export interface DemonstrationWords {
   /** Marks a text as a plan, because it stays while its events play. */
   readonly comingUp: (plan: string) => string;
-  /** The line under a bug's set-up, if it has no note. */
-  readonly setsUp: string;
   /** Separates two sentences. */
   readonly gap: string;
   readonly follows: string;
@@ -54,7 +56,6 @@ const STILL_LEADS = 'With correct Raft, the first leader would still lead.';
 
 export const enDemonstrations: DemonstrationWords = {
   comingUp: (plan) => `Coming up: ${plan}`,
-  setsUp: 'This sets up the bug.',
   gap: ' ',
   follows: 'What follows from that step?',
   setUpOf({ elections, requests, crashes, cuts }) {
@@ -79,8 +80,8 @@ export const enDemonstrations: DemonstrationWords = {
       'Safe, but wasteful',
     ],
     leaderless: ({ withBug, withoutBug }) => [
-      `The cluster has had no leader for ${formatMs(withBug)} ms in all.`,
-      `With correct Raft, the total would be ${formatMs(withoutBug)} ms.`,
+      `The cluster has had no leader for ${formatMs(withBug - withoutBug)} ms longer than with correct Raft.`,
+      '',
       'Safe, but leaderless',
     ],
     stale: ({ withBug }) => [
@@ -107,6 +108,7 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'log-from-zero': {
       setUp: 'S1 becomes leader, and replicates x = 1.',
+      mistake: 'S2 stores entry 1, but replies with matchIndex 0.',
       next: 'S1 counts the replies.',
       harm: 'x = 1 is on every server, but is not marked as committed.',
       cause: 'S1 counts each follower one entry short.',
@@ -143,6 +145,7 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'half-is-majority': {
       setUp: 'Four servers are split into two pairs, each with a candidate.',
+      mistake: 'S1 declares itself leader with only 2 of 4 votes.',
       next: 'The candidates count their votes.',
       cause: 'Each of them won with 2 of 4 votes, but a majority is 3.',
     },
@@ -153,11 +156,13 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'longer-log-wins': {
       setUp: 'S1 has a long, old log. It misses y = 3, and then starts an election.',
+      mistake: 'S2 votes for S1, whose log is longer but ends in an older term.',
       next: 'S1 counts that vote.',
       cause: 'The voters preferred S1’s longer log, although it lacks y = 3 from a later term.',
     },
     'later-term-wins': {
       setUp: 'S3 gets x = 1 but misses y = 2, and then starts an election.',
+      mistake: 'S1 votes for S3, whose log ends in the same term but is shorter.',
       next: 'S3 counts that vote.',
       cause:
         'All logs end in term 1, and the voters overlooked that S3’s is shorter: it lacks y = 2.',
@@ -174,6 +179,7 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'vote-freed-on-yielding': {
       setUp: 'S1, S2 and S3 compete for term 1, and S1 wins.',
+      mistake: 'The candidate S2 becomes a follower, and forgets that it voted for itself.',
       next: 'S3’s request reaches S2.',
       cause:
         'S2 cleared its vote for itself, and then voted for S3. S3 still lacks a majority, so S1 stays the only leader.',
@@ -185,22 +191,30 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'timeouts-not-random': {
       setUp: 'All five election timers run out at the same moment.',
+      mistake: 'S1 picks the same election timeout as every other server.',
+      instead:
+        'In correct Raft, each server picks its timeout at random, so that one of them usually times out first.',
       next: 'All five time out together, again and again.',
-      cause: 'With equal timeouts, all five servers split the vote three times in a row.',
+      cause:
+        'All five servers split the vote three times in a row. That goes on for as long as their timers stay equal.',
     },
     'heartbeats-do-not-count': {
       setUp: 'A healthy cluster elects a leader, which sends empty heartbeats.',
+      mistake: 'S2 gets S3’s heartbeat, but does not reset its election timer.',
+      instead: 'In correct Raft, every heartbeat from the leader resets that timer.',
       next: 'The followers’ timers run on between the heartbeats.',
       cause: 'The heartbeats arrived, but did not reset the timers, so followers timed out.',
     },
     'old-terms-restart-timer': {
       setUp: 'The old leader, S1, can send but not receive. S2 takes over, and crashes.',
+      mistake: 'S3 rejects S1’s outdated heartbeat, but still resets its election timer.',
       next: 'S1’s heartbeats keep coming, and a client sends x = 1.',
       harm: 'The cluster has no working leader, so x = 1 is stuck.',
       cause: 'S1’s outdated heartbeats kept resetting the timers, so nobody replaced S2.',
     },
     'refusals-restart-timer': {
       setUp: 'The leader crashes. S3 lacks x = 1 and cannot win, but times out first.',
+      mistake: 'S2 denies S3 its vote, but still resets its election timer.',
       next: 'S3 times out again before S2 does.',
       cause: 'Each of S3’s hopeless elections reset the timer of S2, which could have won.',
     },
@@ -312,20 +326,25 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'pre-vote-restarts-timer': {
       setUp: 'S1 asks for pre-votes, but no reply can reach it.',
+      mistake: 'S2 resets its election timer, although S1 asks only for a pre-vote.',
       next: 'S1 keeps asking.',
       cause: 'S1’s requests keep resetting the timers of S2 and S3, so neither starts an election.',
       note: PRE_VOTE,
     },
     'sticky-without-check': {
-      setUp: 'S1 becomes leader.',
+      setUp: 'S1 becomes leader of a cluster that uses CheckQuorum.',
+      mistake: 'S1 leads, but will never check that a majority still replies.',
+      instead:
+        'That is harmless while replies arrive. In correct Raft, S1 would step down once they stop.',
       next: 'S1 stops hearing its followers. S3 tries to take over, and a client sends x = 1.',
       harm: 'S1 can neither commit x = 1 nor be replaced.',
       cause:
-        'S1 hears nobody, but does not step down. Its heartbeats make S2 ignore S3’s elections.',
-      note: CHECK_QUORUM,
+        'S1 hears nobody and should step down, but stays. Its heartbeats make S2 ignore S3’s elections.',
+      note: 'With CheckQuorum, a leader steps down if no majority replies.',
     },
     'sticky-adopts-term': {
       setUp: 'S3 loses its link to the leader, S1, and asks S2 for a vote.',
+      mistake: 'S2 denies S3 its vote, but still adopts S3’s term.',
       next: 'S2 replies to S1’s next heartbeat.',
       cause: 'S2 adopted S3’s term, and its next reply made S1 step down.',
       note: CHECK_QUORUM,
@@ -404,7 +423,8 @@ export const enDemonstrations: DemonstrationWords = {
         'S2’s snapshot of entry 1 already included entry 2. S2 will apply entry 2 again, and reach x = 3.',
     },
     'sessions-of-the-leader': {
-      setUp: 'A client adds 1 to x through the leader, S1.',
+      setUp: 'A client adds 1 to x through S1. It will retry, as if the reply were lost.',
+      mistake: 'The follower S2 executes the request, but does not record it.',
       next: 'S2 takes over, and the client retries its request.',
       cause:
         'As a follower, S2 did not record the request. As the leader, it executed the retry, so x = 2.',
@@ -412,15 +432,15 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'sessions-not-in-snapshot': {
       setUp: 'A client adds 1 to x. Then S2 takes a snapshot.',
-      next: 'S2 restarts from that snapshot, and the client retries its request.',
+      next: 'S2 restarts from that snapshot. The client retries, as if the reply were lost.',
       harm: 'S2 has executed one request twice: it has x = 2 instead of x = 1.',
       cause:
         'S2 restarted from a snapshot without sessions, so it executed a retry that S1 skipped.',
       note: SESSION,
     },
     'learner-counted': {
-      setUp: 'Two of three voters are running. S1 adds S4, which is down, as a learner.',
-      harm: 'S1 does not commit, although two of three voters have the entry.',
+      setUp: 'Two of three voters are running. S1’s entry 1 adds S4, which is down, as a learner.',
+      harm: 'S1 does not commit entry 1, although two of three voters have it.',
       cause: 'S1 counts the learner S4 as a voter, so 2 copies are too few.',
       note: LEARNER,
     },
@@ -443,18 +463,24 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'one-majority': {
       setUp: 'S2 and S3 are cut off. S1 replaces them as voters with S4 and S5.',
+      mistake: 'S1 marks entry 2 as committed, although no other old voter has it.',
       next: 'S2 asks S3 for its vote, under the old configuration.',
+      harm: 'S2 leads without entries 2 and 3, which S1 committed.',
       cause:
         'S1 committed the change without a majority of the old voters, so S2 and S3 could elect a leader that lacks it.',
     },
     'removed-leader-counts-itself': {
       setUp: 'The leader, S1, removes itself from the voters, and adds S4.',
-      next: 'S2 and S3 miss the last entry of the change, and hold an election.',
+      mistake: 'S1 commits entry 2 by counting itself, although it is not a new voter.',
+      instead: 'Only S2 has confirmed the entry. In correct Raft, S1 would wait for S3 or S4.',
+      next: 'S2 and S3 miss entry 3, which ends the change, and hold an election.',
+      harm: 'S2 leads without entry 3, which S1 committed.',
       cause:
-        'S1 counted its own copy among the new voters. It committed the last entry of the change, which S2 and S3 lack.',
+        'S1 counted its own copy again, and committed entry 3. Of the new voters, only S4 has it.',
     },
     'single-without-no-op': {
       setUp: 'S1 starts to remove S2, but is cut off. S2 takes over, and removes S1 at once.',
+      mistake: 'S2 changes the voters before it has committed its no-op.',
       next: 'S2 commits its change with S3. Then S1 asks S4 for its vote.',
       cause:
         'S2 changed the voters before committing its no-op. S2 and S3 then formed one majority, and S1 and S4 another.',
@@ -462,6 +488,7 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'changes-overlap': {
       setUp: 'S2 and S3 are cut off. S1 adds S4 as a voter, and then S5 without waiting.',
+      mistake: 'S1 adds S5 before the change that adds S4 is committed.',
       next: 'S2 asks S3 for its vote, under the old configuration.',
       cause: 'After two changes at once, S1, S4 and S5 formed one majority, and S2 and S3 another.',
     },

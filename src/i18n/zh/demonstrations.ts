@@ -13,7 +13,6 @@ const STILL_LEADS = '在正确的 Raft 中，第一个领导者仍会在任。';
 
 export const zhDemonstrations: DemonstrationWords = {
   comingUp: (plan) => `接下来：${plan}`,
-  setsUp: '这是触发错误前的准备。',
   gap: '',
   follows: '这一步会带来什么后果？',
   setUpOf({ elections, requests, crashes, cuts }) {
@@ -38,8 +37,8 @@ export const zhDemonstrations: DemonstrationWords = {
       '安全，但有浪费',
     ],
     leaderless: ({ withBug, withoutBug }) => [
-      `集群累计已有 ${formatMs(withBug)} 毫秒没有领导者`,
-      `在正确的 Raft 中，累计只有 ${formatMs(withoutBug)} 毫秒。`,
+      `集群没有领导者的时间比正确的 Raft 多了 ${formatMs(withBug - withoutBug)} 毫秒`,
+      '',
       '安全，但没有领导者',
     ],
     stale: ({ withBug }) => [
@@ -66,6 +65,7 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'log-from-zero': {
       setUp: 'S1 当选，然后复制 x = 1',
+      mistake: 'S2 存储了条目 1，却在应答中把 matchIndex 写为 0',
       next: 'S1 统计应答',
       harm: '每台服务器都存有 x = 1，它却没有被标记为已提交',
       cause: 'S1 给每个跟随者少算了一个条目。',
@@ -101,6 +101,7 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'half-is-majority': {
       setUp: '四台服务器被分成两对，每对各有一个候选人',
+      mistake: 'S1 只得到 4 票中的 2 票，就宣布当选',
       next: '候选人统计选票',
       cause: '共 4 票，多数派是 3 票，两者却都凭 2 票当选。',
     },
@@ -111,11 +112,13 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'longer-log-wins': {
       setUp: 'S1 的日志又长又旧，它错过了 y = 3，然后发起选举',
+      mistake: 'S2 投票给 S1，而 S1 的日志虽然更长，末尾的任期却更低',
       next: 'S1 计入这张票',
       cause: 'S1 的日志缺少更高任期的 y = 3，投票者却因为它更长而投了票。',
     },
     'later-term-wins': {
       setUp: 'S3 收到了 x = 1 却错过了 y = 2，然后发起选举',
+      mistake: 'S1 投票给 S3，而 S3 的日志虽然末尾任期相同，却更短',
       next: 'S3 计入这张票',
       cause: '各日志的末尾都属于任期 1，投票者忽略了 S3 的日志更短，缺少 y = 2。',
     },
@@ -131,6 +134,7 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'vote-freed-on-yielding': {
       setUp: 'S1、S2 和 S3 在任期 1 竞选，S1 当选',
+      mistake: '候选人 S2 转为跟随者，并忘了曾投票给自己',
       next: 'S3 的请求到达 S2',
       cause: 'S2 清空了投给自己的票，又投给了 S3。S3 仍未过半数，所以 S1 还是唯一的领导者。',
     },
@@ -141,22 +145,28 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'timeouts-not-random': {
       setUp: '五个选举计时器同时到期',
+      mistake: 'S1 选了与其他服务器完全相同的选举超时',
+      instead: '在正确的 Raft 中，各服务器随机选择超时，所以通常有一台先超时。',
       next: '五台服务器一次又一次同时超时',
-      cause: '超时都相同，所以五台服务器连续三次选票分裂。',
+      cause: '五台服务器连续三次选票分裂。只要计时器保持相同，就会一直如此。',
     },
     'heartbeats-do-not-count': {
       setUp: '正常的集群选出领导者，领导者发送空心跳',
+      mistake: 'S2 收到了 S3 的心跳，却不重置选举计时器',
+      instead: '在正确的 Raft 中，领导者的每次心跳都会重置这个计时器。',
       next: '尽管有心跳，跟随者的计时器仍继续计时',
       cause: '心跳到达了，却没有重置计时器，所以跟随者超时了。',
     },
     'old-terms-restart-timer': {
       setUp: '旧领导者 S1 只能发送、不能接收，S2 接任后宕机',
+      mistake: 'S3 拒绝了 S1 过期的心跳，却仍重置选举计时器',
       next: 'S1 的心跳不断到达，客户端发来 x = 1',
       harm: '集群没有能工作的领导者，所以 x = 1 无法提交',
       cause: 'S1 过期的心跳不断重置计时器，所以没有服务器接替 S2。',
     },
     'refusals-restart-timer': {
       setUp: '领导者宕机；S3 缺少 x = 1，无法当选，却最先超时',
+      mistake: 'S2 拒绝投票给 S3，却仍重置选举计时器',
       next: 'S3 又一次比 S2 先超时',
       cause: 'S3 每次发起选举都重置了 S2 的计时器，而 S2 本可以当选。',
     },
@@ -258,19 +268,23 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'pre-vote-restarts-timer': {
       setUp: 'S1 请求预投票，但收不到任何应答',
+      mistake: 'S1 只是请求预投票，S2 却重置了选举计时器',
       next: 'S1 不断请求',
       cause: 'S1 的请求不断重置 S2 和 S3 的计时器，所以两者都不发起选举。',
       note: PRE_VOTE,
     },
     'sticky-without-check': {
-      setUp: 'S1 当选',
+      setUp: '集群启用了 CheckQuorum，S1 当选',
+      mistake: 'S1 当选，但不会检查多数派是否还在应答',
+      instead: '只要还有应答，这就没有害处。在正确的 Raft 中，应答中断后 S1 会退位。',
       next: 'S1 收不到跟随者的消息，S3 试图接任，客户端发来 x = 1',
       harm: 'S1 既不能提交 x = 1，也无法被取代',
-      cause: 'S1 收不到消息却不退位。它的心跳使 S2 忽略 S3 的选举。',
-      note: CHECK_QUORUM,
+      cause: 'S1 收不到消息，本应退位却没有退位。它的心跳使 S2 忽略 S3 的选举。',
+      note: '有了 CheckQuorum，领导者得不到多数派的应答就会退位。',
     },
     'sticky-adopts-term': {
       setUp: 'S3 与领导者 S1 的链路断开，于是请求 S2 投票',
+      mistake: 'S2 拒绝投票给 S3，却仍采用了 S3 的任期',
       next: 'S2 应答 S1 的下一次心跳',
       cause: 'S2 采用了 S3 的任期，它的下一个应答使 S1 退位。',
       note: CHECK_QUORUM,
@@ -342,21 +356,22 @@ export const zhDemonstrations: DemonstrationWords = {
       cause: 'S2 到条目 1 为止的快照已经包含了条目 2。S2 会再次应用条目 2，得到 x = 3。',
     },
     'sessions-of-the-leader': {
-      setUp: '客户端通过领导者 S1 给 x 加 1',
+      setUp: '客户端通过 S1 给 x 加 1，之后会当作应答丢失而重试',
+      mistake: '跟随者 S2 执行了请求，却没有记录它',
       next: 'S2 接任，客户端重试这个请求',
       cause: 'S2 做跟随者时没有记录这个请求，当选后又执行了重试，所以 x = 2。',
       note: SESSION,
     },
     'sessions-not-in-snapshot': {
       setUp: '客户端给 x 加 1，随后 S2 生成快照',
-      next: 'S2 从这份快照重启，客户端重试这个请求',
+      next: 'S2 从这份快照重启，客户端当作应答丢失而重试',
       harm: 'S2 把一个请求执行了两次，得到 x = 2，而不是 x = 1',
       cause: 'S2 从不含会话的快照重启，所以执行了被 S1 跳过的重试。',
       note: SESSION,
     },
     'learner-counted': {
-      setUp: '三个投票成员中有两个在运行，S1 把宕机的 S4 添加为学习者',
-      harm: '三个投票成员中有两个存有条目，S1 却不提交',
+      setUp: '三个投票成员中有两个在运行，S1 用条目 1 把宕机的 S4 添加为学习者',
+      harm: '三个投票成员中有两个存有条目 1，S1 却不提交',
       cause: 'S1 把学习者 S4 算作投票成员，所以 2 份副本不够。',
       note: LEARNER,
     },
@@ -379,22 +394,29 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'one-majority': {
       setUp: 'S2 和 S3 被隔离，S1 把这两个投票成员换成 S4 和 S5',
+      mistake: '其他旧成员都没有条目 2，S1 却把它标记为已提交',
       next: 'S2 按旧配置请求 S3 投票',
+      harm: 'S2 当选，却缺少 S1 已提交的条目 2 和 3',
       cause: 'S1 没有旧成员的多数派就提交了变更，所以 S2 和 S3 选出了缺少它的领导者。',
     },
     'removed-leader-counts-itself': {
       setUp: '领导者 S1 把自己移出投票成员，并添加 S4',
-      next: 'S2 和 S3 错过变更的最后一个条目，并举行选举',
-      cause: 'S1 把自己的副本算进了新成员，提交了变更的最后一个条目，而 S2 和 S3 都没有它。',
+      mistake: 'S1 不是新的投票成员，却把自己算在内，提交了条目 2',
+      instead: '只有 S2 确认了该条目。在正确的 Raft 中，S1 会等待 S3 或 S4。',
+      next: 'S2 和 S3 错过结束变更的条目 3，并举行选举',
+      harm: 'S2 当选，却缺少 S1 已提交的条目 3',
+      cause: 'S1 又计入了自己的副本，提交了条目 3，而新成员中只有 S4 存有它。',
     },
     'single-without-no-op': {
       setUp: 'S1 开始移除 S2，却被隔离，S2 接任后立即移除 S1',
+      mistake: 'S2 还没有提交空操作条目，就变更了投票成员',
       next: 'S2 靠 S3 提交变更，随后 S1 请求 S4 投票',
       cause: 'S2 未提交空操作条目就变更了成员，于是 S2 和 S3 构成一个多数派，S1 和 S4 构成另一个。',
       note: NO_OP,
     },
     'changes-overlap': {
       setUp: 'S2 和 S3 被隔离，S1 添加投票成员 S4，紧接着又添加 S5',
+      mistake: '添加 S4 的变更还没有提交，S1 就添加了 S5',
       next: 'S2 按旧配置请求 S3 投票',
       cause: '两次变更同时进行，于是 S1、S4 和 S5 构成一个多数派，S2 和 S3 构成另一个。',
     },

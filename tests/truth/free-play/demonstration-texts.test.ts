@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { outlineDemonstration } from '../../../src/app/features/panels/violations/demonstration-outline.js';
 import { BUG_EDITS, type BugName } from '../../../src/core/edits/bugs.js';
 import { advanceWorldOneEvent } from '../../../src/core/simulation/advance-world.js';
-import { createWorld } from '../../../src/core/simulation/world.js';
+import { createWorld, findAllLeaders } from '../../../src/core/simulation/world.js';
 import { demonstrationWords } from '../../../src/i18n/catalogs/demonstrations.js';
 import { findMeasuredHarm } from '../../../src/teaching/bug-lab/demonstration-end.js';
 import { runSetupOfRepro } from '../../../src/teaching/bug-lab/repro-builders.js';
@@ -18,11 +18,12 @@ const STALE_READ =
 /**
  * What the texts of each demonstration claim, as the beginnings of lines from `observe`. These must occur in this
  * order before the end. A line after "no" must never occur, and one after "later" must occur soon after the end.
+ * "pause" says that the line before it is the wrong step.
  */
 const CLAIMS: Readonly<Record<BugName, string>> = {
   'one-timer': NEEDLESS,
   'log-from-zero':
-    'S1 wins; S1 stores x = 1; S2 stores x = 1; S3 stores x = 1; S1 hears yes S2; no S1 counts',
+    'S1 wins; S1 stores x = 1; S2 stores x = 1; pause; S3 stores x = 1; S1 hears yes S2; no S1 counts',
   'reply-term-ignored':
     'S1 wins t1; S2 wins t2; S3 gets append_entries S1; S1 hears no S3; S1 stores x = 1; no S1 steps down; no S1 commits',
   'reply-success-ignored':
@@ -34,26 +35,26 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'term-forgotten':
     'S3 votes S1 t1; S3 crashes; S3 enters t0; S3 restarts; S3 votes S2 t1; S2 wins t1',
   'half-is-majority':
-    'S3 votes S1; S4 votes S2; S1 wins; S2 wins; no S3 votes S2; no S4 votes S1; no S2 votes S1; no S1 votes S2',
+    'S3 votes S1; S4 votes S2; S1 wins; pause; S2 wins; no S3 votes S2; no S4 votes S1; no S2 votes S1; no S1 votes S2',
   'no-up-to-date-check': 'S1 commits x = 1; S3 votes S3; S1 votes S3; S3 wins; no S3 stores',
   'longer-log-wins':
-    'S1 stores x = 2 t1; S2 commits y = 3 t2; S1 votes S1; S2 votes S1; S1 wins; no S1 stores y = 3',
+    'S1 stores x = 2 t1; S2 commits y = 3 t2; S1 votes S1; S2 votes S1; pause; S1 wins; no S1 stores y = 3',
   'later-term-wins':
-    'S3 stores x = 1 t1; S1 commits y = 2 t1; S3 votes S3; S1 votes S3; S3 wins; no S3 stores y = 2',
+    'S3 stores x = 1 t1; S1 commits y = 2 t1; S3 votes S3; S1 votes S3; pause; S3 wins; no S3 stores y = 2',
   'late-votes-counted':
     'S3 votes S1 t1; S1 votes S1 t2; S3 votes S2 t2; S1 hears yes S3 request_vote t1; S1 wins t2',
   'votes-counted-twice':
     'S2 votes S2; S1 hears yes S3; S1 hears yes S3; S1 wins; no S4 votes S1; no S5 votes S1; no S2 votes S1',
   'vote-freed-on-yielding':
-    'S2 votes S2 t1; S3 votes S3 t1; S1 wins t1; S2 votes nobody; S2 votes S3 t1; no S4 votes S3; no S5 votes S3; no S1 steps down',
+    'S2 votes S2 t1; S3 votes S3 t1; S1 wins t1; S2 votes nobody; pause; S2 votes S3 t1; no S4 votes S3; no S5 votes S3; no S1 steps down',
   'candidate-keeps-term': 'S1 votes S1 t0; S1 wins t0; S2 votes S2 t0; S3 votes S2; S2 wins t0',
   'timeouts-not-random':
-    'S1 votes S1 t1; S5 votes S5 t1; S1 votes S1 t2; S5 votes S5 t2; S1 votes S1 t3; S5 votes S5 t3; S5 hears no S1 request_vote t3; no S1 votes S1 t4',
-  'heartbeats-do-not-count': NEEDLESS,
+    'S1 votes S1 t1; pause; S5 votes S5 t1; S1 votes S1 t2; S5 votes S5 t2; S1 votes S1 t3; S5 votes S5 t3; S5 hears no S1 request_vote t3; no S1 votes S1 t4',
+  'heartbeats-do-not-count': NEEDLESS.replace('; S2 votes', '; pause; S2 votes'),
   'old-terms-restart-timer':
-    'S1 wins t1; S2 wins t2; S2 crashes; S3 gets append_entries S1 t1; S3 resets timer; S1 misses S3; S1 stores x = 1; no S1 commits; no S3 votes S3',
+    'S1 wins t1; S2 wins t2; S2 crashes; S3 gets append_entries S1 t1; S3 resets timer; pause; S1 misses S3; S1 stores x = 1; no S1 commits; no S3 votes S3',
   'refusals-restart-timer':
-    'S2 stores x = 1; S1 crashes; S3 votes S3 t2; S2 resets timer; S3 votes S3 t3; S2 resets timer; no S3 stores; no S2 votes S2',
+    'S2 stores x = 1; S1 crashes; S3 votes S3 t2; S2 resets timer; pause; S3 votes S3 t3; S2 resets timer; no S3 stores; no S2 votes S2',
   'log-forgotten':
     'S2 stores x = 1; S1 commits x = 1; S1 crashes; S1 loses x = 1; S2 crashes; S2 loses x = 1; S2 votes S3; no S3 stores',
   'log-cut-on-stepping-down':
@@ -87,11 +88,11 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'pre-vote-term-ignored':
     'S2 enters t5; S3 crashes; S1 hears no S2 pre_vote; S2 hears no S1 pre_vote; S1 hears no S2 pre_vote; no S1 enters t5',
   'pre-vote-restarts-timer':
-    'S2 gets pre_vote S1; S2 resets timer; S3 gets pre_vote S1; S3 resets timer; no S1 hears; no S1 gets',
+    'S2 gets pre_vote S1; S2 resets timer; pause; S3 gets pre_vote S1; S3 resets timer; no S1 hears; no S1 gets',
   'sticky-without-check':
-    'S1 wins; S1 misses S2; S3 votes S3; S3 hears no S2; S1 stores x = 1; no S1 steps down; no S1 commits',
+    'S1 wins; pause; S1 misses S2; S3 votes S3; S3 hears no S2; S1 stores x = 1; no S1 steps down; no S1 commits',
   'sticky-adopts-term':
-    'S1 wins; S3 misses S1; S2 gets request_vote S3; S2 enters t2; S1 hears no S2; S1 steps down',
+    'S1 wins; S3 misses S1; S2 gets request_vote S3; S2 enters t2; pause; S1 hears no S2; S1 steps down',
   'leader-counts-late-answers':
     'S1 wins; S1 hears yes; S2 wins; S1 hears yes S2; S2 commits x = 1; S1 is asked GET x; no S1 steps down',
   'transfer-to-laggard':
@@ -115,7 +116,7 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'snapshot-of-now':
     'S2 holds x = 1; S2 holds x = 2; S2 has snapshot 1; S2 crashes; S2 restarts; S2 holds x = 2; later S2 holds x = 3',
   'sessions-of-the-leader':
-    'S1 is asked ADD x 1; S2 holds x = 1; S2 wins; S2 is asked ADD x 1; S2 holds x = 2',
+    'S1 is asked ADD x 1; S2 holds x = 1; pause; S2 wins; S2 is asked ADD x 1; S2 holds x = 2',
   'sessions-not-in-snapshot':
     'S1 is asked ADD x 1; S1 holds x = 1; S2 has snapshot; S2 restarts; S1 is asked ADD x 1; S2 holds x = 2; no S1 holds x = 2',
   'learner-counted':
@@ -127,13 +128,13 @@ const CLAIMS: Readonly<Record<BugName, string>> = {
   'no-joint':
     'S3 votes S2 t2; S2 wins t2; S1 stores MEMBERS S1 S4 S5; S5 votes S4 t2; S4 wins t2; no S2 stores MEMBERS',
   'one-majority':
-    'S1 commits MEMBERS S1 S2 S3 + S1 S4 S5; S3 votes S2; S2 wins; no S2 stores MEMBERS; no S3 stores MEMBERS',
+    'S1 counts S5 at 2; S1 commits MEMBERS S1 S2 S3 + S1 S4 S5; pause; S1 counts S4 at 3; S1 commits MEMBERS S1 S4 S5; S3 votes S2; S2 wins; no S2 stores MEMBERS; no S3 stores MEMBERS',
   'removed-leader-counts-itself':
-    'S4 stores MEMBERS S2 S3 S4; S1 commits MEMBERS S2 S3 S4; no S2 stores MEMBERS S2; no S3 stores MEMBERS S2',
+    'S1 counts S2 at 2; S1 commits MEMBERS S1 S2 S3 + S2 S3 S4; pause; S1 counts S3 at 2; S1 counts S4 at 2; S4 stores MEMBERS S2 S3 S4; S1 commits MEMBERS S2 S3 S4; S2 wins; no S2 stores MEMBERS S2; no S3 stores MEMBERS S2',
   'single-without-no-op':
-    'S1 stores MEMBERS S1 S3 S4; S2 wins; S2 stores MEMBERS S2 S3 S4; S2 commits no-op t2; S2 counts S3 at 3; S2 commits MEMBERS; S4 votes S1 t3; S1 wins t3',
+    'S1 stores MEMBERS S1 S3 S4; S2 wins; S2 stores MEMBERS S2 S3 S4; pause; S2 commits no-op t2; S2 counts S3 at 3; S2 commits MEMBERS; S4 votes S1 t3; S1 wins t3',
   'changes-overlap':
-    'S1 stores MEMBERS S1 S2 S3 S4 t1; S1 stores MEMBERS S1 S2 S3 S4 S5; S1 commits MEMBERS S1 S2 S3 S4 t1; S3 votes S2; S2 wins; no S2 stores MEMBERS',
+    'S1 stores MEMBERS S1 S2 S3 S4 t1; S1 stores MEMBERS S1 S2 S3 S4 S5; pause; S1 commits MEMBERS S1 S2 S3 S4 t1; S3 votes S2; S2 wins; no S2 stores MEMBERS',
 };
 
 /** Returns the servers, the commands and the terms that a text names. */
@@ -154,6 +155,7 @@ function findUntrueClaims(bug: BugName): readonly string[] {
     events.findIndex((lines, i) => i >= from && lines.some((line) => line.startsWith(claim)));
   let [position, previous] = [0, ''];
   return CLAIMS[bug].split('; ').filter((claim) => {
+    if (claim === 'pause') return position !== stops[1]!.events;
     if (claim.startsWith('later '))
       return !observe(afterwards).slice(1).flat().includes(claim.slice('later '.length));
     if (claim.startsWith('no ')) return find(claim.slice('no '.length), 0) >= 0;
@@ -172,6 +174,16 @@ describe('The texts of a bug’s demonstration', () => {
 
   it('tell what happens, for every bug', { tags: 'slow' }, () => {
     expect(bugs.flatMap((bug) => findUntrueClaims(bug).map((one) => `${bug}: ${one}`))).toEqual([]);
+  });
+
+  it('are right that equal timeouts go on splitting the vote', () => {
+    let world = createWorld(
+      runSetupOfRepro('timeouts-not-random', BUG_REPROS['timeouts-not-random']),
+    );
+    while (world.time < 3000) {
+      world = advanceWorldOneEvent(world);
+      expect(findAllLeaders(world)).toEqual([]);
+    }
   });
 
   it('name only servers, commands and terms about which a claim is checked', () => {

@@ -92,9 +92,10 @@ const HARM_CHECKS: Readonly<Record<string, HarmCheck>> = {
   successors: (_, faulty, correct) => termsWon(faulty) === 2 && keepsFirstLeader(correct),
   repeated: ([count], faulty, correct) =>
     resentEntries(faulty) === count && resentEntries(correct) === 0,
-  leaderless: (numbers, faulty, correct) =>
-    String(numbers) ===
-    String([faulty, correct].map((worlds) => leaderlessMs(worlds, faulty.at(-1)!.time))),
+  leaderless: ([extraMs], faulty, correct) => {
+    const { time } = faulty.at(-1)!;
+    return extraMs === leaderlessMs(faulty, time) - leaderlessMs(correct, time);
+  },
   stale: (_, faulty, correct) =>
     findAllLeaders(faulty.at(-1)!).length === 2 && findAllLeaders(correct.at(-1)!).length === 1,
   committed: ([index], faulty, correct) =>
@@ -120,7 +121,10 @@ async function expectEndingOf(bug: BugName): Promise<void> {
   expect([second.hasPaused, headlineKindOf(state)]).toEqual([true, 'broken']);
 
   const faulty = worldsOf(page);
-  const { setUp, next, harm, cause } = demonstrationWords.en.bugs[bug];
+  const { setUp, note, mistake, instead, next, harm, cause } = demonstrationWords.en.bugs[bug];
+  const paused = shownHeadlineOf(atFirstPause, en);
+  expect([paused.title, paused.why]).toEqual([mistake ?? paused.title, instead ?? paused.why]);
+  expect(first.headlines.map((shown) => shown.why || undefined)).toEqual([note]);
   expect(first.headlines.map((shown) => shown.title)).toEqual([`Coming up: ${setUp}`]);
   expect(second.headlines.map((shown) => shown.title)).toEqual(next ? [`Coming up: ${next}`] : []);
   expect(title).toBe(harm ?? title);
