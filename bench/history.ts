@@ -1,5 +1,12 @@
-import { momentAfterCommand, nextMoment, type Moment } from '../src/core/history/moment.js';
-import { nextEventAt } from '../src/core/simulation/world.js';
+import {
+  momentAfterCommand,
+  createFirstMoment,
+  momentFromNextWorld,
+  type Moment,
+} from '../src/core/history/moment.js';
+import { nextEventAt, type World } from '../src/core/simulation/world.js';
+import { advanceWorldOneEvent } from '../src/core/simulation/advance-world.js';
+import { applyUserCommand } from '../src/core/simulation/apply-command.js';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Run } from '../src/core/history/run.js';
@@ -40,26 +47,15 @@ export function measureHistory({
   ];
 }
 
-/** Compares the cost of a write among many open ones with that among a tenth as many, with and without a majority. */
+/**
+ * Compares the cost of recording a write among many open ones with that among a tenth as many, with and without a
+ * majority. The simulation is not timed.
+ */
 function measureOpenWrites(count: number): readonly Measurement[] {
-  const elected = buildRun(
-    () => ({ at: 0, command: { do: 'time-out', node: 'S1' } }),
-    (_, commands) => commands === 1,
-  ).branch(0).tip;
-  const leading = playUntil(elected, 100);
+  const first = createFirstMoment({ seed: 1 });
+  const elected = momentAfterCommand(first, { at: 0, command: { do: 'time-out', node: 'S1' } });
+  const leading = worldsUntil(elected.world, 100).reduce(momentFromNextWorld, elected);
   const cutOff = momentAfterCommand(leading, { at: 100, command: { do: 'isolate', node: 'S1' } });
-  const timePerWrite = (start: Moment, writes: number): number =>
-    medianOfRounds(5, () =>
-      cpuTimeOf(() => {
-        let moment = start;
-        for (let i = 0; i < writes; i++)
-          moment = momentAfterCommand(moment, {
-            at: 100,
-            command: { do: 'request', to: 'S1', command: 'SET k = 1' },
-          });
-        playUntil(moment, 160);
-      }),
-    ) / writes;
   return Object.entries({ open: leading, stuck: cutOff }).map(([name, start]) => ({
     name: `history.${name}_writes_ratio`,
     value: timePerWrite(start, count) / timePerWrite(start, count / 10),
@@ -68,10 +64,24 @@ function measureOpenWrites(count: number): readonly Measurement[] {
   }));
 }
 
-function playUntil(start: Moment, time: number): Moment {
-  let moment = start;
-  while (nextEventAt(moment.world) <= time) moment = nextMoment(moment);
-  return moment;
+function timePerWrite(start: Moment, count: number): number {
+  const command = { do: 'request', to: 'S1', command: 'SET k = 1' } as const;
+  let { world } = start;
+  const sent = Array.from(
+    { length: count },
+    () => (world = applyUserCommand(world, { at: 100, command })),
+  );
+  const worlds = [...sent, ...worldsUntil(world, 160)];
+  return (
+    medianOfRounds(9, () => cpuTimeOf(() => worlds.reduce(momentFromNextWorld, start))) / count
+  );
+}
+
+function worldsUntil(start: World, time: number): readonly World[] {
+  const worlds: World[] = [];
+  for (let world = start; nextEventAt(world) <= time;)
+    worlds.push((world = advanceWorldOneEvent(world)));
+  return worlds;
 }
 
 function measureLength(events: number, seeks: number): readonly Measurement[] {
