@@ -92,7 +92,9 @@ export function overviewsOf(scene: Scene): readonly (readonly Overview[])[] {
   if (expectedReadTexts(scene).length > 0) {
     overviews.push({ text: 'story-tells-of-reads', values: story });
     const { title } = headlineForMoment(moment, en);
-    if (moment.deviations.current === null && !isAtViolation(moment))
+    // An event has one title. If a former leader answers while it follows the new one, only Story tells the read.
+    const isFollowing = scene.received('/append_entries', 'request') !== null;
+    if (moment.deviations.current === null && !isAtViolation(moment) && !isFollowing)
       overviews.push({ text: 'headline-tells-of-read', values: { text: title } });
   }
   if (known.items !== earlier?.known.items) {

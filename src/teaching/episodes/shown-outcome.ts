@@ -15,7 +15,11 @@ import type {
   WonElection,
   ServedRead,
 } from '../../core/history/record/outcome-types.js';
-import { lacksMajority, outcomesSince } from '../../core/history/record/run-record.js';
+import {
+  lacksMajority,
+  outcomesSince,
+  isUnaskedCommit,
+} from '../../core/history/record/run-record.js';
 import { itemsSince } from '../../core/history/record/latest-items.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
@@ -75,7 +79,7 @@ export function isRoutineUnder(
   action: LatestAction | null,
 ): boolean {
   // A leader's later request will end with an answer that includes this one.
-  if (isAnswer(outcome)) return REQUEST_QUESTIONS.has(question.kind) || isOlderThanRun(outcome);
+  if (isAnswer(outcome)) return REQUEST_QUESTIONS.has(question.kind) || isUnaskedCommit(outcome);
   if (isCycle(question) || question.kind === 'random-faults') return true;
   switch (outcome.kind) {
     case 'won-election':
@@ -94,11 +98,6 @@ export function isRoutineUnder(
       return outcome.kind !== 'split-election';
   }
 }
-
-/** Nobody has asked about a write that a leader had when the run began. */
-const isOlderThanRun = (outcome: RunOutcome): boolean =>
-  outcome.kind === 'committed-write' &&
-  outcome.writes.every(({ start }) => start.fact.kind === 'committed');
 
 const REQUEST_QUESTIONS: ReadonlySet<OpenQuestion['kind']> = new Set([
   'write',

@@ -69,9 +69,14 @@ export function listDecidedWrites(moment: Moment, afterEvent: number): readonly 
 
 function fateOf(write: OpenWrite, moment: Moment, leader: RaftNode | null): Fate {
   if (!areCommitsSafe(moment)) return 'waiting';
-  if (isEntryCommitted(moment, write.index, write)) return 'safe';
-  if (leader === null || write.term >= leader.currentTerm) return 'waiting';
-  if (!hasEntryAt(leader.log, write.index, write)) return 'missing';
+  // An entry also has its client's session, by which it differs from the write.
+  const { index, term } = write;
+  const entry =
+    moment.safety.stored.slice(index, index)[0]?.find((one) => one.entry.term === term)?.entry ??
+    write;
+  if (isEntryCommitted(moment, index, entry)) return 'safe';
+  if (leader === null || term >= leader.currentTerm) return 'waiting';
+  if (!hasEntryAt(leader.log, index, entry)) return 'missing';
   return isReplicating(leader) ? 'waiting' : 'inherited';
 }
 

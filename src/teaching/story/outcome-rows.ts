@@ -6,6 +6,8 @@ import type {
   LostWrites,
   StuckWrites,
 } from '../../core/history/record/outcome-types.js';
+import { binarySearch } from '../../core/util/binary-search.js';
+import { isUnaskedCommit } from '../../core/history/record/run-record.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
 import { OUTLINE_LIMITS } from './merge-events.js';
 import { isSettled } from '../explain/failed-election.js';
@@ -31,11 +33,13 @@ function listUnnamedCommits(
   outcomes: readonly RunOutcome[],
 ): readonly CommittedWrites[] {
   const commits = events.filter(({ kind }) => kind === 'commit');
-  const byRow = new Map<StoryEvent | undefined, readonly CommittedWrites[]>();
+  const byRow = new Map<StoryEvent | undefined, CommittedWrites[]>();
   for (const one of outcomes) {
-    if (one.kind !== 'committed-write') continue;
-    const row = commits.find(({ event, nodes }) => event >= one.event && nodes[0] === one.leader);
-    byRow.set(row, [...(byRow.get(row) ?? []), one]);
+    if (one.kind !== 'committed-write' || isUnaskedCommit(one)) continue;
+    let i = binarySearch(0, commits.length, (at) => commits[at]!.event >= one.event);
+    while (i < commits.length && commits[i]!.nodes[0] !== one.leader) i++;
+    if (!byRow.has(commits[i])) byRow.set(commits[i], []);
+    byRow.get(commits[i])!.push(one);
   }
   return [...byRow].flatMap(([row, own]) => {
     if (row?.entries?.commands === undefined) return own;

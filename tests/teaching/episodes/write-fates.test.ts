@@ -1,8 +1,9 @@
+import { findLeader } from '../../../src/core/simulation/world.js';
 import { describe, expect, it } from 'vitest';
 import { formatSubject } from '../../../src/app/diagrams/headline/headline-content.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
-import { isAnswerDue } from '../../../src/teaching/episodes/write-fates.js';
+import { isAnswerDue, listWriteFates } from '../../../src/teaching/episodes/write-fates.js';
 import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
 import {
   crash,
@@ -30,6 +31,14 @@ describe('The headline', () => {
     expect(headlineAfter(...INTERRUPTED, timeOut('S2'), 30)).toBe(
       'S2 took over, and x = 2 survived. x = 2 is safe on a majority; x = 3 is missing from S2’s log.',
     );
+  });
+
+  it('recognises a write in the new leader’s log although its entry has a session', () => {
+    const numbered = { ...write(1), client: 'C1', sequence: 1 };
+    const moves = [numbered, 10, isolate('S1'), write(2), timeOut('S2'), 30];
+    const moment = playWithLeader(moves, { capabilities: ['sessions'] });
+    const fates = listWriteFates(moment, findLeader(moment.world)!.node);
+    expect(fates.map(({ fate }) => fate)).toEqual(['safe', 'missing']);
   });
 
   it('names the older writes that a commit has saved and those that it has lost', () => {

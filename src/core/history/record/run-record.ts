@@ -92,6 +92,11 @@ export const listOpenWrites = ({ openWrites }: RunRecord): readonly OpenWrite[] 
     })
     .toSorted((a, b) => a.start.event - b.start.event);
 
+/** True for the commit of a write that the run has seen nobody send, such as the last entry of a typed log. */
+export const isUnaskedCommit = (outcome: RunOutcome): boolean =>
+  outcome.kind === 'committed-write' &&
+  outcome.writes.every(({ start }) => start.fact.kind === 'committed');
+
 /** True if a candidate lost although it could reach a majority. A candidate without one cannot disturb the cluster. */
 export const isRefusedCandidate = (outcome: RunOutcome): boolean =>
   outcome.kind === 'lost-election' && !lacksMajority(outcome);
