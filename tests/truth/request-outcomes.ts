@@ -22,8 +22,14 @@ const hasDropped = ({ history }: Scene) =>
     ({ after: { event } }) => event.kind === 'command' && event.command.do === 'drop',
   );
 
-const isLoggedRead = (scene: Scene, { node, key }: { node: NodeId; key: string }) =>
-  hasCommittedAll(scene, node) && lastEntryOf(scene, node)?.command === `GET ${key}`;
+/** True if a read is the last entry that a server has committed. A later request may follow it. */
+function isLoggedRead(scene: Scene, { node, key }: { node: NodeId; key: string }): boolean {
+  const { log, commitIndex } = scene.is(node);
+  const entry = [...scene.history.logsOf(node), log]
+    .flatMap(entriesOf)
+    .findLast(({ index }) => index === commitIndex);
+  return entry?.command === `GET ${key}`;
+}
 
 const unquoted = (text: string): string => text.replace(/^“(.*)”$/, '$1');
 

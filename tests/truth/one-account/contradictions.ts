@@ -233,7 +233,8 @@ const isWriteLost: Check = ({ sentence, event }, account) => {
     return null;
   const lost = account.lostWrites(event);
   const count = Number(/(\d+) (?:writes|uncommitted)/.exec(sentence)?.[1] ?? 1);
-  return lost.length >= count && writesIn(sentence).every((write) => lost.includes(write));
+  const clause = sentence.split('; ').find((one) => one.includes(' lost'))!;
+  return lost.length >= count && writesIn(clause).every((write) => lost.includes(write));
 };
 
 const hasSteppedDown: Check = (one, account) => {
