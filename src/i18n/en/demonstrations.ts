@@ -261,7 +261,7 @@ export const enDemonstrations: DemonstrationWords = {
       setUp: 'S3 has an old x = 1, and misses the commit of x = 2. Then a heartbeat arrives.',
       harm: 'At index 1, S1 applied x = 2, but S3 applied x = 1.',
       cause:
-        'S3 took the leader’s commitIndex to cover its own x = 1. In correct Raft, it would wait for x = 2.',
+        'S3 marked its own x = 1 as committed. In correct Raft, it commits only entries that a request has confirmed.',
     },
     'commits-blindly': {
       setUp: 'S3 misses the commit of x = 2. Then an empty heartbeat arrives.',
@@ -300,6 +300,9 @@ export const enDemonstrations: DemonstrationWords = {
     },
     'hint-is-own-end': {
       setUp: 'S3 is down, so the leader, S1, needs S2. Their logs conflict.',
+      mistake: 'S2 rejects S1’s request, but its hint points to the end of its own log.',
+      instead:
+        'In correct Raft, it points to where the conflicting term begins, so that S1 goes back far enough.',
       next: 'S1 tries again with a new write, y = 1.',
       harm: 'S1 cannot repair S2’s log, so y = 1 is stuck.',
       cause: 'S2’s hint keeps pointing past the conflict, so S1 never goes back far enough.',
@@ -345,6 +348,8 @@ export const enDemonstrations: DemonstrationWords = {
     'sticky-adopts-term': {
       setUp: 'S3 loses its link to the leader, S1, and asks S2 for a vote.',
       mistake: 'S2 denies S3 its vote, but still adopts S3’s term.',
+      instead:
+        'In correct Raft with CheckQuorum, a server that hears its leader ignores a candidate’s term.',
       next: 'S2 replies to S1’s next heartbeat.',
       cause: 'S2 adopted S3’s term, and its next reply made S1 step down.',
       note: CHECK_QUORUM,

@@ -208,7 +208,7 @@ export const zhDemonstrations: DemonstrationWords = {
     'commits-own-tail': {
       setUp: 'S3 存有旧的 x = 1，错过了 x = 2 的提交，随后收到心跳',
       harm: '在索引 1，S1 应用了 x = 2，S3 却应用了 x = 1',
-      cause: 'S3 以为领导者的 commitIndex 涵盖了自己的 x = 1。正确的 Raft 会等待 x = 2。',
+      cause: 'S3 把自己的 x = 1 标记为已提交。正确的 Raft 只提交请求确认过的条目。',
     },
     'commits-blindly': {
       setUp: 'S3 错过了 x = 2 的提交，随后收到空心跳',
@@ -243,6 +243,8 @@ export const zhDemonstrations: DemonstrationWords = {
     },
     'hint-is-own-end': {
       setUp: 'S3 宕机，领导者 S1 需要 S2，但两者的日志有冲突',
+      mistake: 'S2 拒绝了 S1 的请求，提示却指向自己日志的末尾',
+      instead: '在正确的 Raft 中，提示指向冲突任期的起点，这样 S1 才能回退得足够远。',
       next: 'S1 带着新的写入 y = 1 重试',
       harm: 'S1 修复不了 S2 的日志，所以 y = 1 无法提交',
       cause: 'S2 的提示总是指向冲突之后，所以 S1 始终回退得不够。',
@@ -285,6 +287,7 @@ export const zhDemonstrations: DemonstrationWords = {
     'sticky-adopts-term': {
       setUp: 'S3 与领导者 S1 的链路断开，于是请求 S2 投票',
       mistake: 'S2 拒绝投票给 S3，却仍采用了 S3 的任期',
+      instead: '在启用 CheckQuorum 的正确 Raft 中，还能收到领导者消息的服务器会忽略候选人的任期。',
       next: 'S2 应答 S1 的下一次心跳',
       cause: 'S2 采用了 S3 的任期，它的下一个应答使 S1 退位。',
       note: CHECK_QUORUM,
