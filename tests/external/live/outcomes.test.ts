@@ -57,7 +57,7 @@ describe('The outcome headlines of a live cluster', () => {
       }
       expect(checker.results.filter(({ failures }) => failures > 0)).toEqual([]);
       expect(checker.unmatched).toEqual([]);
-      expect(outcomeAt(moments.at(-1)!)).toMatchObject({ kind: 'committed' });
+      expect(outcomeAt(moments.at(-1)!)).toMatchObject({ kind: 'committed-write' });
     },
   );
 

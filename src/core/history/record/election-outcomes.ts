@@ -88,7 +88,9 @@ export function updateElections(
             elections: [last],
           },
         );
-      const start = context.facts.find((timed) => timed.fact === fact) ?? { ...now, fact };
+      const start = itemsSince(known.elections, now.event - 1).find(
+        ({ fact: one }) => one.kind === fact.kind && one.node === candidate,
+      )!;
       const isFolded = !isAtNews(context);
       const started = { candidate, term, isPreVote, start, refusals: [], isFolded };
       open = [...open.filter((one) => one !== last), started];
