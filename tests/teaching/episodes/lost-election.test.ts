@@ -1,3 +1,6 @@
+import { failureStands } from '../../../src/core/history/record/standing-failures.js';
+import { findTermVotes } from '../../../src/core/history/vote-history.js';
+import type { Moment } from '../../../src/core/history/moment.js';
 import { describe, expect, it } from 'vitest';
 import { findLeader } from '../../../src/core/simulation/world.js';
 import {
@@ -13,6 +16,7 @@ import {
   restart,
   timeOut,
   write,
+  setTimer,
   type Move,
 } from '../../support/short-runs.js';
 
@@ -62,6 +66,24 @@ describe('An election', () => {
     });
     expect(findLostElection(lost)).not.toBeNull();
     expect(findLostElection(playUntil(lost, ({ world }) => findLeader(world) !== null))).toBeNull();
+  });
+
+  it.each([
+    [50, 'S3'],
+    [51, undefined],
+  ])('keeps the title only briefly if another begins %i ms after the loss', (ms, candidate) => {
+    const lost = playWithLeader([...BEHIND, setTimer('S2', 10 + ms), timeOut('S3'), 10 + ms]);
+    expect(lost.record.elections.last()?.fact.node).toBe('S2');
+    expect(findLostElection(lost)?.candidate).toBe(candidate);
+  });
+
+  it('stands only while its candidate lacks the majority', () => {
+    const stalled = playWithLeader([isolate('S3'), 1, timeOut('S3')]);
+    const loss = findLostElection(stalled)!;
+    const stands = ({ votes, world }: Moment) =>
+      failureStands(loss, findTermVotes(votes, loss.term), world);
+    expect(stands(stalled)).toBe(true);
+    expect(stands(playWithLeader([isolate('S3'), 1, timeOut('S3'), heal]))).toBe(false);
   });
 
   it('is not reported under edited rules', () => {

@@ -110,6 +110,13 @@ function chooseBelow(
   const distinct = all.filter((one) => one === all.find((other) => isSameText(one, other)));
   const chosen = distinct.findLast(({ tone }) => tone !== 'plain') ?? distinct.at(-1);
   if (chosen === undefined) return [];
+  // A bug's name can be too long for the caption's two lines. The headline names it too.
+  const widthEm = captionWidthEm(geometry) - CAPTION_EM.name;
+  if (
+    chosen.tone === 'bug' &&
+    heightOf(chosen.text, CAPTION_EM.font, 'serif', widthEm) === Infinity
+  )
+    return [];
   return [
     joinVerdicts(
       chosen,
