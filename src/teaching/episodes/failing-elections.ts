@@ -47,7 +47,7 @@ export function findFailingElections(moment: Moment): FailingElections | null {
   return { kind: 'failing-elections', nodes, unanswered };
 }
 
-/** Returns the event of the latest win, fault or repair, after which the attempts are counted anew. */
+/** Returns the event of the latest win, fault or repair, after which the count of attempts restarts. */
 function findSeriesStart(record: RunRecord): number {
   const fault = itemsSince(record.actions, 0).find(
     ({ fact }) =>
