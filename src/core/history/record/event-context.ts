@@ -1,7 +1,9 @@
 import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import type { World } from '../../simulation/world.js';
+import type { Fact } from '../../simulation/facts.js';
 import type { Activity } from '../activity.js';
-import type { ClientCalls } from './client-calls.js';
+import type { EventTime } from '../event-age.js';
+import type { ClientCalls, ClientCall } from './client-calls.js';
 import type { TimedFact } from '../timed-fact.js';
 import type { VoteHistory } from '../vote-history.js';
 import type { RunOutcome } from './outcome-types.js';
@@ -23,3 +25,10 @@ export interface ItemUpdate<Open> {
   readonly open: readonly Open[];
   readonly ended: readonly RunOutcome[];
 }
+
+/** Returns the start of a read or a write: its client's request, or else the first fact that was seen of it. */
+export const startOfRequest = (
+  call: ClientCall | undefined,
+  fact: Fact,
+  now: EventTime,
+): TimedFact => (call ? { at: call.at, event: call.event, fact: call.request } : { ...now, fact });

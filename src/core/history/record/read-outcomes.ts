@@ -6,7 +6,7 @@ import { isMajorityOutOfReach, missingMajorityOf } from '../majority-outlook.js'
 import { keyReadBy, readResultOf } from '../read-results.js';
 import type { TimedFact } from '../timed-fact.js';
 import { findCallWith } from './client-calls.js';
-import type { EventContext } from './event-context.js';
+import { startOfRequest, type EventContext } from './event-context.js';
 import type { ServedRead, StuckRead, RunOutcome } from './outcome-types.js';
 import { itemsSince } from './latest-items.js';
 
@@ -19,10 +19,8 @@ export function listReadOutcomes(
   now: EventTime,
 ): readonly (ServedRead | StuckRead)[] {
   const { facts } = context.world.event;
-  const startOf = (command: string, fact: Fact): TimedFact => {
-    const call = findCallWith(context.calls, command, now);
-    return call ? { at: call.at, event: call.event, fact: call.request } : { ...now, fact };
-  };
+  const startOf = (command: string, fact: Fact): TimedFact =>
+    startOfRequest(findCallWith(context.calls, command, now), fact, now);
   const served: ServedRead[] = [];
   const stuck: StuckRead[] = [];
   for (const fact of facts) {

@@ -18,7 +18,7 @@ import {
 } from '../majority-outlook.js';
 import { keyReadBy } from '../read-results.js';
 import { findCallWith } from './client-calls.js';
-import type { EventContext, ItemUpdate } from './event-context.js';
+import { startOfRequest, type EventContext, type ItemUpdate } from './event-context.js';
 import type { RunOutcome, StoredWrite } from './outcome-types.js';
 
 /** The writes of one leader's term, of which at least one is neither committed nor lost. Positions count from 1. */
@@ -97,7 +97,7 @@ function withWrite(
     openFrom: 1,
     stuck: null,
   };
-  const start = call ? { at: call.at, event: call.event, fact: call.request } : { ...now, fact };
+  const start = startOfRequest(call, fact, now);
   const write = {
     start,
     command,
