@@ -1,7 +1,7 @@
 /** Bundles TypeScript programs for Node.js. */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { basename, isAbsolute, join, resolve } from 'node:path';
+import { basename, isAbsolute, join, posix, resolve } from 'node:path';
 import { licencesPlugin } from './licences.mjs';
 
 /** The entry point of the `raftarium` command. */
@@ -20,10 +20,10 @@ const CACHE = 'node_modules/.cache/programs';
  *
  * @param {Record<string, string>} entries Source files by NAME.
  * @param {string} outDir
- * @param {{ includeLibraries: boolean }} options
+ * @param {{ includeLibraries: boolean, builtFiles?: ReadonlyMap<string, string> }} options
  * @returns {Promise<string[]>}
  */
-export async function bundleForNode(entries, outDir, { includeLibraries }) {
+export async function bundleForNode(entries, outDir, { includeLibraries, builtFiles }) {
   // Vite is imported on demand, because loading it takes longer than most programs run.
   const { build } = await import('vite');
   /** @type {string[]} */
@@ -37,6 +37,7 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
     json: { stringify: true, namedExports: false },
     ssr: includeLibraries ? { noExternal: true } : {},
     plugins: [
+      builtFiles && importBuiltFilesPlugin(builtFiles),
       includeLibraries && licencesPlugin('programs'),
       // The bundler starts each module with its path. The package has no sources, so ours would lead nowhere.
       includeLibraries && {
@@ -64,6 +65,26 @@ export async function bundleForNode(entries, outDir, { includeLibraries }) {
     },
   });
   return moduleIds.filter((id) => isAbsolute(id)).map((id) => id.replace(/\?.*/, ''));
+}
+
+/**
+ * Makes a bundle import modules that are already in its output folder, instead of containing them again.
+ *
+ * @param {ReadonlyMap<string, string>} builtFiles For each source file, its module's path in the output folder.
+ * @returns {import('vite').Plugin}
+ */
+function importBuiltFilesPlugin(builtFiles) {
+  const prefix = 'out-dir:';
+  return {
+    name: 'import-built-files',
+    enforce: 'pre',
+    async resolveId(source, importer) {
+      const file = builtFiles.get((await this.resolve(source, importer))?.id ?? '');
+      return file === undefined ? null : { id: prefix + file, external: true };
+    },
+    renderChunk: (code, { fileName }) =>
+      code.replaceAll(prefix, `${posix.relative(posix.dirname(fileName), '.') || '.'}/`),
+  };
 }
 
 /**

@@ -19,9 +19,20 @@ const { build } = await import('vite');
 rmSync(FOLDER, { recursive: true, force: true });
 
 const page = join(FOLDER, 'page');
-await build({ logLevel: 'warn', build: { outDir: page } });
+const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (
+  await build({ logLevel: 'warn', build: { outDir: page } })
+);
 // These copies of index.html would add about 1 MB, so the package's server generates them on request.
 for (const kind of ['scenario', 'lesson']) rmSync(join(page, kind), { recursive: true });
+
+// The page has a module for each JSON file that it loads on demand, such as a lesson. The programs use the same ones.
+const builtFiles = new Map(
+  output.flatMap((file) =>
+    file.type === 'chunk' && file.facadeModuleId?.endsWith('.json') && file.imports.length === 0
+      ? [[file.facadeModuleId, `page/${file.fileName}`]]
+      : [],
+  ),
+);
 
 const entries = {
   raftarium: CLI_ENTRY,
@@ -31,7 +42,7 @@ const entries = {
   'exports/element': 'src/api/element/element.ts',
 };
 // Libraries are bundled, so that the package has no dependencies.
-await bundleForNode(entries, FOLDER, { includeLibraries: true });
+await bundleForNode(entries, FOLDER, { includeLibraries: true, builtFiles });
 
 const tsc = ['node_modules/typescript/bin/tsc', '-b', 'src/api'];
 if (spawnSync(execPath, tsc, { stdio: 'inherit' }).status !== 0) exit(1);

@@ -56,6 +56,12 @@ test('The package is small and installs no dependencies', () => {
   );
 });
 
+test('The programs play a lesson from the page’s own file, and do not contain the page’s text', () => {
+  expect(run(bin, 'scenario', 'disk')).toContain('"kind":"became-leader"');
+  const programs = readdirSync(join(folder, 'node_modules/raftarium/package/shared'));
+  expect(programs.filter((file) => /^(?:disk|words)-/.test(file))).toEqual([]);
+});
+
 test('The package carries the licence of every package in its programs, and those of its page', () => {
   const root = join(folder, 'node_modules/raftarium/package');
   const read = (file: string) => readFileSync(join(root, file), 'utf8');

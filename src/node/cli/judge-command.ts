@@ -2,7 +2,7 @@ import { judgeTrace, type TraceVerdict } from '../../external/judge/judge-trace.
 import { parseTrace } from '../../external/traces/parse-trace.js';
 import { fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { traceFindingWords } from '../../i18n/catalogs/trace-findings.js';
-import { LANGUAGE_NAMES, loadLanguage, type Language } from '../../i18n/languages.js';
+import { LANGUAGE_NAMES, type Language } from '../../i18n/languages.js';
 import { findEtcdDataDirectories } from '../etcd/find-data-directories.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import { judgeEtcdDataFolders } from './judge-etcd-data.js';
@@ -63,7 +63,6 @@ async function judgeArguments(args: readonly string[], output: CliOutput): Promi
   if (language === null) return refuse(usage.language);
   if (paths.length === 0) return refuse(usage.noFile);
   if (values.split && values['no-split']) return refuse(usage.bothSplits);
-  await loadLanguage(language);
 
   const dataFolders: string[] = [];
   const names = new Set<string>();

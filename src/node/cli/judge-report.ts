@@ -9,6 +9,7 @@ import {
 } from '../../external/judge/judge-trace.js';
 import { splitLocationsOf } from '../../external/traces/split-clusters.js';
 import { isServerLog, type Trace, type TraceFileLocation } from '../../external/traces/trace.js';
+import { bugNameWords } from '../../i18n/catalogs/bug-names.js';
 import {
   formatConclusion,
   formatFindingWithRule,
@@ -17,7 +18,7 @@ import {
   traceFindingWords,
 } from '../../i18n/catalogs/trace-findings.js';
 import type { FormatTraceLocation } from '../../i18n/en/trace-findings.js';
-import { loadedWords, type Language } from '../../i18n/languages.js';
+import type { Language } from '../../i18n/languages.js';
 
 /**
  * Lists every wrong step and every split by its line, and counts the lines that were not checked. With several files,
@@ -70,7 +71,7 @@ export function formatReport(
 ): readonly string[] {
   const { findings, matchingBugs, gaps, noDisk, hasEmptyRestart } = verdict;
   const words = traceFindingWords[language];
-  const { bugNames: bugTitles } = loadedWords(language);
+  const bugTitles = bugNameWords[language];
   const formatLocation = locationFormatter(names, language);
   const locateStep: FormatTraceLocation = ({ place: location }) => formatLocation(location);
   const lines: string[] = [];
