@@ -1,4 +1,3 @@
-import { deepEqual } from 'fast-equals';
 import { ageOf } from '../../core/history/event-age.js';
 import { factTrait } from '../../core/history/fact-traits.js';
 import type { Moment } from '../../core/history/moment.js';
@@ -69,7 +68,7 @@ export function findLatestAction(moment: Moment): LatestAction | null {
 
 /** A replay can leave equal facts as different objects in the feed and in the record. */
 const isSameFact = (a: TimedFact, b: TimedFact): boolean =>
-  a.event === b.event && deepEqual(a.fact, b.fact);
+  a.event === b.event && JSON.stringify(a.fact) === JSON.stringify(b.fact);
 
 /** True for something that could not be done. A client's request that no leader has taken still counts as a request. */
 export const isRefusal = ({ fact, refusedRequest }: TimedFact): boolean =>
