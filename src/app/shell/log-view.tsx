@@ -1,9 +1,9 @@
 import { Suspense, useId } from 'react';
-import { LogPanel } from '../diagrams/log/log-panel.js';
 import { logScaleToFill } from '../diagrams/log/log-scale.js';
 import { LogScaleContext } from '../diagrams/log/use-log-em.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
 import { StateMachineValuesView } from '../features/panels/values/lazy.js';
+import { RunLogs } from '../features/panels/values/run-logs.js';
 import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
 import { TabList } from '../ui/tab-list.js';
 import { useElementSize } from '../ui/use-element-size.js';
@@ -13,14 +13,14 @@ import { showsReplication } from '../store/modes/authored-picture.js';
 
 const VIEWS = ['logs', 'values'] as const;
 
-/** The top of the right column: each server's log, or its values. Replication has the logs itself. */
+/** The top of the right column: each server's log, with or without its values. Replication has the logs itself. */
 export function LogView() {
   const words = useWords().logView;
   const { raftarium } = useApp();
   const id = useId();
   const view = useAppState((state) => state.logView);
   const isLesson = useAppState((state) => state.runDescription?.lesson !== undefined);
-  const Logs = isLesson ? EnlargedLogs : LogPanel;
+  const Logs = isLesson ? EnlargedLogs : RunLogs;
   if (useAppState(showsReplication)) return null;
   return (
     <div className="log-view">
@@ -31,7 +31,7 @@ export function LogView() {
         selected={view}
         onSelect={(name) => raftarium.showLogView(name)}
       />
-      <LogSheetButton />
+      {view === 'logs' && <LogSheetButton />}
       <FollowsArrivals value>
         <Suspense>{view === 'logs' ? <Logs /> : <StateMachineValuesView />}</Suspense>
       </FollowsArrivals>
@@ -48,7 +48,7 @@ function EnlargedLogs(): Markup {
   return (
     <div className="enlarged-logs" ref={room} style={{ '--scale': scale }}>
       <LogScaleContext value={scale}>
-        <LogPanel />
+        <RunLogs />
       </LogScaleContext>
     </div>
   );

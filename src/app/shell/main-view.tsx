@@ -1,6 +1,5 @@
 import { Suspense, useId } from 'react';
 import type { NodeId } from '../../core/raft/node.js';
-import { LogPanel } from '../diagrams/log/log-panel.js';
 import { SpaceTimeDiagram } from '../diagrams/space-time/lazy.js';
 import { Stage } from '../diagrams/stage/stage.js';
 import { SelectionMenuLoader } from '../features/controls/actions/selection-menu-loader.js';
@@ -8,7 +7,6 @@ import { loadNodeKnowledge } from '../features/panels/server-knowledge/lazy.js';
 import { FollowsArrivals, useApp, useAppState, useWords } from '../ui/app-context.js';
 import type { Markup } from '../ui/jsx/jsx-runtime.js';
 import { TabList } from '../ui/tab-list.js';
-import { showsLogsBesideValues } from './layout/page-layout.js';
 import { mainViewOf } from '../store/modes/authored-picture.js';
 import { ReplicationView } from '../diagrams/replication/lazy.js';
 
@@ -20,29 +18,16 @@ const Cluster = (): Markup => (
 );
 const DIAGRAMS = { cluster: Cluster, replication: ReplicationView, 'space-time': SpaceTimeDiagram };
 
-/**
- * The main picture of the run: Cluster, Replication or Space-time. When a class looks at Values, the logs
- * take the cluster's place, so that each log stands beside its values.
- */
+/** The main picture of the run: Cluster, Replication or Space-time. */
 export function MainView({ hasMenus }: { readonly hasMenus: boolean }) {
   const words = useWords().view;
   const { raftarium } = useApp();
   const id = useId();
   const view = useAppState(mainViewOf);
   const hasSelection = useAppState((state) => state.selection !== null);
-  const showsLogs = useAppState(showsLogsBesideValues);
   const showKnowledge = (node: NodeId): void =>
     void loadNodeKnowledge().then(({ toggleNodeView }) => toggleNodeView(raftarium, node));
   const menu = hasMenus && hasSelection && <SelectionMenuLoader showKnowledge={showKnowledge} />;
-  if (showsLogs)
-    return (
-      <div className="main-view">
-        <FollowsArrivals value>
-          <LogPanel />
-        </FollowsArrivals>
-        {menu}
-      </div>
-    );
   const Diagram = DIAGRAMS[view];
   return (
     <div className="main-view" data-shows={view}>

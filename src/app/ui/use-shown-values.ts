@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import { shownValuesOf, type InitialDisks } from '../../core/history/placeholder-command.js';
 import type { KvState } from '../../core/kv/machine.js';
 import { useAppState } from './app-context.js';
@@ -5,5 +6,7 @@ import { useAppState } from './app-context.js';
 export const useInitialDisks = (): InitialDisks => useAppState(({ moment }) => moment.initialDisks);
 
 /** The keys and values to display for a state machine of the open run. */
-export const useShownValues = (machine: KvState): [string, string][] =>
-  shownValuesOf(machine, useInitialDisks());
+export function useShownValues(machine: KvState): readonly (readonly [string, string])[] {
+  const disks = useInitialDisks();
+  return useMemo(() => shownValuesOf(machine, disks), [machine, disks]);
+}

@@ -52,12 +52,17 @@ export function shownExchangeOf<Shown extends Pick<Exchange, 'request'>>(
 export const isUnnamedEntry = ({ command }: Pick<Entry, 'command'>, index: number): boolean =>
   command === unnamedCommandAt(index);
 
-/** The keys and values of a state machine, except those that placeholders on the initial disks have set. */
-export function shownValuesOf(machine: KvState, disks: InitialDisks): [string, string][] {
+/** The commands of the placeholders on the initial disks. */
+export function placeholderCommandsOf(disks: InitialDisks): ReadonlySet<string> {
   const unnamed = disks.flatMap(({ log }) =>
     log.filter((one, i) => isPlaceholder(one, i + 1, disks)),
   );
-  const commands = new Set(unnamed.map(({ command }) => command));
+  return new Set(unnamed.map(({ command }) => command));
+}
+
+/** The keys and values of a state machine, except those that placeholders on the initial disks have set. */
+export function shownValuesOf(machine: KvState, disks: InitialDisks): [string, string][] {
+  const commands = placeholderCommandsOf(disks);
   return Object.entries(machine.toRecord()).filter(
     ([key, value]) => !commands.has(`SET ${key} = ${value}`),
   );

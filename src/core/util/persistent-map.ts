@@ -69,6 +69,13 @@ export class PersistentMap<Value> {
     return keys.find((key) => this.get(key) !== other.get(key)) ?? null;
   }
 
+  /** Returns up to `limit` keys, in no particular order. The time does not depend on the size of the map. */
+  someKeys(limit: number): readonly string[] {
+    return collectItems(this.#root, [], limit)
+      .slice(0, limit)
+      .map(({ key }) => key);
+  }
+
   /** Converts the map to a plain object, adding the keys in insertion order. */
   toRecord(): Readonly<Record<string, Value>> {
     const items = collectItems(this.#root, []).toSorted((a, b) => a.order - b.order);
@@ -120,8 +127,13 @@ function changeList<Value>(
   return { children };
 }
 
-function collectItems<Value>(trie: Trie<Value>, into: Item<Value>[]): Item<Value>[] {
-  if ('children' in trie) for (const child of trie.children) collectItems(child, into);
+function collectItems<Value>(
+  trie: Trie<Value>,
+  into: Item<Value>[],
+  limit = Infinity,
+): Item<Value>[] {
+  if (into.length >= limit) return into;
+  if ('children' in trie) for (const child of trie.children) collectItems(child, into, limit);
   else for (const item of trie) into.push(item);
   return into;
 }

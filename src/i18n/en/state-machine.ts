@@ -2,12 +2,25 @@
 export const enStateMachine = {
   name: 'Values',
   heading: 'The values that each server’s log has produced',
+  log: 'log',
+  stateMachine: 'state machine',
+  /** The heading in a lesson that has not introduced state machines. */
+  value: 'value',
   applied: 'applied',
+  appliedUpTo: (index: number) =>
+    index === 0 ? 'no entries applied' : `applied up to entry ${index}`,
+  absent: (key: string) => `no ${key}`,
+  changedFrom: (value: string) => `just changed from ${value}`,
+  added: 'just added',
+  differsFrom: (nodes: readonly string[]) => `differs from ${nodes.join(', ')}`,
+  showAll: (node: string) => `Show all of ${node}’s values`,
   row: (node: string) => `${node}’s values`,
   noValues: 'no values',
   down: 'down: values are only kept in memory',
-  /** The label for a real server that is down. A real server, such as etcd, can keep its values on disk. */
-  realServerDown: 'down',
+  /** For a narrow row, and for a real server, which can keep its values on disk. */
+  downShort: 'down',
+  unknownShort: 'unknown',
+  notKnownTo: (node: string) => `${node} cannot see these values.`,
   unknownValues: 'This run does not say what the values are.',
   unknown: 'This run does not say what the snapshot holds.',
   unfollowed: (index: number) =>

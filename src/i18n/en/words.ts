@@ -281,8 +281,6 @@ export const en = {
     voted: 'voted',
     name: 'log',
     index: 'index',
-    value: 'value',
-    noValue: 'none',
     onDiskExcept: 'on disk, or',
     memoryOnly: 'only in memory',
     behind: (entries: number) => `${entries} behind`,

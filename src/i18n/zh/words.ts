@@ -267,8 +267,6 @@ export const zh: Words = {
     voted: '投给',
     name: '日志',
     index: '索引',
-    value: '值',
-    noValue: '无',
     onDiskExcept: '在磁盘上，除非标为',
     memoryOnly: '只在内存中',
     behind: (entries) => `落后 ${entries} 条`,

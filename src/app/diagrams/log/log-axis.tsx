@@ -21,13 +21,7 @@ const FIGURE_2_HEADINGS = {
 } as const;
 
 /** The headings above the rows. An index that is too wide for its column keeps its last digits. */
-export function LogAxis({
-  columns,
-  length = Infinity,
-  trackRef,
-  introducesLogs,
-  hasValueColumn,
-}: Props) {
+export function LogAxis({ columns, length = Infinity, trackRef, introducesLogs }: Props) {
   const { log } = useWords();
   const hasFigure2Names = useAppState(showsFigure2Names);
   const headings = hasFigure2Names ? FIGURE_2_HEADINGS : log;
@@ -35,7 +29,6 @@ export function LogAxis({
   return (
     <div className={hasFigure2Names ? 'log-axis figure-2-names' : 'log-axis'} aria-hidden="true">
       <span />
-      {hasValueColumn && <span className="log-value">{log.value}</span>}
       {introducesLogs ? (
         <span className="log-title">{log.index}</span>
       ) : (

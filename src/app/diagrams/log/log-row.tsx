@@ -15,7 +15,6 @@ import { useLogEm } from './use-log-em.js';
 import { useInitialDisks } from '../../ui/use-shown-values.js';
 import { useCausalChain } from '../../ui/use-causal-chain.js';
 import type { ColumnSpan } from './annotation-geometry.js';
-import { AppliedValues } from './applied-values.js';
 import { MemoryOnlyFrame } from './disk-marks.js';
 import type { LessonAids } from './lesson-aids.js';
 import { indexRangePixelBounds, type IndexRange } from './log-columns.js';
@@ -60,7 +59,6 @@ export const LogRow = memo(function LogRow(props: Props) {
     strike,
     memoryOnly,
     introducesLogs = false,
-    hasValueColumn = false,
   } = props;
   const words = useWords();
   const { raftarium } = useApp();
@@ -104,7 +102,7 @@ export const LogRow = memo(function LogRow(props: Props) {
       aria-label={logRowLabel(server, isCutOff, words)}
     >
       <RowHeading
-        {...{ server, isCutOff, memoryOnly, introducesLogs, hasValueColumn }}
+        {...{ server, isCutOff, memoryOnly, introducesLogs }}
         isTermKnown={!unrecorded.has('currentTerm') && isFieldKnown(server, 'currentTerm')}
         isVoteKnown={!unrecorded.has('votedFor') && isFieldKnown(server, 'votedFor')}
       />
@@ -179,7 +177,6 @@ export function RowHeading({
   isCutOff = false,
   memoryOnly,
   introducesLogs,
-  hasValueColumn,
 }: Pick<Props, 'server' | 'isCutOff' | 'memoryOnly' | keyof LessonAids> & {
   readonly isTermKnown: boolean;
   readonly isVoteKnown: boolean;
@@ -195,7 +192,6 @@ export function RowHeading({
     <>
       <ServerName server={server} isCutOff={isCutOff} />
       <span className="log-label">{roleNameOf(server, words)}</span>
-      {hasValueColumn && <AppliedValues server={server} />}
       {introducesLogs ? (
         <div className="log-title">{log.name}</div>
       ) : (
@@ -217,7 +213,7 @@ export function RowHeading({
 }
 
 /** A server's role and name. The active tool may handle a click on it; keyboard users press the server's disc. */
-export function ServerName({ server, isCutOff }: Pick<Props, 'server' | 'isCutOff'>) {
+function ServerName({ server, isCutOff }: Pick<Props, 'server' | 'isCutOff'>) {
   const { log } = useWords();
   const { raftarium } = useApp();
   return (

@@ -19,12 +19,15 @@ interface Props {
 const MIN_WIDTH_EM = { name: 4.7, term: 6.8, range: 11 } as const;
 /** The width of the icon with the block's padding, and the gap before the values, in em. */
 const [ICON_WIDTH_EM, GAP_EM] = [2.3, 0.4];
+/** No block is wide enough for this many values. */
+const TOO_MANY_VALUES = 200;
 
 /** Draws a snapshot as a book-shaped block, as wide as the entries that it replaces. Its values get room first, if all of them fit. */
 export function SnapshotBlock({ log: { snapshot, start }, x, press }: Props) {
   const words = useWords().logAnnotations;
   const blockEm = x(start) / useLogEm();
   const values = useShownValues(stateInSnapshot(snapshot).machine)
+    .slice(0, TOO_MANY_VALUES)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ');
   if (snapshot === null) return null;

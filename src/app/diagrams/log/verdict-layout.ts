@@ -128,16 +128,18 @@ function chooseBelow(
 
 /**
  * Puts each verdict in its server's row, after the `usedWidth` px of the logs and the commitIndex that follows them. If
- * there is no room, one verdict is shown under the rows.
+ * there is no room before the last `besideWidth` px of the row, one verdict is shown under the rows.
  */
 export function layOutVerdicts(
   all: readonly VerdictText[],
   geometry: LogGeometry,
   usedWidth: number,
+  besideWidth = 0,
 ): VerdictLayout {
   const { logs, rows, spans, em } = geometry;
-  const left = spans.row.width - (spans.cells.width - usedWidth) + START_GAP_EM * em;
-  const [width, height] = [spans.row.width - left - END_GAP_EM * em, rows.row];
+  const end = spans.row.width - besideWidth;
+  const left = end - (spans.cells.width - usedWidth) + START_GAP_EM * em;
+  const [width, height] = [end - left - END_GAP_EM * em, rows.row];
   const fits = ({ text, compared }: VerdictText, size: number) =>
     heightOf(text, size * em, 'serif', width) +
       heightOf(compared, FONT_EM.compared * em, 'sans', width) <=

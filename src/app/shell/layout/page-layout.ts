@@ -44,10 +44,3 @@ export function panelNeedsColumn(state: AppState, isRecorded: boolean): boolean 
 
 export const showsCauses = ({ tab, causalChain }: AppState): boolean =>
   tab === 'inspect' && causalChain !== null;
-
-/** Returns true if the logs take the cluster's place, which they do while a class looks at Values. */
-export const showsLogsBesideValues = (state: AppState): boolean =>
-  state.presenting &&
-  state.embedding === 'none' &&
-  state.logView === 'values' &&
-  mainViewOf(state) === 'cluster';

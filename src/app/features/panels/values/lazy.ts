@@ -1,5 +1,7 @@
-import { lazyComponent } from '../../../ui/lazy-component.js';
+import { lazyModule } from '../../../ui/lazy-component.js';
 
-export const StateMachineValuesView = lazyComponent(
-  async () => (await import('./values-view.js')).StateMachineValuesView,
-);
+const values = lazyModule(() => import('./values-view.js'));
+
+export const loadValues = values.load;
+export const StateMachineValuesView = values.component((module) => module.StateMachineValuesView);
+export const LogsWithValues = values.component((module) => module.LogsWithValues);

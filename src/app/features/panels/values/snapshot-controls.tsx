@@ -35,8 +35,7 @@ export function SnapshotControls({ world, initialId }: Props) {
   if (useIsRecorded() || !isAllowed) return null;
   const label = isOn ? words.take : words.tryThem;
   return (
-    <footer className="spread note">
-      <p>{words.idea}</p>
+    <footer className="note">
       <MenuButton label={label} button={label}>
         {(close) =>
           isOn ? (
@@ -67,6 +66,7 @@ function SwitchOnOffer({ world, onDone }: { readonly world: World; readonly onDo
   }
   return (
     <div className="snapshot-form stack">
+      <p>{words.idea}</p>
       <p>
         {words.off} {words.startsNewCluster}
       </p>
@@ -107,6 +107,7 @@ function SnapshotForm({ world, initialId, onDone }: Props & { readonly onDone: (
 
   return (
     <div className="snapshot-form stack">
+      <p>{words.idea}</p>
       <label>
         {words.server}
         <select value={server.id} onChange={({ target }) => setId(target.value)}>

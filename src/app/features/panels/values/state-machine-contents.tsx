@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
 import type { Snapshot } from '../../../../core/raft/log.js';
 import {
@@ -22,8 +23,9 @@ export function StateMachineContents({
   readonly state: ReplicatedState;
 }) {
   const words = useLocalizedCatalog(stateMachineWords);
-  const values = useShownValues(machine).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const clients = Object.entries(sessions.toRecord());
+  const unsorted = useShownValues(machine);
+  const values = useMemo(() => unsorted.toSorted(([a], [b]) => (a < b ? -1 : 1)), [unsorted]);
+  const clients = useMemo(() => Object.entries(sessions.toRecord()), [sessions]);
   const omitted = Math.max(0, values.length - MAX_ITEMS) + Math.max(0, clients.length - MAX_ITEMS);
   return (
     <>
@@ -41,12 +43,19 @@ export function StateMachineContents({
   );
 }
 
-/** Everything in a snapshot (Figure 13). */
-export function SnapshotContents({ snapshot }: { readonly snapshot: Snapshot }) {
+/** Everything in a snapshot (Figure 13). `owner` names its server. */
+export function SnapshotContents({
+  snapshot,
+  owner,
+}: {
+  readonly snapshot: Snapshot;
+  readonly owner?: string;
+}) {
   const words = useLocalizedCatalog(stateMachineWords);
   const { lastIncludedIndex, lastIncludedTerm, lastConfig } = snapshot;
   return (
     <p className="state-contents row of-snapshot">
+      {owner !== undefined && <b translate="no">{owner}</b>}
       <b className="subheading">{words.snapshotUpTo(lastIncludedIndex, lastIncludedTerm)}</b>
       {isSnapshotContentUnknown(snapshot) ? (
         <small>{words.unknown}</small>

@@ -6,100 +6,51 @@ import { findLeader, findServer } from '../../../../core/simulation/world.js';
 import {
   useAppState,
   useLocalizedCatalog,
-  useShowsRealServers,
-  useUnrecordedFields,
   useWorldIgnoringTimers,
 } from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useNodePerspective } from '../../../ui/use-node-view.js';
-import { ServerName } from '../../../diagrams/log/log-row.js';
+import { LogsWithValues } from './logs-with-values.js';
 import { SnapshotControls } from './snapshot-controls.js';
-import {
-  isSnapshotContentUnknown,
-  SnapshotContents,
-  StateMachineContents,
-} from './state-machine-contents.js';
+import { SnapshotContents } from './state-machine-contents.js';
 import './values-view.css';
 
-/** Each server's state machine. The selected server, or else the leader, also shows its snapshot. */
-export function StateMachineValuesView() {
+export { LogsWithValues };
+
+/** The Values tab. Below the rows, it shows the snapshot of the selected server, or else of the leader. */
+export function StateMachineValuesView(): Markup {
   const words = useLocalizedCatalog(stateMachineWords);
   const world = useWorldIgnoringTimers();
   const selectedId = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : '',
   );
   const viewer = useNodePerspective()?.knowledge.node;
-  const shownId = (findServer(world, selectedId) ?? findLeader(world) ?? world.servers[0])?.id;
-  const list = useRef<HTMLDivElement>(null);
+  const shown = findServer(world, viewer ?? selectedId) ?? findLeader(world) ?? world.servers[0];
+  const view = useRef<HTMLElement>(null);
   useEffect(() => {
     // Take the focus if nothing has it. Clicking a snapshot opens this view and removes the clicked element.
-    const page = list.current?.ownerDocument;
-    if (page?.activeElement === page?.body) list.current?.focus({ preventScroll: true });
+    const page = view.current?.ownerDocument;
+    if (page?.activeElement === page?.body)
+      view.current?.querySelector<HTMLElement>('.log-rows')?.focus({ preventScroll: true });
   }, []);
   return (
-    <section className="values-view" aria-label={words.name}>
-      <header className="spread note" aria-hidden="true">
-        <span>{words.heading}</span>
-        <span data-field="lastApplied">{words.applied}</span>
-      </header>
-      <div className="scrolling" ref={list} role="group" aria-label={words.heading} tabIndex={0}>
-        <ul>
-          {world.servers
-            .filter(({ id }) => id === (viewer ?? id))
-            .map((server) => (
-              <ValuesRow
-                key={server.id}
-                server={server}
-                isSelected={server.id === selectedId}
-                showsSnapshot={server.id === shownId}
-              />
-            ))}
-        </ul>
-      </div>
-      <SnapshotControls world={world} initialId={shownId ?? ''} />
+    <section className="values-view" aria-label={words.name} ref={view}>
+      <LogsWithValues isTab />
+      {shown && <ServerDetails server={shown} />}
+      <SnapshotControls world={world} initialId={shown?.id ?? ''} />
     </section>
   );
 }
 
-interface RowProps {
-  readonly server: RaftServer;
-  readonly isSelected: boolean;
-  readonly showsSnapshot: boolean;
-}
-
-function ValuesRow({ server, isSelected, showsSnapshot }: RowProps) {
+function ServerDetails({ server: { id, node } }: { readonly server: RaftServer }): Markup {
   const words = useLocalizedCatalog(stateMachineWords);
-  const { log, lastApplied } = server.node;
-  const isReal = useShowsRealServers();
-  const isUnrecorded = useUnrecordedFields().has('log');
-  const lastOpaque = useMemo(
-    () => (showsSnapshot ? lastOpaqueEntryIndex(log, lastApplied) : 0),
-    [showsSnapshot, log, lastApplied],
-  );
-  const isDown = server.status === 'down';
-  const isUnknown = isUnrecorded || isSnapshotContentUnknown(log.snapshot);
-  const contents = isUnknown ? (
-    <small>{words.unknownValues}</small>
-  ) : (
-    <StateMachineContents state={server} />
-  );
+  const { log, lastApplied } = node;
+  const lastOpaque = useMemo(() => lastOpaqueEntryIndex(log, lastApplied), [log, lastApplied]);
+  if (log.snapshot === null && lastOpaque === 0) return null;
   return (
-    <li className={isSelected ? 'selected' : undefined} aria-label={words.row(server.id)}>
-      <ServerName server={server} />
-      <div>
-        <p className="state-contents row">
-          {isDown ? (
-            <small className="caption">{isReal ? words.realServerDown : words.down}</small>
-          ) : (
-            contents
-          )}
-          {lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
-        </p>
-        {showsSnapshot && log.snapshot !== null && <SnapshotContents snapshot={log.snapshot} />}
-      </div>
-      <b>
-        <span className="log-label">{words.applied} </span>
-        {isDown ? '–' : lastApplied}
-      </b>
-    </li>
+    <div className="values-details scrolling" role="group" aria-label={id} tabIndex={0}>
+      {lastOpaque > 0 && <small>{words.unfollowed(lastOpaque)}</small>}
+      {log.snapshot !== null && <SnapshotContents snapshot={log.snapshot} owner={id} />}
+    </div>
   );
 }

@@ -1,5 +1,5 @@
 import { Plus, Trash2 } from 'lucide-react';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { toRunPoint, type RunPoint } from '../../../../core/history/run-point.js';
@@ -24,7 +24,7 @@ import { LocalLinkNote } from '../../../ui/local-link-note.js';
 import { createRunLink } from '../../../urls/create-run-link.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
 import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
-import { LogPanel } from '../../../diagrams/log/log-panel.js';
+import { RunLogs } from '../../panels/values/run-logs.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
 import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -123,7 +123,9 @@ function MomentPreview() {
     <div className="moment-preview" style={{ '--nodes': nodes }} inert>
       <p className="panel-title">{useHeadlineContent().title}</p>
       <Stage />
-      <LogPanel />
+      <Suspense>
+        <RunLogs />
+      </Suspense>
     </div>
   );
 }

@@ -1,0 +1,126 @@
+import { max } from 'd3';
+import { useMemo } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
+import { placeholderCommandsOf } from '../../../../core/history/placeholder-command.js';
+import type { RaftServer } from '../../../../core/server/raft-server.js';
+import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
+import { lessonAidsOf } from '../../../diagrams/log/lesson-aids.js';
+import { LogPanel, type ColumnBesideLogs } from '../../../diagrams/log/log-panel.js';
+import type { RowLayout } from '../../../diagrams/log/row-layout.js';
+import { useLogEm } from '../../../diagrams/log/use-log-em.js';
+import {
+  useAppState,
+  useLocalizedCatalog,
+  useShowsRealServers,
+  useUnrecordedFields,
+  useWorldIgnoringTimers,
+} from '../../../ui/app-context.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { useNodePerspective } from '../../../ui/use-node-view.js';
+import { useInitialDisks } from '../../../ui/use-shown-values.js';
+import { layOutMachines } from './machine-layout.js';
+import { formatCell, MachineRow, type MissingValues } from './machine-row.js';
+import { explainedEventsOf, findRecentApplication } from './recent-applications.js';
+import { isSnapshotContentUnknown } from './state-machine-contents.js';
+import { countValues, listValueColumns } from './value-table.js';
+import './logs-with-values.css';
+
+/**
+ * The widths in em of the arrow and of the narrowest box, and the shares of a row that a box takes at least and at
+ * most. A lesson's texts are about the logs, so those get more room.
+ */
+const WIDTHS = {
+  tab: { arrow: 3.2, box: 6.2, minShare: 0.24, maxShare: 0.38 },
+  lesson: { arrow: 1.1, box: 3.6, minShare: 0.1, maxShare: 0.25 },
+} as const;
+
+interface Props {
+  /** True for the Values tab, and false for a lesson's logs. */
+  readonly isTab: boolean;
+}
+
+/** Draws each server's log and, beside it, the state machine that applies it (Figure 1). */
+export function LogsWithValues({ isTab }: Props): Markup {
+  const words = useLocalizedCatalog(stateMachineWords);
+  const { servers } = useWorldIgnoringTimers();
+  const em = useLogEm();
+  const isShown = useAppState((state) => isTab || lessonAidsOf(state).showsValues === true);
+  const events = useAppState(explainedEventsOf, shallow);
+  const disks = useInitialDisks();
+  const placeholders = useMemo(() => placeholderCommandsOf(disks), [disks]);
+  const whyMissing = useMissingValues();
+  const machines = servers
+    .filter((server) => whyMissing(server) === null)
+    .map((server) => ({
+      server,
+      applied: findRecentApplication(server, events),
+      count: countValues(server, placeholders),
+    }));
+  const columns = listValueColumns(machines, placeholders);
+
+  function layOutBeside(rowWidth: number, rows: RowLayout): ColumnBesideLogs {
+    const { arrow, box, minShare, maxShare } = WIDTHS[isTab ? 'tab' : 'lesson'];
+    const room = {
+      minWidth: Math.max(box, (minShare * rowWidth) / em),
+      maxWidth: Math.max(box, (maxShare * rowWidth) / em),
+      height: rows.cell / em,
+    };
+    const total = max(machines, ({ count }) => count) ?? 0;
+    const layout = layOutMachines(columns, total, room, (column, cell) =>
+      formatCell(column, cell, words),
+    );
+    const style = { '--box': `${layout.width * em}px`, '--arrow': `${arrow * em}px` };
+    return {
+      width: (layout.width + arrow) * em,
+      replacesSideColumns: isTab,
+      heading: isShown && (
+        <div className="machine-headings" style={style} aria-hidden="true">
+          {isTab && <span data-field="lastApplied">{words.applied}</span>}
+          <b>{isTab ? words.stateMachine : words.value}</b>
+        </div>
+      ),
+      render: (geometry, freeFrom) =>
+        isShown && (
+          <ul className="machines" style={style} aria-label={words.heading}>
+            {servers.map((server) => {
+              const machine = machines.find((one) => one.server === server);
+              return (
+                <MachineRow
+                  key={server.id}
+                  {...{ server, layout, geometry }}
+                  applied={machine?.applied ?? null}
+                  count={machine?.count ?? 0}
+                  missing={whyMissing(server)}
+                  showsLastApplied={isTab}
+                  arrowFrom={freeFrom(server.id)}
+                />
+              );
+            })}
+          </ul>
+        ),
+    };
+  }
+
+  return <LogPanel layOutBeside={layOutBeside} />;
+}
+
+/** Returns a function that says why a server's values cannot be shown. That function returns null if they can. */
+function useMissingValues(): (server: RaftServer) => MissingValues | null {
+  const words = useLocalizedCatalog(stateMachineWords);
+  const viewer = useNodePerspective()?.knowledge.node;
+  const isReal = useShowsRealServers();
+  const isUnrecorded = useUnrecordedFields().has('log');
+  return ({ id, status, node }) => {
+    if (viewer !== undefined && id !== viewer)
+      return { text: words.notKnownTo(viewer), short: words.unknownShort, lastApplied: '?' };
+    if (status === 'down')
+      return {
+        text: isReal ? words.downShort : words.down,
+        short: words.downShort,
+        lastApplied: '–',
+      };
+    return isUnrecorded || isSnapshotContentUnknown(node.log.snapshot)
+      ? { text: words.unknownValues, short: words.unknownShort }
+      : null;
+  };
+}
