@@ -3,7 +3,7 @@
  * parts that need words themselves, such as "2 of 3 servers" or "entries 4 to 6".
  */
 import type { NodeId } from '../../core/raft/configuration.js';
-import type { entryRange } from '../../teaching/headline/reason.js';
+import type { entryRange, ReasonOf } from '../../teaching/headline/reason.js';
 import type { Reason } from '../../teaching/headline/subject-reasons.js';
 import type { StoppedServers } from '../../teaching/spans/obstacle.js';
 import { phrase, type Phrase } from '../phrases.js';
@@ -19,12 +19,10 @@ import {
 import { withVoterCount } from './voter-tallies.js';
 import { fatesPhrase, writeNamePhrases } from './write-fates.js';
 
-type AsPhrase<R> = R extends {
-  readonly kind: infer Key extends string;
-  readonly values: infer Values;
-}
-  ? Phrase<Key, Values>
-  : never;
+/** Has one member for each kind, because TypeScript infers no union of more than 1,000 object types. */
+type AsPhrase<R extends ReasonOf> = {
+  [Key in R['kind']]: Phrase<Key, Extract<R, { readonly kind: Key }>['values']>;
+}[R['kind']];
 
 export function reasonPhrase(reason: Reason) {
   switch (reason.kind) {
