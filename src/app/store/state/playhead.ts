@@ -126,6 +126,9 @@ export interface PlayedEvent {
   readonly interruptedBy?: InterruptionReason;
 }
 
+/** In real ms. A rounding error is too little to move the clock, so playback would be back at the stop that it is leaving. */
+const MIN_MOVING_MS = 0.001;
+
 /**
  * Moves the playhead by some real time. `playEvent` is called for every event that becomes due. `stopsAfter` says that
  * `playEvent` will not play the next event, so that its message does not start to travel either. `endsWith`
@@ -143,8 +146,8 @@ export function advancePlayhead(
   const { speed, highlightMs, axis } = speeds;
   let { moment, time, highlightProgress, slotProgress = 0 } = from;
   let remainingMs = realMs - (from.readingMs ?? 0);
-  if (from.readingMs !== undefined && remainingMs <= 0)
-    return { moment, time, readingMs: -remainingMs };
+  if (from.readingMs !== undefined && remainingMs < MIN_MOVING_MS)
+    return { moment, time, readingMs: Math.max(0, -remainingMs) };
   for (;;) {
     if (highlightProgress !== undefined) {
       const durationMs = highlightMs(moment);

@@ -44,6 +44,12 @@ describe('The playhead', () => {
     expect(playhead.moment.world.events).toBeGreaterThan(100);
   });
 
+  it('keeps waiting for a reader if only a rounding error is left of the frame', () => {
+    const waiting = { ...start(), time: 100, readingMs: 50 - 1e-13 };
+    expect(advancePlayhead(waiting, 50, pace(1 / 50), moments).readingMs).toBe(0);
+    expect(advancePlayhead(waiting, 51, pace(1 / 50), moments).time).toBeGreaterThan(100);
+  });
+
   it('reaches the same moment whether time passes in one frame or in many', () => {
     const inOneStep = advancePlayhead(start(), 3000, pace(1), moments);
     let inManySteps = start();
