@@ -3,9 +3,9 @@ import { stopHeadlineOf } from '../../src/app/diagrams/headline/stop-headline.js
 import { openClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-actions.js';
 import { ClassEditor } from '../../src/app/features/teacher-tools/class-editor/class-editor.js';
 import {
-  mainViewOf,
   showsTermsAlone,
   showsTextAlone,
+  stopViewOf,
 } from '../../src/app/store/modes/authored-picture.js';
 import { activeStops } from '../../src/app/store/playback/scenario-stops.js';
 import type { AppState } from '../../src/app/store/state/app-state.js';
@@ -65,7 +65,7 @@ export async function goToItem(page: Raftarium, number: number): Promise<Raftari
 
 export function pictureOf(state: AppState): string {
   if (showsTextAlone(state)) return 'text';
-  return showsTermsAlone(state) ? `${mainViewOf(state)}, terms` : mainViewOf(state);
+  return showsTermsAlone(state) ? `${stopViewOf(state)}, terms` : stopViewOf(state);
 }
 
 /** Returns the headline and explanation that the author typed. Generated text differs between languages, and is left out. */

@@ -195,7 +195,7 @@ export const enFileProblems = {
     diagram: '"cluster" or "logs"',
     'stop-explanation': '"event" or "result"',
     'entry-detail': '"terms" or "commands"',
-    'picture-view': '"cluster", "replication", "space-time" or "text"',
+    'picture-view': '"cluster", "values", "roles", "replication", "space-time" or "text"',
     'picture-mark':
       '"nextIndex", "matchIndex", "commitIndex", "votes", "countdowns", "check", "majorities" or "crown"',
     'page-part': 'a part of the page, such as "log",',

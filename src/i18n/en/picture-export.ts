@@ -6,6 +6,7 @@ export const enPictureExport = {
     all: 'As on the screen',
     stage: 'Cluster',
     log: 'Logs',
+    values: 'Cluster and Values',
     replication: 'Replication',
     'space-time': 'Space-time',
   },

@@ -189,7 +189,7 @@ export const en = {
     names: { cluster: 'Cluster', replication: 'Replication', 'space-time': 'Space-time' },
   },
 
-  logView: { title: 'Logs or values', names: { logs: 'Logs', values: 'Values' } },
+  logView: { title: 'Logs or values', names: { logs: 'Logs', values: 'Values', roles: 'Roles' } },
 
   /** The greeting for newcomers: what Raft is for, and what the cluster is doing. */
   greeting: {

@@ -163,7 +163,7 @@ export const zhFileProblems: FileProblemWords = {
     diagram: ' "cluster" 或 "logs"',
     'stop-explanation': ' "event" 或 "result"',
     'entry-detail': ' "terms" 或 "commands"',
-    'picture-view': '"cluster"、"replication"、"space-time" 或 "text"',
+    'picture-view': '"cluster"、"values"、"roles"、"replication"、"space-time" 或 "text"',
     'picture-mark':
       ' "nextIndex"、"matchIndex"、"commitIndex"、"votes"、"countdowns"、"check"、"majorities" 或 "crown"',
     'page-part': '页面某一部分的名称，例如 "log"',

@@ -7,6 +7,7 @@ export const zhPictureExport: PictureExportWords = {
     all: '与屏幕一致',
     stage: '集群',
     log: '日志',
+    values: '集群和数据',
     replication: '日志复制',
     'space-time': '时空图',
   },

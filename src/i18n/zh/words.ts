@@ -184,7 +184,7 @@ export const zh: Words = {
     names: { cluster: '集群', replication: '日志复制', 'space-time': '时空图' },
   },
 
-  logView: { title: '日志或数据', names: { logs: '日志', values: '数据' } },
+  logView: { title: '日志或数据', names: { logs: '日志', values: '数据', roles: '角色' } },
 
   greeting: {
     story: zhGreeting,

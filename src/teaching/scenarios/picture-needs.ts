@@ -1,7 +1,14 @@
 import type { NodeId } from '../../core/raft/node.js';
 
 export const DIAGRAMS = ['cluster', 'logs'] as const;
-export const STOP_VIEWS = ['cluster', 'replication', 'space-time', 'text'] as const;
+export const STOP_VIEWS = [
+  'cluster',
+  'values',
+  'roles',
+  'replication',
+  'space-time',
+  'text',
+] as const;
 export const ENTRY_DETAILS = ['terms', 'commands'] as const;
 export const MARKS = [
   'nextIndex',
@@ -25,7 +32,10 @@ export interface MessageRoute {
   readonly to?: NodeId;
 }
 
-/** What a stop shows below its text. `text` shows nothing else, and applies only to that stop. */
+/**
+ * What a stop shows below its text. `values` and `roles` are drawn beside the cluster, in place of the plain logs.
+ * `text` shows nothing else, and applies only to that stop.
+ */
 export type StopView = (typeof STOP_VIEWS)[number];
 
 export type EntryDetail = (typeof ENTRY_DETAILS)[number];

@@ -6,7 +6,7 @@ import { activePanelToolName, type AppState } from '../../store/state/app-state.
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';
 import { useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { pageLayoutOf, panelDisplayOf, panelNeedsColumn, showsCauses } from './page-layout.js';
-import { mainViewOf, showsTextAlone } from '../../store/modes/authored-picture.js';
+import { logViewOf, mainViewOf, showsTextAlone } from '../../store/modes/authored-picture.js';
 
 /** From this number of servers on, a phone's controls leave too little room for the logs. */
 const MANY_SERVERS = 7;
@@ -44,14 +44,14 @@ export function layoutAttributes(
     showsCauses(state) ||
     activePanelToolName(state) !== null;
   // The row of log tabs is needed to return from Values, and to report a safety violation.
-  const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
+  const needsLogTabs = logViewOf(state) !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
   const showsOnlyDiagrams =
-    layout === 'story' && mainViewOf(state) === 'cluster' && state.logView === 'logs';
+    layout === 'story' && mainViewOf(state) === 'cluster' && logViewOf(state) === 'logs';
   return {
     'data-layout': layout,
     'data-view': mainViewOf(state),
-    'data-log-view': state.logView,
+    'data-log-view': logViewOf(state),
     'data-sole-diagram': showsOnlyDiagrams ? currentStop(state)?.picture?.diagram : undefined,
     'data-text-alone': flag(layout === 'story' && showsTextAlone(state)),
     'data-tab': tab,

@@ -20,7 +20,12 @@ import type {
   MainViewName,
   TimeWindow,
 } from '../state/app-state.js';
-import { showsReplication, mainViewOf } from '../modes/authored-picture.js';
+import {
+  DIAGRAMS_BY_VIEW,
+  logViewOf,
+  mainViewOf,
+  showsReplication,
+} from '../modes/authored-picture.js';
 import { isAtMoment, momentIdOf } from '../state/moment-id.js';
 
 export function visibleSenderNote(state: AppState): string | null {
@@ -79,12 +84,10 @@ export function createViewActions(
     showView(view: MainViewName): void {
       const [before, { timeWindow }] = [mainViewOf(get()), get()];
       // Replication starts with the whole width.
-      if (view === 'replication' && !showsReplication(get())) {
-        this.hideControls();
-        set({ logView: 'logs' });
-      }
+      if (view === 'replication' && !showsReplication(get())) this.hideControls();
       set({
         chosenView: view,
+        logView: view === 'replication' ? 'logs' : logViewOf(get()),
         timeWindow: before === 'space-time' && view !== before ? null : timeWindow,
       });
     },
@@ -98,14 +101,20 @@ export function createViewActions(
       set({ chosenEntries });
     },
 
-    /** Draws the run as a saved one asks. An embed with `parts` keeps its diagrams. */
+    /** Draws the run as a saved one asks. An embed with `parts` keeps its main view. */
     showPicture({ view, entries }: PictureStyle): void {
-      if (view !== undefined && view !== 'text' && get().embedding !== 'parts') this.showView(view);
+      if (view !== undefined && view !== 'text') {
+        const { main, log } = DIAGRAMS_BY_VIEW[view];
+        if (get().embedding !== 'parts') this.showView(main);
+        this.showLogView(log);
+      }
       if (entries !== undefined) this.chooseEntries(entries);
     },
 
     showLogView(logView: LogViewName): void {
       set({ logView });
+      // Logs is also the default, so only a chosen main view makes it override the author's Values or Roles.
+      if (logViewOf(get()) !== logView) set({ chosenView: mainViewOf(get()) });
     },
 
     /** Shows why something could not be opened. An empty list clears the message. */

@@ -8,6 +8,7 @@ import {
   lessonGoalOf,
   lessonProgressOf,
   type AppState,
+  type LogViewName,
   type MainViewName,
 } from '../state/app-state.js';
 import { partsHiddenByLesson } from './lesson-view.js';
@@ -34,8 +35,21 @@ function picturesSoFar({
   return reached.flatMap(({ picture }) => picture ?? []);
 }
 
-const isDiagram = (view: StopView | undefined): view is MainViewName =>
-  view !== undefined && view !== 'text';
+/** The two diagrams that make up each view of a stop. */
+export const DIAGRAMS_BY_VIEW = {
+  cluster: { main: 'cluster', log: 'logs' },
+  values: { main: 'cluster', log: 'values' },
+  roles: { main: 'cluster', log: 'roles' },
+  replication: { main: 'replication', log: 'logs' },
+  'space-time': { main: 'space-time', log: 'logs' },
+} as const satisfies Record<DrawnView, { main: MainViewName; log: LogViewName }>;
+
+type DrawnView = Exclude<StopView, 'text'>;
+
+const authoredViewOf = (state: AppState): DrawnView =>
+  picturesSoFar(state)
+    .map(({ view }) => view)
+    .findLast((view) => view !== undefined && view !== 'text') ?? 'cluster';
 
 /** Returns whether the current stop is a page of text. */
 export const showsTextAlone = ({ lastStop, isAtStop, tool, embedding }: AppState): boolean =>
@@ -49,15 +63,23 @@ export function mainViewOf(state: AppState): MainViewName {
   const { chosenView, embedding, logView, runDescription, tooLargeForReplication } = state;
   const isCramped = runDescription?.name !== undefined && runDescription === tooLargeForReplication;
   const ofAuthor =
-    embedding === 'parts' || isCramped
-      ? undefined
-      : picturesSoFar(state)
-          .map(({ view }) => view)
-          .findLast(isDiagram);
-  const view = chosenView ?? ofAuthor ?? 'cluster';
+    embedding === 'parts' || isCramped ? 'cluster' : DIAGRAMS_BY_VIEW[authoredViewOf(state)].main;
+  const view = chosenView ?? ofAuthor;
   if (view !== 'replication') return view;
   // Replication cannot do without the logs.
   return logView === 'logs' && !partsHiddenByLesson(state).includes('log') ? view : 'cluster';
+}
+
+/** Returns what is drawn beside the main view. The author decides until the user chooses a view. */
+export function logViewOf(state: AppState): LogViewName {
+  const isChosen = state.chosenView !== null || state.logView !== 'logs';
+  return isChosen ? state.logView : DIAGRAMS_BY_VIEW[authoredViewOf(state)].log;
+}
+
+/** Returns the view with which a stop would show the page's diagrams. */
+export function stopViewOf(state: AppState): DrawnView {
+  const [main, log] = [mainViewOf(state), logViewOf(state)];
+  return main === 'cluster' && log !== 'logs' ? log : main;
 }
 
 export const showsReplication = (state: AppState): boolean => mainViewOf(state) === 'replication';
@@ -68,10 +90,17 @@ export function showsTermsAlone(state: AppState): boolean {
   return (chosen ?? picturesSoFar(state).findLast(({ entries }) => entries)?.entries) === 'terms';
 }
 
-/** Returns the field with which a saved run opens in Replication. Lessons, and stops that are saved too, choose for themselves. */
+/**
+ * Returns the field with which a saved run opens in Replication, Values or Roles. Lessons, and stops that are saved
+ * too, choose for themselves.
+ */
 export function pictureToSave(state: AppState): { readonly picture?: PictureStyle } {
-  const { chosenView, chosenEntries: entries, runDescription } = state;
-  if (!showsReplication(state) || runDescription?.lesson !== undefined) return {};
-  const isChosen = (chosenView ?? entries ?? runDescription?.name ?? null) !== null;
-  return isChosen ? { picture: { view: 'replication', ...(entries && { entries }) } } : {};
+  const { chosenView, chosenEntries, logView, runDescription } = state;
+  const view = stopViewOf(state);
+  if (view === 'cluster' || view === 'space-time' || runDescription?.lesson !== undefined)
+    return {};
+  const entries = view === 'replication' ? chosenEntries : null;
+  const isChosen =
+    logView !== 'logs' || (chosenView ?? entries ?? runDescription?.name ?? null) !== null;
+  return isChosen ? { picture: { view, ...(entries && { entries }) } } : {};
 }

@@ -256,7 +256,8 @@ export type TimeWindow = readonly [from: number, to: number];
 
 export type MainViewName = 'cluster' | 'replication' | 'space-time';
 
-export type LogViewName = 'logs' | 'values';
+/** What is drawn beside the main view. Only a stop or a file can put Roles there. */
+export type LogViewName = 'logs' | 'values' | 'roles';
 
 /** A note that the sender of a link attached to one moment of a branch. */
 export interface SenderNote extends MomentId {
@@ -439,6 +440,7 @@ export interface AppState extends RunState {
   readonly branches: readonly Branch[];
   /** The view that the user chose, or null. `mainViewOf` returns the view that is shown. */
   readonly chosenView: MainViewName | null;
+  /** The user's choice. `logViewOf` returns what is shown, which can also be the author's choice. */
   readonly logView: LogViewName;
   /** True if the logs' cells are wide enough for the newest command. This is only known after rendering. */
   readonly cellsShowCommands: boolean;

@@ -11,7 +11,7 @@ import { QuestionLogsFigure } from './question-logs-figure.js';
 import { figureMarksOf, pictureOfStep, showsRun } from './step-picture.js';
 import { useActiveStep } from './use-active-step.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
-import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { logViewOf, mainViewOf } from '../../../store/modes/authored-picture.js';
 import { lessonAidsOf } from '../../../diagrams/log/lesson-aids.js';
 
 /** From this number of servers on, a phone has too little room for both diagrams at a readable size. */
@@ -37,7 +37,7 @@ export function LessonPage({ isCovered, headline, children, panel }: Props): Mar
   const nodes = useAppState((state) => state.moment.world.servers.length);
   const view = useAppState(mainViewOf);
   const hasDiskRow = useAppState((state) => lessonAidsOf(state).hasDiskRow);
-  const logView = useAppState((state) => state.logView);
+  const logView = useAppState(logViewOf);
   const isExperimentOpen = useAppState((state) => state.isExperimentOpen);
   const goal = useAppState((state) => lessonGoalOf(state.tool));
   useRequestedGoal();

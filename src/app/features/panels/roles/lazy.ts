@@ -1,5 +1,7 @@
 import { lazyComponent } from '../../../ui/lazy-component.js';
 
-export const RoleDiagram = lazyComponent(
-  async () => (await import('./role-diagram.js')).RoleDiagram,
-);
+export const loadRoles = () => import('./role-diagram.js');
+
+export const RoleDiagram = lazyComponent(async () => (await loadRoles()).RoleDiagram);
+
+export const RolePicture = lazyComponent(async () => (await loadRoles()).RolePicture);

@@ -11,10 +11,20 @@ import {
 } from '../../../ui/app-context.js';
 import { termColorClass } from '../../../ui/formatting.js';
 import { RoleIcon } from '../../../ui/icons.js';
+import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { RoleArrows } from './role-arrows.js';
 import './role-diagram.css';
 
 const ROLES = ['follower', 'candidate', 'leader'] as const;
+
+/** The diagram as a stop's picture, in the room of the logs. */
+export function RolePicture(): Markup {
+  return (
+    <div className="role-picture">
+      <RoleDiagram />
+    </div>
+  );
+}
 
 /** Figure 4 of the Raft paper, with each server on its role and the arrows of the latest move highlighted. */
 export function RoleDiagram() {

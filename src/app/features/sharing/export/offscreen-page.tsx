@@ -15,6 +15,8 @@ import { paintOnCanvas } from './paint-canvas.js';
 import { loadSymbolFonts } from './symbol-fonts.js';
 import { loadLogQuestions } from '../../explore/log-questions/lazy.js';
 import { loadCapabilities } from '../../controls/capabilities/lazy.js';
+import { loadRoles } from '../../panels/roles/lazy.js';
+import { loadValues } from '../../panels/values/lazy.js';
 import { loadComparison } from '../../course/comparison/lazy.js';
 import { expandSvgMarkers } from './capture-svg.js';
 import type { Drawable } from './drawable.js';
@@ -171,7 +173,13 @@ async function waitUntilSettled(body: HTMLElement): Promise<void> {
 /** Loads the parts that a picture or clip can reach although the page has not drawn them, so that their styles can be copied. */
 export async function loadPictureStyles({ store }: Raftarium): Promise<void> {
   const { comparison, sheet } = store.getState();
-  await Promise.all([loadCapabilities(), loadReplication(), loadSpaceTime()]);
+  await Promise.all([
+    loadCapabilities(),
+    loadReplication(),
+    loadSpaceTime(),
+    loadValues(),
+    loadRoles(),
+  ]);
   if (comparison !== null) await loadComparison();
   if (sheet === 'logs') await loadLogQuestions();
 }
@@ -182,8 +190,8 @@ function copyRun(
   { theme, language, subject: pictureView }: PictureOptions,
 ): Raftarium {
   const state = raftarium.store.getState();
-  const { preferences, causalChain, viewpoint, liveSource, logView, tab, tool, modeStack } = state;
-  const { comparison } = state;
+  const { preferences, causalChain, viewpoint, liveSource, comparison, tab, tool, modeStack } =
+    state;
   // Unless the user has opened Inspect, a selection is only left over from a menu.
   const selection = state.baseTab === 'inspect' ? state.selection : null;
   const copy = createRaftarium(
@@ -204,7 +212,6 @@ function copyRun(
     causalChain,
     viewpoint,
     ...chosenPictureOf(state),
-    logView,
     comparison,
     describedMoment: state.describedMoment,
   });

@@ -1,8 +1,8 @@
 import { Suspense } from 'react';
 import { currentLessonStep, partsHiddenByLesson } from '../../../store/modes/lesson-view.js';
+import type { LogViewName } from '../../../store/state/app-state.js';
 import { useAppState } from '../../../ui/app-context.js';
 import { FastForwardNote } from '../../../ui/fast-forward-note.js';
-import { LogPanel } from '../../../diagrams/log/log-panel.js';
 import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
 import { textDirectionOf } from '../../../ui/text-direction.js';
@@ -10,14 +10,23 @@ import { CapabilityComparison } from '../../course/comparison/lazy.js';
 import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
 import { useActiveStep } from '../../course/lesson/use-active-step.js';
 import { LogQuestionSheet } from '../../explore/log-questions/lazy.js';
+import { RolePicture } from '../../panels/roles/lazy.js';
 import { StateMachineValuesView } from '../../panels/values/lazy.js';
+import { RunLogs } from '../../panels/values/run-logs.js';
 import { pictureOfStep, showsRun } from '../../course/lesson/step-picture.js';
-import { mainViewOf, showsTextAlone } from '../../../store/modes/authored-picture.js';
+import { logViewOf, mainViewOf, showsTextAlone } from '../../../store/modes/authored-picture.js';
 import { ReplicationView } from '../../../diagrams/replication/replication-view.js';
 import { PictureHeadline } from './picture-headline.js';
 import './picture-content.css';
 
-export const PICTURE_VIEWS = ['all', 'stage', 'log', 'replication', 'space-time'] as const;
+export const PICTURE_VIEWS = [
+  'all',
+  'stage',
+  'log',
+  'values',
+  'replication',
+  'space-time',
+] as const;
 
 export type PictureView = (typeof PICTURE_VIEWS)[number];
 
@@ -47,13 +56,19 @@ export function PictureContent({
   const isOnPage = (view: PictureView) =>
     view === 'log' ? pageShowsLogs && hasRoomForLogs : view === mainView;
   const shows = (view: PictureView) =>
-    pictureView === view || (pictureView === 'all' && !isTextAlone && isOnPage(view));
+    pictureView === view ||
+    (pictureView === 'values' && (view === 'stage' || view === 'log')) ||
+    (pictureView === 'all' && !isTextAlone && isOnPage(view));
+  const logView = useAppState((state) => {
+    const view = pictureView === 'values' ? 'values' : logViewOf(state);
+    return view === 'roles' && pictureView === 'log' ? 'logs' : view;
+  });
   const servers = useAppState(({ moment }) => moment.world.servers.length);
   // A clip keeps one layout, because the logs can fill while it plays.
   const hasEmptyLogs = useAppState(
     (state) =>
       !state.playing &&
-      state.logView === 'logs' &&
+      logView === 'logs' &&
       currentLessonStep(state)?.figure === undefined &&
       state.moment.world.servers.every(({ node }) => node.log.length === 0),
   );
@@ -80,6 +95,7 @@ export function PictureContent({
       className={`composition of-${pictureView} ${note === '' ? '' : 'noted'}`}
       data-text-alone={isTextAlone || undefined}
       data-empty-logs={hasEmptyLogs || undefined}
+      data-log-view={logView}
       data-unexplained={hiddenParts}
       style={{ '--nodes': servers }}
     >
@@ -99,23 +115,22 @@ export function PictureContent({
         {shows('space-time') && <SpaceTimeDiagram isPicture />}
         {shows('replication') && <ReplicationView isPicture />}
       </Suspense>
-      {shows('log') && <PictureLogs />}
+      {shows('log') && <PictureLogs view={logView} />}
     </div>
   );
 }
 
-/**
- * Renders the run's logs, or its values if the page shows those. If a lesson step shows its own figure, renders that
- * figure instead.
- */
-function PictureLogs() {
+const LOG_DIAGRAMS = { logs: RunLogs, values: StateMachineValuesView, roles: RolePicture };
+
+/** Renders the diagram beside the cluster. If a lesson step shows its own figure, renders that figure instead. */
+function PictureLogs({ view }: { readonly view: LogViewName }) {
   const current = useActiveStep();
   const figure = showsRun(pictureOfStep(current)) ? undefined : current?.step.figure;
-  const showsValues = useAppState(({ logView }) => logView === 'values');
+  const Diagram = LOG_DIAGRAMS[view];
   if (figure !== undefined) return <QuestionLogsFigure rows={figure} />;
   return (
     <Suspense fallback={<div aria-busy="true" />}>
-      {showsValues ? <StateMachineValuesView /> : <LogPanel />}
+      <Diagram />
     </Suspense>
   );
 }

@@ -1,15 +1,16 @@
 /* Stores that are never on the screen. Pictures of other moments are made with them, so the user's page stays as it is. */
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
-import { mainViewOf } from '../../../store/modes/authored-picture.js';
+import { logViewOf, mainViewOf } from '../../../store/modes/authored-picture.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
 
 /** Returns the fields with which another store draws a run as this page does. */
 export const chosenPictureOf = (
   state: AppState,
-): Pick<AppState, 'chosenView' | 'chosenEntries'> => ({
+): Pick<AppState, 'chosenView' | 'chosenEntries' | 'logView'> => ({
   chosenView: state.embedding === 'parts' ? mainViewOf(state) : state.chosenView,
   chosenEntries: state.chosenEntries,
+  logView: state.embedding === 'parts' ? logViewOf(state) : state.logView,
 });
 
 /** Returns a new store with a copy of the page's run, paused at the same moment. */

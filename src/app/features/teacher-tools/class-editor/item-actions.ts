@@ -118,7 +118,8 @@ export async function addCurrentRun(
   const chosen = chosenPictureOf(page.store.getState());
   const added = await openForEditing(page, item, chosen);
   if (note !== '') turnNoteIntoStop(added, { text: note, events });
-  const isBuiltIn = 'scenario' in item && note === '' && chosen.chosenView === null;
+  const hasChosenView = chosen.chosenView !== null || chosen.logView !== 'logs';
+  const isBuiltIn = 'scenario' in item && note === '' && !hasChosenView;
   const savesStops = !isBuiltIn && findStopsProblem(stopsOf(added)) === null;
   const isUntitled = 'run' in item && ownTitleOf(page) === '';
   const isShortened = isUntitled && findMissingOpening(added) !== null;

@@ -85,7 +85,7 @@ function giveStopsTheirStyles(scratch: Raftarium): void {
     stops: withShownStyles(runDescription.outline.stops, state),
   };
   scratch.setRunDescription({ ...runDescription, outline });
-  scratch.store.setState({ chosenView: null, chosenEntries: null });
+  scratch.store.setState({ chosenView: null, chosenEntries: null, logView: 'logs' });
 }
 
 function explanationAt(

@@ -137,7 +137,8 @@ function PictureField({
   readonly stop: StoryStop;
 }): Markup {
   const words = useLocalizedCatalog(presenterWords).editor;
-  const names = { ...useWords().view.names, text: words.textAlone };
+  const { view: mainView, logView } = useWords();
+  const names = { ...mainView.names, ...logView.names, text: words.textAlone };
   const view = viewOfStop(stop);
   const isEverywhere = useAppState((state) =>
     editableStopsOf(state).every((one) => viewOfStop(one) === view),

@@ -4,7 +4,7 @@
  */
 import type { PictureStyle, StopView } from '../../../../teaching/scenarios/picture-needs.js';
 import type { StoryStop } from '../../../../teaching/scenarios/story-items.js';
-import { mainViewOf, showsTermsAlone } from '../../../store/modes/authored-picture.js';
+import { showsTermsAlone, stopViewOf } from '../../../store/modes/authored-picture.js';
 import type { AppState } from '../../../store/state/app-state.js';
 
 type Stops = readonly StoryStop[];
@@ -16,7 +16,7 @@ export const withStyle = (stop: StoryStop, style: PictureStyle): StoryStop =>
 
 /** Returns how a page draws its run, without the fields that have their default. */
 export function shownStyleOf(state: AppState): PictureStyle {
-  const view = mainViewOf(state);
+  const view = stopViewOf(state);
   return {
     ...(view !== 'cluster' && { view }),
     ...(showsTermsAlone(state) && { entries: 'terms' }),
