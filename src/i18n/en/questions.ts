@@ -14,7 +14,7 @@ const questions: Readonly<Record<QuestionName, QuestionText>> = {
     answer:
       'A consensus algorithm: the servers elect a leader, which copies each request to all their logs in the same order. Each applies its log to a deterministic state machine, so together they act as one reliable server while a majority is running.',
     keywords:
-      'how does Raft work, purpose, which problem it solves, introduction, replicated state machine, why a log, deterministic, same result on every server',
+      'how does Raft work, purpose, which problem it solves, introduction, why a log, deterministic, same result on every server',
   },
   roles: {
     question: 'What do followers, candidates and leaders do?',

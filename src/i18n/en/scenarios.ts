@@ -202,6 +202,14 @@ export const enScenarios = {
       watch:
         'S2 is about to win, and S3 is two entries behind. How do nextIndex, matchIndex, commitIndex and lastApplied differ?',
     },
+    'figure-1': {
+      title: 'Figure 1: a replicated state machine',
+      about: 'A request passes through the logs into the state machines.',
+      watch:
+        'Each server has a log of commands, and a state machine that holds the values. A client is about to set y to 9. When do the values change?',
+      alias: 'Replicated state machine',
+      keywords: 'state machine replication, SMR, RSM, consensus module, architecture',
+    },
     'figure-7': {
       title: 'Figure 7',
       about: 'Seven servers with seven different logs.',

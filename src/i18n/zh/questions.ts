@@ -6,7 +6,7 @@ export const zhQuestions: QuestionWords = {
       question: 'Raft 是什么？',
       answer:
         '一种共识算法：服务器选出一个领导者，由它按相同的顺序把每个请求复制到所有日志。每台服务器把日志应用到确定性的状态机，所以只要多数派还在运行，它们合起来就像一台可靠的服务器。',
-      keywords: '原理 用途 解决什么 入门 复制状态机',
+      keywords: '原理 用途 解决什么 入门',
     },
     roles: {
       question: '跟随者、候选人和领导者各做什么？',

@@ -168,6 +168,14 @@ export const zhScenarios: ScenarioWords = {
       watch:
         'S2 即将当选，S3 落后两个条目。nextIndex、matchIndex、commitIndex 和 lastApplied 有什么区别？',
     },
+    'figure-1': {
+      title: '图 1：复制状态机',
+      about: '一个请求经过日志，进入各台服务器的状态机。',
+      watch:
+        '每台服务器都有一份记录命令的日志，和一个保存数据的状态机。客户端马上要把 y 设为 9。数据什么时候才会改变？',
+      alias: '复制状态机',
+      keywords: '状态机复制 复制式状态机 共识模块 架构',
+    },
     'figure-7': {
       title: '图 7',
       about: '七台服务器，七份不同的日志。',

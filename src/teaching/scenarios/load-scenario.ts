@@ -32,6 +32,7 @@ import deafLeader from './library/deaf-leader.json';
 import entryByEntry from './library/entry-by-entry.json';
 import evenSplit from './library/even-split.json';
 import fastClock from './library/fast-clock.json';
+import figure1 from './library/figure-1.json';
 import figure7 from './library/figure-7.json';
 import figure8 from './library/figure-8.json';
 import figure8Mistake from './library/figure-8-mistake.json';
@@ -88,6 +89,7 @@ const SCENARIO_FILES: Readonly<Record<ScenarioName, unknown>> = {
   'crash-after-reply': crashAfterReply,
   'entry-by-entry': entryByEntry,
   'four-indexes': fourIndexes,
+  'figure-1': figure1,
   'figure-7': figure7,
   'figure-8': figure8,
   'figure-8-saved': figure8Saved,

@@ -37,6 +37,7 @@ export const SCENARIOS_BY_TOPIC = {
   ],
   log: [
     'replication',
+    'figure-1',
     'slow-follower',
     'catch-up',
     'conflicting-tail',

@@ -122,7 +122,7 @@ describe('Validating a scenario', () => {
   it.each<readonly [unknown, object]>([
     [
       { ...run, scenario: 'figure-9' },
-      { ...wrong('scenario', 'scenario'), nearest: 'figure-7' },
+      { ...wrong('scenario', 'scenario'), nearest: 'figure-1' },
     ],
     [{ ...run, title: 7 }, wrong('title', 'text')],
     [{ ...run, watch: [] }, wrong('watch', 'text')],

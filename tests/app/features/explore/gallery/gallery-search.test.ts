@@ -82,6 +82,17 @@ describe('The search', () => {
   );
 
   it.each([
+    'replicated state machine',
+    'What is a replicated state machine?',
+    'state machine replication',
+    'Figure 1',
+    '复制状态机',
+    '状态机复制',
+  ])('finds Figure 1 first for “%s”', (query) => {
+    expect(runDescriptions(query, 1)).toEqual(['scenario/figure-1']);
+  });
+
+  it.each([
     'can a restarted server vote twice?',
     'does a server remember its vote after a restart?',
     'can a node vote again after a crash',

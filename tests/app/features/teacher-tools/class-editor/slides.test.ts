@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { openScenario } from '../../../../../src/app/features/course/scenarios/open-scenario.js';
 import type { ClassEditor } from '../../../../../src/app/features/teacher-tools/class-editor/class-editor.js';
 import {
   addCurrentRun,
@@ -16,7 +17,7 @@ import {
   shownStyleOf,
   withStyle,
 } from '../../../../../src/app/features/teacher-tools/class-editor/stop-styles.js';
-import { mainViewOf, showsTextAlone } from '../../../../../src/app/store/modes/authored-picture.js';
+import { showsTextAlone, stopViewOf } from '../../../../../src/app/store/modes/authored-picture.js';
 import { currentStop } from '../../../../../src/app/store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { encodeClassLink } from '../../../../../src/formats/class-link.js';
@@ -43,7 +44,7 @@ async function presentedViews(editor: ClassEditor): Promise<readonly string[]> {
   return stopsOf(page).map((stop) => {
     page.goToStop(stop);
     const state = page.store.getState();
-    return showsTextAlone(state) ? 'text' : mainViewOf(state);
+    return showsTextAlone(state) ? 'text' : stopViewOf(state);
   });
 }
 
@@ -61,6 +62,36 @@ describe('The picture of a stop', () => {
       );
     },
   );
+
+  it('is Values if the run was made with Values open, and can then be changed', async () => {
+    const editor = await openTab();
+    editor.page.seekBy(500);
+    editor.page.showLogView('values');
+    await addCurrentRun(editor);
+    saveStop(editor, withStyle(shownStops(editor)[1]!, { view: 'cluster' }));
+    expect(stopViewOf(editor.state.scratch!.store.getState())).toBe('cluster');
+    expect(await presentedViews(editor)).toEqual(
+      shownStops(editor).map((_, i) => (i === 1 ? 'cluster' : 'values')),
+    );
+  });
+
+  it.each([
+    ['replication', 'values', 'values'],
+    ['figure-1', 'logs', 'cluster'],
+  ] as const)('of the scenario %s follows a switch to %s', async (name, logView, view) => {
+    const editor = await openTab();
+    openScenario(editor.page, name);
+    editor.page.showLogView(logView);
+    await addCurrentRun(editor);
+    expect(new Set(await presentedViews(editor))).toEqual(new Set([view]));
+  });
+
+  it('can be Roles or Values for one stop', async () => {
+    const editor = await editRun();
+    saveStop(editor, withStyle(shownStops(editor)[0]!, { view: 'roles' }));
+    saveStop(editor, withStyle(shownStops(editor)[1]!, { view: 'values' }));
+    expect((await presentedViews(editor)).slice(0, 3)).toEqual(['roles', 'values', 'cluster']);
+  });
 
   it('changes for that stop alone, or for the whole item', async () => {
     const editor = await editRun();
