@@ -3,6 +3,7 @@ import type { PanicCause } from '../../src/core/server/panic-cause.js';
 import type { Fact } from '../../src/core/simulation/facts.js';
 import type { LoggedFact } from '../../src/core/simulation/logged-fact.js';
 import type { Origin } from '../../src/core/simulation/world.js';
+import { OUTAGE_RUNS } from '../support/outage-runs.js';
 import {
   lose,
   setClock,
@@ -30,6 +31,9 @@ const members = (to: string, voters: string[]): Move => ({
 
 export const EXAMPLE_RUNS: Readonly<Record<string, readonly [readonly Move[], Partial<Origin>?]>> =
   {
+    ...Object.fromEntries(
+      Object.entries(OUTAGE_RUNS).map(([name, moves]) => [name, [[...LED_BY_S1, ...moves]]]),
+    ),
     'a write that an automatic request overrules': [
       [
         timeOut('S1'),

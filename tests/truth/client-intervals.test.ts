@@ -51,7 +51,7 @@ test(
         (i) => page.run().at(branch.id, i).world,
       );
       const positions = worlds.map(({ time, events }) => axisOf(branch).positionOf(time, events));
-      for (const { call, from, to, answer } of clientIntervalsOf(branch)) {
+      for (const { call, from, to, answer, ms } of clientIntervalsOf(branch)) {
         const isOpen = worlds.map(({ exchanges }) => exchanges.some(({ id }) => id === call));
         // A request that is answered in its own event never has an open call.
         if (!isOpen.includes(true)) continue;
@@ -59,6 +59,11 @@ test(
         expect(from).toBe(positions[isOpen.indexOf(true)]);
         expect(to).toBe(positions[isOpen.lastIndexOf(true) + 1] ?? positions.at(-1));
         expect(answer === null).toBe(isOpen.at(-1));
+        const during = worlds.slice(isOpen.indexOf(true), isOpen.lastIndexOf(true) + 2);
+        const isByHand = during.some(
+          ({ event }) => event.kind === 'command' && event.command.do === 'deliver',
+        );
+        expect(ms).toBe(answer === null || isByHand ? null : during.at(-1)!.time - during[0]!.time);
       }
     });
     await fc.assert(property, { numRuns: 60, seed: 8 });
@@ -74,11 +79,11 @@ test('A read is stale only if it misses a write that was confirmed before the re
   send(page, 'S2', 'GET owner');
   send(page, 'S1', 'DEL owner');
   expect(textsOf(page)).toEqual([
-    'owner = alice: done',
-    'owner = bob: done',
-    'GET owner: got alice',
+    'owner = alice: done in 40 ms',
+    'owner = bob: done in 34 ms',
+    'GET owner: got alice in 0 ms',
     'GET owner: got alice (stale)',
-    'GET owner: got bob',
+    'GET owner: got bob in 39 ms',
     'DEL owner: waiting',
   ]);
 });
@@ -87,7 +92,7 @@ test('Automatic requests are left out once they would crowd the lanes', () => {
   const page = withDeposedLeader();
   page.dispatch({ do: 'stream', to: 'S2', every: 20 });
   page.seekBy(2000);
-  expect(textsOf(page)).toEqual(['owner = alice: done']);
+  expect(textsOf(page)).toEqual(['owner = alice: done in 40 ms']);
 });
 
 test('Requests that overlap get different lanes', () => {

@@ -46,6 +46,7 @@ import { snapshotClaims } from './events/snapshots.js';
 import { stepClaims, obstacleClaims } from './events/steps.js';
 import { wholeEventClaims } from './events/whole-events.js';
 import { openingClaims } from './openings.js';
+import { outageClaims } from './outage-claims.js';
 import { outcomeClaims } from './outcomes.js';
 import { requestOutcomeClaims } from './request-outcomes.js';
 import { shownOutcomeClaims } from './shown-outcomes.js';
@@ -173,6 +174,7 @@ const stateClaims = [
   ...openingClaims,
   ...shownOutcomeClaims,
   ...episodeNoteClaims,
+  ...outageClaims,
 ];
 
 export const HEADLINE_SOURCES: readonly TextSource[] = [

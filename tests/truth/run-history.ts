@@ -2,6 +2,7 @@ import type { KvState } from '../../src/core/kv/machine.js';
 import type { Entry, Log, NodeId } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { appliedSince } from './applied-entries.js';
+import { ClientLog } from './client-log.js';
 import { Commitment } from './commitment.js';
 import { ReadConfirmations } from './read-confirmations.js';
 import { receivedMessage } from './received-message.js';
@@ -15,10 +16,11 @@ interface CommittedEntry {
 
 /** The past of a run, derived from its worlds alone. Data that is lost from disks stays here. */
 export class RunHistory {
-  /** Unlike the rest, these three include the event that is being checked. */
+  /** Unlike the rest, these four include the event that is being checked. */
   readonly commitment = new Commitment();
   readonly changes = new ServerChanges();
   readonly reads = new ReadConfirmations();
+  readonly clients = new ClientLog();
   /** Entries that the page has called safe or lost, as `index term`. The rest of the run must agree. */
   readonly calledSafe = new Set<string>();
   readonly calledLost = new Set<string>();

@@ -250,6 +250,7 @@ export function* scenesOf(worlds: Iterable<World>, { isObserved = false } = {}):
       past.commitment.record(after);
       past.changes.record(before, after);
       past.reads.record(before, after);
+      past.clients.record(before, after);
       const scene = new Scene(before, after, past, moment);
       yield scene;
       const isNewCluster = scene.command('cluster') !== null && after.servers !== before.servers;

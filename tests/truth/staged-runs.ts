@@ -4,6 +4,7 @@ import { applyUserCommand } from '../../src/core/simulation/apply-command.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 import { isInFlight } from '../../src/core/simulation/exchange.js';
 import { nextEventAt, type Origin, type World } from '../../src/core/simulation/world.js';
+import { OUTAGE_RUNS } from '../support/outage-runs.js';
 import {
   crash,
   cutOneWay,
@@ -37,6 +38,7 @@ const link = { do: 'link', from: 'S1', to: 'S2', loss: 0.5 } as const;
 
 /** In each run, S1 leads term 1 when the moves begin at 50 ms. Its next heartbeat is at 120 ms. */
 const STAGED_RUNS: Record<string, readonly [readonly StagedMove[], Partial<Origin>?]> = {
+  ...Object.fromEntries(Object.entries(OUTAGE_RUNS).map(([name, moves]) => [name, [moves]])),
   'crashes and restarts': [
     [
       crash('S3'),

@@ -79,10 +79,7 @@ export const recentEntries = ({
     return log.slice(from).map((entry, i) => ({ entry, index: from + i, commitIndex }));
   });
 
-/** Lists the command of each recent request. A request that found no leader is only in the feed. */
-const recentRequests = ({ record: { calls }, feed }: Moment): readonly string[] => [
+const recentRequests = ({ record: { calls } }: Moment): readonly string[] => [
   ...recentCalls(calls).map(({ request }) => request.command),
-  ...feed
-    .slice(feed.length - MAX_ITEMS_SEARCHED)
-    .flatMap(({ refusedRequest }) => refusedRequest ?? []),
+  ...calls.unsent.slice(calls.unsent.length - MAX_ITEMS_SEARCHED).map(({ command }) => command),
 ];

@@ -26,9 +26,20 @@ export function ageOf(
   { world, deliveries }: Present,
   now = world.time,
 ): number {
-  const countUpTo = (last: number): number =>
-    binarySearch(0, deliveries.length, (i) => deliveries.at(i + 1) > last);
-  return now - at + MS_PER_EVENT_BY_HAND * (countUpTo(world.events) - countUpTo(event));
+  return now - at + MS_PER_EVENT_BY_HAND * countBetween(deliveries, event, world.events);
+}
+
+/** Returns the ms between two events. Returns null if a delivery by hand lies between them, because that skips its delay. */
+export const durationBetween = (
+  from: EventTime,
+  to: EventTime,
+  deliveries: Present['deliveries'],
+): number | null => (countBetween(deliveries, from.event, to.event) > 0 ? null : to.at - from.at);
+
+function countBetween(events: PersistentList<number>, after: number, last: number): number {
+  const countUpTo = (event: number): number =>
+    binarySearch(0, events.length, (i) => events.at(i + 1) > event);
+  return countUpTo(last) - countUpTo(after);
 }
 
 /**

@@ -24,7 +24,13 @@ import {
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
 import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
-import { withClientFact } from './record/client-calls.js';
+import {
+  withClientFact,
+  callsOfNewCluster,
+  unsentCommandOf,
+  findStoredCommand,
+  withStoredCommand,
+} from './record/client-calls.js';
 import { changesAnyServer } from './news.js';
 import type { RunRecord } from './record/run-record.js';
 import { createRecord, recordOfNewCluster, updateRecord } from './record/update-record.js';
@@ -120,10 +126,11 @@ export function momentFromWorldAndSafety(
     const priority = factTrait(fact, 'priority');
     if (priority === null) continue;
     isRoutine = false;
-    const topic = factTrait(fact, 'topic');
-    if (topic === 'elections') votes = addFactToVoteHistory(votes, fact, world.time, world);
-    if (topic === 'clients')
-      calls = withClientFact(calls, fact, { world, deliveries }, isAutomaticEvent(world));
+    if (factTrait(fact, 'topic') === 'elections')
+      votes = addFactToVoteHistory(votes, fact, world.time, world);
+    calls = withClientFact(calls, fact, { world, deliveries }, isAutomaticEvent(world));
+    if (fact.kind === 'entry-stored')
+      calls = withStoredCommand(calls, findStoredCommand(moment.world, world));
     if (fact.kind === 'message-delivered' && fact.by === 'you')
       deliveries = deliveries.append(world.events);
     if (priority === 0) continue;
@@ -134,6 +141,7 @@ export function momentFromWorldAndSafety(
     if (missed !== null) feed = feed.append({ ...timedFact, missed });
     else feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
   }
+  if (startsNewCluster(world)) calls = callsOfNewCluster(calls);
   if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
   const lastFact = event.facts.at(-1);
   const isUnlistedDuplicate = isDuplicated && mostImportantFact(event.facts) === null;
@@ -163,6 +171,7 @@ export function momentFromWorldAndSafety(
       safety,
       votes,
       calls,
+      deliveries,
       activity,
     });
   return {
@@ -229,10 +238,8 @@ function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact
   const { time: at, events: event } = world;
   if (isDuplicated) return { at, event, isDuplicated, fact };
   if (isAutomaticEvent(world)) return { at, event, isAutomatic: true, fact };
-  const command = world.event.kind === 'command' ? world.event.command : null;
-  return fact.kind === 'command-refused' && fact.reason === 'no-leader' && command?.do === 'request'
-    ? { at, event, refusedRequest: command.command, fact }
-    : { at, event, fact };
+  const refusedRequest = unsentCommandOf(fact, world);
+  return refusedRequest === null ? { at, event, fact } : { at, event, refusedRequest, fact };
 }
 
 function isAutomaticEvent({ event, stream }: World): boolean {

@@ -4,10 +4,15 @@ import { chooseReadMode } from '../server/read-modes.js';
 import { findClientSession } from '../server/state-machine-state.js';
 import type { ClientReply, ClientRequest } from '../server/raft-server.js';
 import type { ExchangeFailure } from '../simulation/exchange.js';
-import { rulesOf, type World } from '../simulation/world.js';
-import { ageOf } from './event-age.js';
+import { rulesOf } from '../simulation/world.js';
+import { ageOf, durationBetween } from './event-age.js';
 import type { Moment } from './moment.js';
-import { isUnanswered, recentCalls, type ClientCall } from './record/client-calls.js';
+import {
+  needsRetry,
+  recentCalls,
+  listWaitingCalls,
+  type ClientCall,
+} from './record/client-calls.js';
 import { binarySearch } from '../util/binary-search.js';
 
 /** A client of the cluster, with its request and the result so far. */
@@ -39,6 +44,8 @@ export interface TrackedClientResult {
   readonly answer: 'done' | ErrorReply | { readonly failure: ExchangeFailure };
   /** The state machine's result, after a success. */
   readonly result?: string | null;
+  /** How long the client has waited for its result, if that is known. */
+  readonly ms?: number;
   /** Set for a read that missed a confirmed write. */
   readonly isStale?: true;
 }
@@ -61,8 +68,7 @@ export function visibleClientRequests(
     world,
     record: { calls },
   } = moment;
-  // The answer to a real server's client can go unobserved, so an open call counts only while its exchange lasts.
-  const waiting = new Set(world.exchanges.map(({ id }) => id));
+  const waiting = new Set(listWaitingCalls(calls, world).map(({ request }) => request.call));
   const latest = recentCalls(calls).at(-1);
   const shown = callsEndedSince(moment, Math.min(world.time - visibleMs, latest?.at ?? 0));
   const retried = new Set(shown.map(({ retryOf }) => retryOf?.request.call));
@@ -74,21 +80,21 @@ export function visibleClientRequests(
     // A client with a name is drawn only once, so its next request replaces a finished one.
     if (request.client !== undefined && lastSentByName.get(request.client)! > end.event)
       return false;
-    return ageOf(end, moment) < visibleMs || (call === latest && isUnanswered(call));
+    return ageOf(end, moment) < visibleMs || (call === latest && needsRetry(call));
   }
   return shown
     .filter(isVisible)
-    .map((call) => toTrackedRequest(call, world, waiting.has(call.request.call)));
+    .map((call) => toTrackedRequest(call, moment, waiting.has(call.request.call)));
 }
 
 /** Returns the latest request to each of these servers that has had one. */
 export function latestRequestsAt(
-  { world, record: { calls } }: Moment,
+  moment: Moment,
   nodes: readonly NodeId[],
 ): readonly TrackedClientRequest[] {
   return [...new Set(nodes)].flatMap((node) => {
-    const call = recentCalls(calls).findLast(({ request }) => request.node === node);
-    return call === undefined ? [] : toTrackedRequest(call, world, call.end === null);
+    const call = recentCalls(moment.record.calls).findLast(({ request }) => request.node === node);
+    return call === undefined ? [] : toTrackedRequest(call, moment, call.end === null);
   });
 }
 
@@ -98,8 +104,8 @@ export function findUnansweredSession(
   command: string,
 ): ClientIdAndSequence | undefined {
   const latest = recentCalls(moment.record.calls).at(-1);
-  if (latest?.request.command !== command || !isUnanswered(latest)) return undefined;
-  return toTrackedRequest(latest, moment.world, false).session;
+  if (latest?.request.command !== command || !needsRetry(latest)) return undefined;
+  return toTrackedRequest(latest, moment, false).session;
 }
 
 /** Lists the calls that are open, or have ended since a time in ms. */
@@ -111,7 +117,7 @@ function callsEndedSince({ record: { calls } }: Moment, since: number): readonly
 
 function toTrackedRequest(
   attempt: ClientCall,
-  world: World,
+  { world, deliveries }: Moment,
   isWaiting: boolean,
 ): TrackedClientRequest {
   const { number, at, request } = attempt;
@@ -127,7 +133,7 @@ function toTrackedRequest(
     command,
     askedAt: at,
     tries,
-    end: isWaiting ? null : resultOf(attempt),
+    end: isWaiting ? null : resultOf(attempt, deliveries),
     options: {
       ...(read && { read }),
       ...(name !== undefined && { client: name }),
@@ -177,10 +183,11 @@ export function nextClientSequence(moment: Moment): ClientIdAndSequence {
   return { client, sequence: 1 + used.reduce((max, { sequence }) => Math.max(max, sequence), 0) };
 }
 
-function resultOf(call: ClientCall): TrackedClientResult {
+function resultOf(call: ClientCall, deliveries: Moment['deliveries']): TrackedClientResult {
   if (call.end === null) return { at: call.at, event: 0, answer: 'done' };
   const { at, event, answer, isStale } = call.end;
-  return 'index' in answer
-    ? { at, event, answer: 'done', result: answer.result, ...(isStale && { isStale }) }
-    : { at, event, answer };
+  if (!('index' in answer)) return { at, event, answer };
+  const ms = durationBetween(call, call.end, deliveries);
+  const details = { ...(ms !== null && { ms }), ...(isStale && { isStale }) };
+  return { at, event, answer: 'done', result: answer.result, ...details };
 }

@@ -37,7 +37,9 @@ function outcomeTitle(outcome: EpisodeResult) {
     case 'repairing':
       return phrase('leads-differing-logs', outcome);
     case 'committing':
-      return phrase('keeps-committing', outcome);
+      return outcome.previousLeader === null
+        ? phrase('keeps-committing', outcome)
+        : phrase('new-leader', { ...outcome, who: successionPhrase(outcome) });
     case 'still-leads':
       return outcome.caughtUp.length > 0
         ? phrase('have-stored-missing', { ...outcome, count: outcome.caughtUp.length })
@@ -70,7 +72,11 @@ export function answerTitle(answer: CommittedWrites | ServedRead) {
 
 type Takeover = Extract<ClusterResult, { kind: 'took-over' }>;
 
-function successionPhrase({ leader, term, previousLeader }: Takeover) {
+function successionPhrase({
+  leader,
+  term,
+  previousLeader,
+}: Pick<Takeover, 'leader' | 'term' | 'previousLeader'>) {
   const succession = previousLeader === leader ? 'elected-again' : 'took-over';
   return phrase(previousLeader === null ? 'elected-first' : succession, { leader, term });
 }

@@ -48,7 +48,7 @@ export const enCapabilities = {
     election: 'hatched: candidate',
     leader: 'thick bar: leader',
     rejection: 'rejection',
-    failed: 'failed request',
+    failed: 'refused request',
     request: 'request',
     commit: 'commit',
     store: 'stores an entry',
@@ -70,7 +70,8 @@ export const enCapabilities = {
   cut: 'links are cut',
   answered: (what: string, ms: number) => `${what}, ${formatMs(ms)} ms`,
   stale: (what: string) => `${what} (stale)`,
-  failed: (what: string) => `${what}: no result`,
+  refused: (what: string) => `${what}: refused`,
+  unanswered: (what: string) => `${what}: no answer`,
   waits: (what: string) => `${what} waits`,
 };
 

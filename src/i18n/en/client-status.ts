@@ -1,8 +1,15 @@
+import { formatMs } from '../format-ms.js';
+
 /** Short labels for a client's status. `tries` counts from 1. */
 export const enClientStatus = {
   waits: 'waiting',
   done: 'done',
   doneCommand: (command: string) => `${command} done`,
+  duration: (ms: number) => `${formatMs(ms)} ms`,
+  took: (ms: number) => `took ${formatMs(ms)} ms`,
+  withDuration: (result: string, ms: number) => `${result} in ${formatMs(ms)} ms`,
+  afterWaiting: (failure: string, ms: number) => `${failure} after ${formatMs(ms)} ms`,
+  tookSentence: (ms: number) => `It took ${formatMs(ms)} ms.`,
   'not-leader': (leader: string | undefined) =>
     leader === undefined ? 'rejected' : `ask ${leader}`,
   'no-leader': 'no leader',
@@ -12,7 +19,7 @@ export const enClientStatus = {
   transferring: 'handing over',
   'outcome-unknown': 'outcome unknown',
   'old-sequence': 'old number',
-  'connection-refused': 'no reply',
+  'connection-refused': 'server is down',
   'connection-reset': 'no reply',
   'bad-answer': 'no reply',
   'timed-out': 'gives up',

@@ -46,7 +46,8 @@ export const enGlossary: GlossaryWords = {
     command: 'The command for the state machine.',
     index: 'The position of the request’s entry in the log.',
     result: 'The state machine’s result when the entry was applied.',
-    error: 'Why the request was not carried out here.',
+    error:
+      'Why the server has no result. After outcome-unknown or unreachable, the request may still be carried out.',
     leader: 'The server to ask instead.',
     conflictTerm:
       'The term of the receiver’s entry at prevLogIndex. The leader continues after its own last entry from that term, or at conflictIndex if it has none.',

@@ -155,10 +155,10 @@ export const enHelp = {
       title: 'Clients',
       note: 'Clients appear next to the server they contact. They have no colour, because they belong to no term. To see a client that has given up, select its server. Click a client to retry.',
       waits: 'is waiting',
-      done: 'got a reply',
+      done: 'got its answer',
       stale: 'read a stale value',
-      refused: 'was rejected',
-      gone: 'got no reply',
+      refused: 'was refused',
+      gone: 'got no answer',
     },
     terms: {
       title: 'Terms',
@@ -188,6 +188,8 @@ export const enHelp = {
     time: {
       title: 'Timeline and Space-time',
       band: { leaderless: 'no leader', election: 'an election', led: 'a term with a leader' },
+      requests:
+        'These marks above the timeline show when requests were sent. A write without an answer may still take effect.',
       note: 'In Space-time, each server has a lane. The lane’s colour shows the term, and its thickness shows the role.',
       fuse: 'The time left on an election timer. The line jumps up when the timer is reset.',
     },

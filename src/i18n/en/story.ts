@@ -67,6 +67,25 @@ export const enStory = {
     someEntries: 'entries',
     conflicted: (deletion: string) => `${deletion}, which conflicted with the leader’s log`,
   },
+  clients: {
+    ends: {
+      answered: (ms: string | null): string => (ms === null ? 'answered' : `answered in ${ms} ms`),
+      refused: (_ms: string | null): string => 'refused',
+      unanswered: (ms: string | null): string =>
+        ms === null ? 'no answer' : `no answer after ${ms} ms`,
+    },
+    last: (end: string) => `(the last: ${end})`,
+    leaderless: (ms: string) => `There was no working leader for ${ms} ms`,
+    outage: (ms: string) => `No write was answered for ${ms} ms`,
+    refusedMeanwhile: (count: number) => `${count} ${count === 1 ? 'was' : 'were'} refused`,
+    refused: (count: number) =>
+      `${count} automatic ${count === 1 ? 'request is' : 'requests are'} refused`,
+    noLeader: 'there is no leader',
+    committedUnanswered: (count: number): string =>
+      `although ${count === 1 ? 'its client' : 'their clients'} got no answer`,
+    lostUnanswered: (count: number): string =>
+      `${count === 1 ? 'its client' : 'their clients'} got no answer`,
+  },
   filter: 'Show',
   filterIs: (name: string) => `Show: ${name}`,
   scopes: { stops: 'Stops', main: 'Main events', all: 'All events' },

@@ -379,6 +379,14 @@ export const en = {
     redo: 'Redo',
     withAction: (button: string, action: string) => `${button}: ${action}`,
     wholeRun: 'Whole run',
+    requests: {
+      answered: 'answered',
+      refused: 'refused',
+      unanswered: 'without an answer',
+      open: 'still waiting',
+      count: (count: number, status: string) => `${count} ${status}`,
+      summary: (counts: readonly string[]) => `Requests: ${counts.join(', ')}`,
+    },
     /** Labels under the timeline. */
     markers: {
       start: 'Start',

@@ -48,7 +48,7 @@ export const zhCapabilities: CapabilityWords = {
     election: '斜纹：候选人',
     leader: '粗条：领导者',
     rejection: '拒绝',
-    failed: '失败的请求',
+    failed: '被拒绝的请求',
     request: '请求',
     commit: '提交',
     store: '存储条目',
@@ -69,6 +69,7 @@ export const zhCapabilities: CapabilityWords = {
   cut: '链路断开',
   answered: (what, ms) => `${what}，${formatMs(ms)} ms`,
   stale: (what) => `${what}（旧值）`,
-  failed: (what) => `${what} 没有结果`,
+  refused: (what) => `${what} 被拒绝`,
+  unanswered: (what) => `${what} 没有应答`,
   waits: (what) => `${what} 等待中`,
 };

@@ -1,9 +1,15 @@
 import type { ClientStatusWords } from '../en/client-status.js';
+import { formatMs } from '../format-ms.js';
 
 export const zhClientStatus: ClientStatusWords = {
   waits: '等待中',
   done: '已完成',
   doneCommand: (command) => `${command} 完成`,
+  duration: (ms) => `${formatMs(ms)} ms`,
+  took: (ms) => `用时 ${formatMs(ms)} 毫秒`,
+  withDuration: (result, ms) => `${result}，用时 ${formatMs(ms)} 毫秒`,
+  afterWaiting: (failure, ms) => `等了 ${formatMs(ms)} 毫秒，${failure}`,
+  tookSentence: (ms) => `用时 ${formatMs(ms)} 毫秒。`,
   'not-leader': (leader) => (leader === undefined ? '被拒绝' : `请改发给 ${leader}`),
   'no-leader': '没有领导者',
   rejected: '被拒绝',
@@ -12,7 +18,7 @@ export const zhClientStatus: ClientStatusWords = {
   transferring: '正在转移领导权',
   'outcome-unknown': '结果未知',
   'old-sequence': '序列号已过期',
-  'connection-refused': '没有应答',
+  'connection-refused': '服务器已宕机',
   'connection-reset': '没有应答',
   'bad-answer': '没有应答',
   'timed-out': '不再等待',

@@ -43,7 +43,7 @@ export const zhGlossary: GlossaryWords = {
     command: '客户端希望状态机执行的命令。',
     index: '这个请求在日志中的索引。',
     result: '应用该条目时状态机给出的结果。',
-    error: '该服务器为什么没有执行这个请求。',
+    error: '该服务器为什么给不出结果。如果原因是结果未知或连不上领导者，请求仍可能被执行。',
     leader: '请求应该改发给哪台服务器。',
     conflictTerm:
       '接收方在 prevLogIndex 处的条目的任期。领导者从自己该任期的最后一个条目之后继续发送；如果没有该任期的条目，就从 conflictIndex 开始。',

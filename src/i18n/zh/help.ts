@@ -178,6 +178,7 @@ export const zhHelp: HelpWords = {
     time: {
       title: '时间线与时空图',
       band: { leaderless: '没有领导者', election: '正在选举', led: '有领导者的任期' },
+      requests: '时间线上方的这些标记表示请求发出的时间。没有得到应答的写请求仍可能生效。',
       note: '时空图中，每台服务器一行：颜色表示任期，粗细表示角色。',
       fuse: '选举计时器的剩余时间。计时器重置时，这条线向上跳。',
     },

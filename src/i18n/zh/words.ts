@@ -361,6 +361,14 @@ export const zh: Words = {
     redo: '重做',
     withAction: (button, action) => `${button}：${action}`,
     wholeRun: '整个运行',
+    requests: {
+      answered: '得到应答',
+      refused: '被拒绝',
+      unanswered: '没有应答',
+      open: '仍在等待',
+      count: (count, status) => `${count} 个${status}`,
+      summary: (counts) => `请求：${counts.join('，')}`,
+    },
     markers: {
       start: '开始',
       end: '结束',

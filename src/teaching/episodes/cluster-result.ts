@@ -1,4 +1,8 @@
-import { repairsSince, listOpenWrites } from '../../core/history/record/run-record.js';
+import {
+  repairsSince,
+  listOpenWrites,
+  findWinSinceAction,
+} from '../../core/history/record/run-record.js';
 import type { Moment } from '../../core/history/moment.js';
 import {
   hasFixedMembers,
@@ -84,8 +88,8 @@ export type ClusterResult = WorkingCluster &
       }
     /** The run began with this leader, and these servers lack some of its entries. */
     | { readonly kind: 'repairing'; readonly behind: readonly NodeId[] }
-    /** Automatic requests are on. */
-    | { readonly kind: 'committing' }
+    /** Automatic requests are on. `previousLeader` is set if this leader has taken over since the latest action. */
+    | { readonly kind: 'committing'; readonly previousLeader: NodeId | null }
     /** The leader survived the latest action. The lists name only servers that it can reach. */
     | {
         readonly kind: 'still-leads';
@@ -122,7 +126,11 @@ export function findClusterResult(moment: Moment): ClusterResult | null {
   // The leader may still reach a real server that the page cannot, so nothing is said about who is absent.
   const seesAll = world.servers.every(({ status }) => status !== 'unreachable');
   const seen = seesAll ? cluster : { ...cluster, absent: [] };
-  if (world.stream !== null) return { ...seen, kind: 'committing' };
+  if (world.stream !== null) {
+    const isNew = findWinSinceAction(moment.record)?.term === node.currentTerm;
+    const previous = isNew ? previousLeaderOf(moment, node) : null;
+    return { ...seen, kind: 'committing', previousLeader: previous?.node ?? null };
+  }
   if (cause.fact.kind === 'became-leader')
     return previousLeaderOf(moment, node) === null && seen.pending === null
       ? null

@@ -1,14 +1,13 @@
 import { axisOf } from '../../core/history/run-axis.js';
-import type { Branch, UserCommandAtEvent } from '../../core/history/run-source.js';
+import type { Branch } from '../../core/history/run-source.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
 import {
   recentCalls,
-  type ClientCall,
-  type ClientCalls,
+  findCallSentIn,
+  listWaitingCalls,
+  type ClientAnswer,
 } from '../../core/history/record/client-calls.js';
-import { binarySearch } from '../../core/util/binary-search.js';
-import { EXCHANGE_TIMEOUT_MS } from '../../core/simulation/exchange.js';
+import { durationBetween } from '../../core/history/event-age.js';
 
 /** A client's request, from its sending to its answer. Both are positions on the run's axis. */
 export interface ClientInterval {
@@ -18,7 +17,9 @@ export interface ClientInterval {
   readonly from: number;
   /** The position of the answer, or of the end of the branch if the client is still waiting. */
   readonly to: number;
-  readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
+  readonly answer: ClientAnswer | null;
+  /** How long the client has waited, or null if it still waits or the time is not known. */
+  readonly ms: number | null;
   readonly isStale: boolean;
 }
 
@@ -32,22 +33,18 @@ const MAX_UNCROWDED_REQUESTS = 40;
  * It covers the whole branch, so that the number of lanes in Space-time does not change while the user pans.
  */
 export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
-  const {
-    record: { calls },
-    world,
-  } = branch.tip;
+  const { record, world, deliveries } = branch.tip;
+  const { calls } = record;
   const axis = axisOf(branch);
   const byUser = branch.actions.filter(({ timed }) => timed.command.do === 'request');
   const shown =
     calls.count > MAX_UNCROWDED_REQUESTS
-      ? byUser.flatMap((action) => findCallOf(action, calls) ?? [])
+      ? byUser.flatMap(({ after }) => findCallSentIn(calls, after + 1) ?? [])
       : recentCalls(calls);
   if (byUser.length === 0 && !shown.some(({ end }) => end?.isStale)) return [];
-  // The answer to a real server's client can go unobserved.
+  const waiting = listWaitingCalls(calls, world);
   return shown
-    .filter(
-      ({ request, end }) => end !== null || world.exchanges.some(({ id }) => id === request.call),
-    )
+    .filter((call) => call.end !== null || waiting.includes(call))
     .map(({ at, event, request: { call, node, command }, end }) => ({
       call,
       node,
@@ -55,18 +52,9 @@ export function clientIntervalsOf(branch: Branch): readonly ClientInterval[] {
       from: axis.positionOf(at, event),
       to: axis.positionOf(end?.at ?? world.time, end?.event ?? world.events),
       answer: end?.answer ?? null,
+      ms: end && durationBetween({ at, event }, end, deliveries),
       isStale: end?.isStale ?? false,
     }));
-}
-
-function findCallOf(
-  { after, timed }: UserCommandAtEvent,
-  { open, ended }: ClientCalls,
-): ClientCall | undefined {
-  let i = binarySearch(1, ended.length + 1, (position) => ended.at(position).end.event > after);
-  for (; i <= ended.length && ended.at(i).end.at <= timed.at + EXCHANGE_TIMEOUT_MS; i++)
-    if (ended.at(i).event === after + 1) return ended.at(i);
-  return open.find(({ event }) => event === after + 1);
 }
 
 export const isAnsweredAtOnce = ({ from, to, answer }: ClientInterval): boolean =>

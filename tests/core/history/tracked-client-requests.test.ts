@@ -166,6 +166,7 @@ describe('A client', () => {
       event: read.world.events,
       answer: 'done',
       result: null,
+      ms: 0,
     });
   });
 

@@ -9,6 +9,7 @@ const READ = {
   from: 10,
   to: 20,
   answer: DONE,
+  ms: 10,
   isStale: false,
 };
 

@@ -57,6 +57,12 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
     'request-at-frozen',
     'cause-unreached',
   ],
+  'is played on by client-experience.test.ts': [
+    'outage-committed',
+    'outage-lost',
+    'outage-both',
+    'unanswered-committed',
+  ],
   'is played on by timer-results.test.ts': ['reset-comes-first'],
   'is played on by free-play.test.ts': [
     'each-is-cut-off',

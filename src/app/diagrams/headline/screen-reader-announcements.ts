@@ -4,6 +4,7 @@ import type { AnnouncementWords } from '../../../i18n/en/screen-reader-announcem
 import type { Words } from '../../../i18n/en/words.js';
 import { formatFactTitle } from '../../../i18n/format-headlines.js';
 import { formatPhrase } from '../../../i18n/phrases.js';
+import { visibleClientRequests } from '../../../core/history/tracked-client-requests.js';
 import { currentPageMode, countActivePageModes } from '../../store/modes/page-modes.js';
 import { formatSpeed } from '../../store/state/playback-speeds.js';
 import type { AppState, UndoableAction } from '../../store/state/app-state.js';
@@ -150,12 +151,14 @@ const hasHighlight = ({ selection, causalChain }: AppState) =>
 /** Describes a new reply to the user's request, or returns null if none has arrived since `before`. */
 export function describeNewClientReply(
   before: AppState,
-  { clientRequest }: AppState,
+  { clientRequest, moment }: AppState,
   words: Words,
 ): string | null {
   if (clientRequest?.answer == null || clientRequest === before.clientRequest) return null;
   const fact = { kind: 'client-answered', ...clientRequest, answer: clientRequest.answer } as const;
-  return `${clientRequest.command}: ${formatFactTitle(words.facts, fact)}`;
+  const reply = `${clientRequest.command}: ${formatFactTitle(words.facts, fact)}`;
+  const ms = visibleClientRequests(moment).find(({ call }) => call === fact.call)?.end?.ms;
+  return ms === undefined ? reply : joinSentences([reply, words.clientStatus.tookSentence(ms)]);
 }
 
 /** Returns true if the announcement of the current step already reports a reply to a client. */

@@ -1,3 +1,4 @@
+import { describeFailure } from '../stage/clients/client-labels.js';
 import { useMemo } from 'react';
 import { formatWriteName } from '../../../i18n/format-write-name.js';
 import {
@@ -84,22 +85,22 @@ export function describeLaneEvent(event: SpaceTimeNodeEvent, words: SpaceTimeDia
   return words.spaceTime.event(formatMs(event.at), event.node, laneEventLabel(event, words));
 }
 
-/** A request with its outcome, such as "GET x: got 5". */
+/** A request with its outcome, such as "GET x: got 5 in 20 ms". */
 export function describeClientInterval(
-  { command, answer, isStale }: ClientInterval,
+  { command, answer, ms, isStale }: ClientInterval,
   { interval }: SpaceTimeWords,
   words: ClientStatusWords,
 ): string {
   function outcome(): string {
     if (answer === null) return words.waits;
-    if ('failure' in answer) return words[answer.failure];
-    if (!('index' in answer))
-      return answer.error === 'not-leader'
-        ? words['not-leader'](answer.leader)
-        : words[answer.error];
-    if (!isRead(command)) return words.done;
-    const result = answer.result === null ? words.noValue : `${words.got} ${answer.result}`;
-    return isStale ? words.stale(result) : result;
+    if (!('index' in answer)) {
+      const failure = describeFailure(answer, words);
+      return ms ? words.afterWaiting(failure, ms) : failure;
+    }
+    const value = answer.result === null ? words.noValue : `${words.got} ${answer.result}`;
+    const result = isRead(command) ? value : words.done;
+    if (isStale) return words.stale(result);
+    return ms === null ? result : words.withDuration(result, ms);
   }
   return interval(commandInSentence(command), outcome());
 }

@@ -37,6 +37,7 @@ const MARGIN_EM = 1;
 const MIN_HEIGHT_WITH_MARKERS_EM = 4.2;
 const BAND_HEIGHT_EM = { tall: 1.5, low: 1.3 };
 const MARKER_ROW_EM = 2.4;
+const REQUEST_ROW_EM = 0.9;
 
 export function layOutTimeline({ width, height }: Size, em: number): TimelineLayout {
   const hasMarkerRow = height >= MIN_HEIGHT_WITH_MARKERS_EM * em;
@@ -47,7 +48,7 @@ export function layOutTimeline({ width, height }: Size, em: number): TimelineLay
     height,
     edges: [MARGIN_EM * em, Math.max(MARGIN_EM * em + 1, width - MARGIN_EM * em)],
     fontSize: Math.max(12, SMALL_TEXT_EM * em),
-    bandTop: Math.round(0.6 * spare),
+    bandTop: Math.round(Math.max(0.6 * spare, Math.min(spare, REQUEST_ROW_EM * em))),
     bandHeight: Math.round(bandHeight),
     hasMarkerRow,
   };

@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import { useMemo, type ReactNode } from 'react';
+import { useId, useMemo, type ReactNode } from 'react';
 import { axisOf, type RunAxis } from '../../../core/history/run-axis.js';
 import type { StoryEvent, StoryItem, StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { isItemReached } from '../../store/playback/scenario-stops.js';
@@ -29,6 +29,7 @@ import { TimelinePlayhead } from './timeline-playhead.js';
 import { usePlayheadValue } from './use-playhead-value.js';
 import { useScrubbing } from './use-scrubbing.js';
 import { foldsOf, type Fold } from '../../store/playback/folds.js';
+import { TimelineRequests } from './request-marks.js';
 
 /**
  * The items that get markers: a scenario's stops or, if there are none, the run's main events. Both are sorted by time.
@@ -47,7 +48,7 @@ interface DrawingProps {
 
 const useAxis = (): RunAxis => useAppState(({ branch }) => axisOf(branch));
 
-/** Shows the whole run as one band of terms, with markers under it. It is also the slider that moves the playhead. */
+/** Shows the whole run as one band of terms, with requests above it and markers under it. It is also the slider that moves the playhead. */
 export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   const [box, size] = useElementSize<HTMLDivElement>();
   const textSize = useRootFontSizePx();
@@ -60,6 +61,7 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
     [folding, layout, length, zoomedWindow],
   );
   const axis = useAxis();
+  const descriptionId = useId();
   const hasStops = stops.length > 0;
   const current = useAppState((state) => stops.findLast((stop) => isItemReached(stop, state)));
   const placed = useMemo(() => {
@@ -74,10 +76,11 @@ export function Timeline({ stops, events, labelOf, onPress }: TimelineItems) {
   );
   return (
     <div className="timeline" ref={box}>
-      <Scrubber {...{ scale, layout, placed, onPress }}>
+      <Scrubber {...{ scale, layout, placed, onPress, descriptionId }}>
         {size.width > 0 && (
           <svg width={size.width} height={size.height} aria-hidden="true">
             <CausesHighlight {...{ scale, layout }} />
+            <TimelineRequests {...{ scale, layout, descriptionId }} />
             <Band {...{ scale, layout }} />
             <TimelineMarkers {...{ placed, ticks, current, layout }} />
           </svg>
@@ -95,10 +98,12 @@ function Scrubber({
   layout,
   placed,
   onPress,
+  descriptionId,
   children,
 }: DrawingProps &
   Pick<TimelineItems, 'onPress'> & {
     readonly placed: readonly PlacedTimelineMarker[];
+    readonly descriptionId: string;
     readonly children: ReactNode;
   }) {
   const words = useWords();
@@ -109,6 +114,7 @@ function Scrubber({
       role="slider"
       tabIndex={0}
       aria-label={words.playback.timeline}
+      aria-describedby={descriptionId}
       aria-valuemin={0}
       aria-valuemax={Math.max(branch.tip.world.time, moment.world.time)}
       aria-valuenow={moment.world.time}

@@ -2,7 +2,7 @@ import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import type { World } from '../../simulation/world.js';
 import type { Fact } from '../../simulation/facts.js';
 import type { Activity } from '../activity.js';
-import type { EventTime } from '../event-age.js';
+import type { EventTime, Present } from '../event-age.js';
 import type { ClientCalls, ClientCall } from './client-calls.js';
 import type { TimedFact } from '../timed-fact.js';
 import type { VoteHistory } from '../vote-history.js';
@@ -17,6 +17,7 @@ export interface EventContext {
   readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
   readonly calls: ClientCalls;
+  readonly deliveries: Present['deliveries'];
   readonly activity: Activity;
 }
 

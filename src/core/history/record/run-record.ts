@@ -22,6 +22,8 @@ import type { FollowerRepair } from './repair-outcomes.js';
 import type { OutcomeLists } from './term-outcomes.js';
 import type { WriteQueue } from './write-outcomes.js';
 import { itemsSince, MAX_ITEMS_READ } from './latest-items.js';
+import type { WriteOutage } from './write-outages.js';
+import type { UnansweredWrites } from './unanswered-writes.js';
 
 /** Each list has its oldest item first. */
 export interface RunRecord extends OutcomeLists {
@@ -30,6 +32,8 @@ export interface RunRecord extends OutcomeLists {
   readonly calls: ClientCalls;
   readonly elections: PersistentList<ElectionStart>;
   readonly leaderless: PersistentList<LeaderlessPeriod>;
+  readonly outages: PersistentList<WriteOutage>;
+  readonly unanswered: UnansweredWrites;
   readonly openElections: readonly OpenElection[];
   readonly openWrites: readonly WriteQueue[];
   readonly openRepairs: readonly FollowerRepair[];

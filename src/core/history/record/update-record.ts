@@ -13,6 +13,8 @@ import { listReadOutcomes } from './read-outcomes.js';
 import { updateRepairs } from './repair-outcomes.js';
 import type { RunRecord } from './run-record.js';
 import { updateWrites } from './write-outcomes.js';
+import { findEndedOutage } from './write-outages.js';
+import { NO_UNANSWERED_WRITES, updateUnansweredWrites } from './unanswered-writes.js';
 
 const NOTHING_OPEN = { openElections: [], openWrites: [], openRepairs: [] } as const;
 
@@ -22,6 +24,8 @@ export const createRecord = (world: World): RunRecord => ({
   calls: NO_CLIENT_CALLS,
   elections: PersistentList.empty,
   leaderless: firstLeaderlessPeriods(world),
+  outages: PersistentList.empty,
+  unanswered: NO_UNANSWERED_WRITES,
   outcomes: PersistentList.empty,
   folded: PersistentList.empty,
 });
@@ -30,7 +34,7 @@ export const createRecord = (world: World): RunRecord => ({
 export const recordOfNewCluster = (known: RunRecord): RunRecord => ({
   ...known,
   ...NOTHING_OPEN,
-  calls: { ...NO_CLIENT_CALLS, count: known.calls.count },
+  unanswered: { ...NO_UNANSWERED_WRITES, results: known.unanswered.results },
   folded: PersistentList.empty,
 });
 
@@ -48,11 +52,16 @@ export function updateRecord(known: RunRecord, context: EventContext): RunRecord
   const writes = updateWrites(known.openWrites, context, now);
   const reads = listReadOutcomes(known.outcomes, context, now);
   const repairs = updateRepairs(known.openRepairs, context, now);
+  const actions = appendAll(known.actions, facts.filter(isAction));
+  const leaderless = updateLeaderlessPeriods(known.leaderless, world, now);
+  const outage = findEndedOutage(actions, leaderless, context, now);
   const record: RunRecord = {
-    actions: appendAll(known.actions, facts.filter(isAction)),
+    actions,
     calls,
     elections: starts,
-    leaderless: updateLeaderlessPeriods(known.leaderless, world, now),
+    leaderless,
+    outages: outage === null ? known.outages : known.outages.append(outage),
+    unanswered: updateUnansweredWrites(known.unanswered, context, now),
     outcomes: appendAll(withLateRefusals(known.outcomes, world), [
       ...world.event.facts.flatMap((fact) => stepDownOf(fact, world, now) ?? []),
       ...elections.ended,

@@ -7,6 +7,7 @@ import type { Fact, FactOfKind } from '../../simulation/facts.js';
 import { findServer, type World } from '../../simulation/world.js';
 import { binarySearch } from '../../util/binary-search.js';
 import { PersistentList } from '../../util/persistent-list.js';
+import type { SafetyCheckerState } from '../../safety/check-safety.js';
 import { findEntryQualifier } from '../equal-commands.js';
 import type { EventTime } from '../event-age.js';
 import { factTrait } from '../fact-traits.js';
@@ -17,7 +18,7 @@ import {
   type MissingMajority,
 } from '../majority-outlook.js';
 import { keyReadBy } from '../read-results.js';
-import { findCallWith } from './client-calls.js';
+import { findCallWith, type EntryPlace } from './client-calls.js';
 import { startOfRequest, type EventContext, type ItemUpdate } from './event-context.js';
 import type { RunOutcome, StoredWrite } from './outcome-types.js';
 
@@ -109,7 +110,7 @@ function withWrite(
   return i < 0 ? [...queues, longer] : queues.with(i, longer);
 }
 
-type WriteResult = 'committed-write' | 'lost-write';
+export type WriteResult = 'committed-write' | 'lost-write';
 
 /** Moves the writes that a commit decides into `settled`. Returns null if no open write remains. */
 function withoutSettledWrites(
@@ -127,15 +128,23 @@ function withoutSettledWrites(
   return null;
 }
 
-/** A write is lost if another entry is committed at its index, or an entry from a later term before its index. */
-function resultOf(
-  { index, term }: StoredWrite,
-  commit: FactOfKind<'committed'>,
-  { world, safety: { committed } }: EventContext,
+/** Says whether an entry is decided. It is lost if another is committed at its index, or one from a later term before it. */
+export function resultOfEntry(
+  { index, term }: EntryPlace,
+  { committed }: SafetyCheckerState,
 ): WriteResult | null {
   if (index <= committed.length)
     return committed.at(index).entry.term === term ? 'committed-write' : 'lost-write';
-  if (term < (committed.last()?.entry.term ?? 0)) return 'lost-write';
+  return term < (committed.last()?.entry.term ?? 0) ? 'lost-write' : null;
+}
+
+function resultOf(
+  { index, term }: StoredWrite,
+  commit: FactOfKind<'committed'>,
+  { world, safety }: EventContext,
+): WriteResult | null {
+  const result = resultOfEntry({ index, term }, safety);
+  if (result !== null) return result;
   // A recording has no list of committed entries, so only the leader's own log can tell.
   const log = findServer(world, commit.node)?.node.log;
   const isCommitted = index <= commit.to && log?.has(index) && log.at(index).term === term;

@@ -31,6 +31,18 @@ export const enConclusionReasons = {
   'majority-voted': 'A majority voted for {leader}, so nobody else could win this term.',
   'entry-left-behind': '{command} is not committed, and {leader} does not have it.',
   'entries-left-behind': '{leader} lacks {names}, which are not committed.',
+  outage: 'No write was answered for {ms} ms.',
+  'outage-refused': 'No write was answered for {ms} ms, and {refused} {refused|was|were} refused.',
+  'outage-committed':
+    'No write was answered for {ms} ms. {committed} {committed|write is|writes are} committed, although {committed|its client|their clients} got no answer.',
+  'outage-lost':
+    'No write was answered for {ms} ms. {lost} {lost|write|writes} got no answer, and {lost|is|are} lost.',
+  'outage-both':
+    'No write was answered for {ms} ms. Of the writes without an answer, {committed} {committed|is|are} committed and {lost} {lost|is|are} lost.',
+  'unanswered-committed':
+    '{committed} {committed|write is|writes are} committed, although {committed|its client|their clients} got no answer.',
+  'requests-find-no-leader':
+    'Meanwhile, the clients’ requests are refused, because there is no leader.',
   'leftovers-stay':
     'Heartbeats do not remove the leftover {count|entry|entries} on {holders}, but {leader}’s next write will.',
   'need-leader':

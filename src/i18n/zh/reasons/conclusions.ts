@@ -22,6 +22,15 @@ export const zhConclusionReasons = {
   'majority-voted': '过半数的服务器投给了 {leader}，所以这个任期不会再有别人当选。',
   'entry-left-behind': '{leader} 没有 {command}，这个条目尚未提交。',
   'entries-left-behind': '{leader} 没有 {names}，这些条目尚未提交。',
+  outage: '有 {ms} 毫秒没有任何写入得到确认。',
+  'outage-refused': '有 {ms} 毫秒没有任何写入得到确认，其间 {refused} 个写请求被拒绝。',
+  'outage-committed':
+    '有 {ms} 毫秒没有任何写入得到确认。{committed} 个写请求已提交，但客户端没有得到应答。',
+  'outage-lost': '有 {ms} 毫秒没有任何写入得到确认。{lost} 个写请求没有得到应答，并且已经丢失。',
+  'outage-both':
+    '有 {ms} 毫秒没有任何写入得到确认。没有得到应答的写请求中，{committed} 个已提交，{lost} 个已丢失。',
+  'unanswered-committed': '{committed} 个写请求已提交，但客户端没有得到应答。',
+  'requests-find-no-leader': '现在没有领导者，所以客户端的请求都被拒绝。',
   'leftovers-stay': '心跳不会删除 {holders} 上残留的条目，{leader} 的下一次写入才会。',
   'need-leader': '它们必须保存相同的数据，所以需要一个领导者。计时器最先到期的服务器会发起选举。',
   'timer-starts-election': '选举计时器到期时，服务器会争取成为领导者。',

@@ -29,6 +29,7 @@ import {
 import { listCommitReasons, listSplitFateReasons } from './commit-reasons.js';
 import { lossReason, majorityReason } from './obstacle-reasons.js';
 import { listSituationReasons } from './situation-reasons.js';
+import { listOutageReasons } from './client-reasons.js';
 
 const READ_REASONS = {
   committed: 'read-was-logged',
@@ -100,6 +101,7 @@ export function listConclusionReasons(episode: ClosedEpisode, moment: Moment) {
     case 'committing':
       return [
         ...listRivalLeaderReasons(moment),
+        ...listOutageReasons(moment, latestActionEventOf(moment.record)),
         result.absent.length > 0 && majorityReason(result),
       ];
     case 'committed-write':

@@ -29,6 +29,7 @@ import { listCommitReasons } from './commit-reasons.js';
 import { listFactReasons } from './fact-reasons.js';
 import { listLostDiskReasons } from './fault-reasons.js';
 import { listObstacleReasons, majorityReason } from './obstacle-reasons.js';
+import { listOutageReasons } from './client-reasons.js';
 
 /** Lists the reasons for what one server did in one event. */
 export const listEventReasons = (subject: SubjectOf<'event'>, moment: Moment) => [
@@ -102,6 +103,7 @@ function listContextReasons({ event, otherDeleters }: SubjectOf<'event'>, moment
       const isPlain = fact.to === fact.from + 1 && fact.copies > 1 && fact.old === undefined;
       return [
         ...listCommitReasons(moment, moment.world.events),
+        ...listOutageReasons(moment, moment.world.events - 1),
         isPlain && answers.length > 0 && because('commits-and-answers', fact),
       ];
     }

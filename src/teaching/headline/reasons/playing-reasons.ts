@@ -45,6 +45,7 @@ import { listFactReasons } from './fact-reasons.js';
 import { listLostDiskReasons } from './fault-reasons.js';
 import { listObstacleReasons } from './obstacle-reasons.js';
 import { listDueWriteReasons, listMixedFateReasons } from './commit-reasons.js';
+import { listRefusedRequestReasons } from './client-reasons.js';
 
 /** Lists the reasons for a title that names the latest action, with its question or the cluster's state. */
 export function listActionReasons(
@@ -132,6 +133,7 @@ export function listQuestionReasons(
         ...listRetryReasons(moment),
         ...listMissedHeartbeatReasons(action?.missed, moment),
         ...(action?.request ? [] : listMinorityReasons(action, moment)),
+        ...listRefusedRequestReasons(moment),
       ];
     }
     case 'repair': {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Fact, FactOfKind } from '../../../../src/core/simulation/facts.js';
 import {
   hasFailed,
-  isUnanswered,
+  needsRetry,
   NO_CLIENT_CALLS,
   recentCalls,
   withClientFact,
@@ -143,7 +143,7 @@ it.each<[string, boolean, boolean, Step]>([
   ['did not hear from the leader', true, true, reply({ error: 'unreachable' })],
 ])('A call that %s has failed: %s, and is unanswered: %s', (_, failed, unanswered, end) => {
   const call = callsAfter(SET, end)[0]!;
-  expect([hasFailed(call), isUnanswered(call)]).toEqual([failed, unanswered]);
+  expect([hasFailed(call), needsRetry(call)]).toEqual([failed, unanswered]);
 });
 
 it('An answer to an unknown call is ignored', () => {

@@ -1,7 +1,11 @@
-import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
+import type {
+  TrackedClientRequest,
+  TrackedClientResult,
+} from '../../../../core/history/tracked-client-requests.js';
 import type { ClientStatusWords } from '../../../../i18n/en/client-status.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
 import { parseKvCommand } from '../../../../core/kv/command.js';
+import { statusOfAnswer } from '../../../../core/history/record/client-calls.js';
 import {
   commandLines,
   cutsOf,
@@ -29,6 +33,7 @@ export function clientResultValue({
   return verb === 'GET' || (verb === 'ADD' && end.result !== null) ? [key, end.result] : null;
 }
 
+/** Says what a client knows, such as "waiting" or "done in 30 ms". */
 export function describeClientStatus(
   client: TrackedClientRequest,
   words: ClientStatusWords,
@@ -37,10 +42,17 @@ export function describeClientStatus(
   if (end === null) return tries === 1 ? words.waits : words.attempt(tries);
   const value = clientResultValue(client);
   if (end.isStale && value !== null) return words.stale(words.value(...value));
-  if (end.answer === 'done') return value === null ? words.done : words.value(...value);
-  if ('failure' in end.answer) return words[end.answer.failure];
-  const { error, leader } = end.answer;
-  return error === 'not-leader' ? words[error](leader) : words[error];
+  if (end.answer !== 'done') return describeFailure(end.answer, words);
+  const result = value === null ? words.done : words.value(...value);
+  return end.ms === undefined ? result : words.withDuration(result, end.ms);
+}
+
+export function describeFailure(
+  answer: Exclude<TrackedClientResult['answer'], 'done'>,
+  words: ClientStatusWords,
+): string {
+  if ('failure' in answer) return words[answer.failure];
+  return answer.error === 'not-leader' ? words[answer.error](answer.leader) : words[answer.error];
 }
 
 /** Returns a client's command in its short form or, after a read, its result in the same form. */
@@ -52,15 +64,23 @@ export function clientShortText(client: TrackedClientRequest): string {
 /**
  * Returns the lines of a client's bubble: its command or, after a success, its result. It takes the longest wording
  * that `fits`, and splits a long command into two lines before it shortens the command.
+ *
+ * Without room for a remark, the bubble shows a write's `duration` too. A lone client gives up its command for that.
  */
 export function clientBubbleLines(
   client: TrackedClientRequest,
   words: ClientStatusWords,
   fits: (lines: readonly string[]) => boolean,
+  duration: 'hidden' | 'added' | 'preferred' = 'hidden',
 ): readonly string[] {
   const { command, end } = client;
   const value = clientResultValue(client);
   const short = clientShortText(client);
+  if (duration !== 'hidden' && value === null && end?.ms !== undefined) {
+    const ms = words.duration(end.ms);
+    const timed = [[`${short} ${ms}`], ...(duration === 'preferred' ? [[ms]] : [])].find(fits);
+    if (timed !== undefined) return timed;
+  }
   const request = end?.answer === 'done' ? words.doneCommand(short) : command;
   const longest = value === null ? request : words.value(...value);
   if (fits([longest])) return [longest];
@@ -80,14 +100,16 @@ function resultWordings(
   return [[`${got} ${value}`], [got, value], ...shortValues.map((text) => [RESULT_SIGN + text])];
 }
 
-/** The texts for the line beside the bubble, from long to short: a session's number, a retry, or the reason for a failure. */
+/** The texts for the line beside the bubble, from long to short: a session's number, a retry, the duration, or why it failed. */
 export function clientStatusTextOptions(
   client: TrackedClientRequest,
   words: ClientStatusWords,
 ): readonly string[] {
   const status = clientDisplayStatus(client);
   const isPlain = status === 'done' || (status === 'waits' && client.tries === 1);
-  const remarks = isPlain ? [] : [describeClientStatus(client, words)];
+  const ms = client.end?.ms;
+  const plainRemarks = ms === undefined ? [] : [words.took(ms)];
+  const remarks = isPlain ? plainRemarks : [describeClientStatus(client, words)];
   if (client.session === undefined) return remarks;
   const number = `#${client.session.sequence}`;
   return [[number, ...remarks].join(' · '), ...remarks, number];
@@ -98,5 +120,5 @@ export type ClientDisplayStatus = 'waits' | 'done' | 'stale' | 'refused' | 'gone
 export function clientDisplayStatus({ end }: TrackedClientRequest): ClientDisplayStatus {
   if (end === null) return 'waits';
   if (end.answer === 'done') return end.isStale ? 'stale' : 'done';
-  return 'failure' in end.answer ? 'gone' : 'refused';
+  return statusOfAnswer(end.answer) === 'unanswered' ? 'gone' : 'refused';
 }

@@ -1,3 +1,4 @@
+import { CROSS_PATH, QUESTION_MARK_PATH } from '../../../ui/sign-paths.js';
 import { max } from 'd3';
 import type { TrackedClientRequest } from '../../../../core/history/tracked-client-requests.js';
 import { useWords } from '../../../ui/app-context.js';
@@ -65,6 +66,8 @@ interface Props {
   readonly box: Box;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
+  /** True if the stage has only one client. */
+  readonly isAlone?: boolean;
 }
 
 const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
@@ -102,7 +105,7 @@ function divideWidth(
  * Draws the clients beside a node. The first client has a speech bubble, and the others queue behind. If they do not
  * all fit, the last slot shows how many more are waiting. If only one figure fits, that figure shows the count.
  */
-export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
+export function ClientQueue({ clients, box: room, spot, geometry, isAlone }: Props) {
   const words = useWords().clientStatus;
   const [first] = clients;
   const isJustAnswered =
@@ -135,8 +138,14 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
     room.width / em,
     isHigh,
   );
+  // A duration does not take the second line from a long command.
+  const needsBothLines =
+    status === 'done' &&
+    first.session === undefined &&
+    bubbleWidthEm([clientShortText(first)], true) > maxBubbleEm;
   const remark =
     isHigh &&
+    !needsBothLines &&
     clientStatusTextOptions(first, words).find(
       (text) => textWidth(text, SMALL_TEXT_EM * em) <= room.width,
     );
@@ -151,6 +160,7 @@ export function ClientQueue({ clients, box: room, spot, geometry }: Props) {
       client,
       words,
       (lines) => lines.length <= maxLines && widthOf(client, lines) <= maxBubbleEm,
+      isHigh ? 'hidden' : isAlone ? 'preferred' : 'added',
     );
   const asked = { ...first, end: null };
   const answered = { ...first, end: first.end ?? ({ at: 0, event: 0, answer: 'done' } as const) };
@@ -286,12 +296,12 @@ function Bubble({
 
 const EYE_PATH = 'M-9,5Q0,-6 9,5Q0,16 -9,5ZM-3,5a3,3 0 1 0 6,0a3,3 0 1 0 -6,0Z';
 const TICK_PATH = 'M-6,0.5L-2,5L6.5,-5';
-const CROSS_PATH = 'M-5,-5L5,5M5,-5L-5,5';
 const SIGN_PATHS = {
   done: TICK_PATH,
   stale: 'M0,-7V2M0,4.4V7',
   refused: CROSS_PATH,
-  gone: CROSS_PATH,
+  // A cross would say that the request has failed, which nobody knows.
+  gone: QUESTION_MARK_PATH,
 };
 
 function ClientFigure({

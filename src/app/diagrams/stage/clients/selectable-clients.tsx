@@ -36,6 +36,7 @@ export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
           <rect x={box.x} y={box.y} width={box.width} height={box.height} />
           <ClientQueue
             clients={clientQueueAt(clients, spot.id, followedCommand)}
+            isAlone={clients.length === 1}
             {...{ box, spot, geometry }}
           />
         </g>

@@ -2,6 +2,7 @@ import type { Moment } from '../../../../core/history/moment.js';
 import type { Run } from '../../../../core/history/run.js';
 import { formatKvCommand, parseKvCommand } from '../../../../core/kv/command.js';
 import { rulesOf } from '../../../../core/simulation/world.js';
+import { recentCalls } from '../../../../core/history/record/client-calls.js';
 
 /** Only the end of each list of commands is read, so that a suggestion costs the same in a long run. */
 const RECENT_COUNT = 100;
@@ -38,11 +39,7 @@ function recentCommands(
     ...(origin.disks ?? []).flatMap(({ log }) => log.slice(-RECENT_COUNT)),
   ];
   const used = new Set(written.map(({ command }) => canonicalFormOf(command)));
-  for (const { request } of [
-    ...calls.ended.slice(calls.ended.length - RECENT_COUNT),
-    ...calls.open,
-  ])
-    used.add(request.command);
+  for (const { request } of recentCalls(calls, RECENT_COUNT)) used.add(request.command);
   for (const { node } of world.servers)
     for (const { command } of node.log.slice(node.log.length - RECENT_COUNT)) used.add(command);
   return used;

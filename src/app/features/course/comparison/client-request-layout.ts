@@ -1,5 +1,6 @@
 import type { CapabilityWords } from '../../../../i18n/en/capabilities.js';
 import { shortCommand } from '../../../../i18n/short-command-formats.js';
+import { statusOfAnswer } from '../../../../core/history/record/client-calls.js';
 import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { CollisionMap } from '../../../diagrams/space-time/collision-map.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
@@ -71,7 +72,8 @@ function describeCall(
 ) {
   const commandText = shortCommand(command);
   if (answer === null || !('result' in answer)) {
-    const state = answer === null ? 'waits' : 'failed';
+    const isRefused = answer !== null && statusOfAnswer(answer) === 'refused';
+    const state = isRefused ? 'refused' : answer === null ? 'waits' : 'unanswered';
     const long = words[state](commandText);
     return { state, long, timed: long, short: commandText };
   }

@@ -6,10 +6,9 @@ import {
 import type { Moment } from '../../../../core/history/moment.js';
 import type { Run } from '../../../../core/history/run.js';
 import type { NodeId } from '../../../../core/raft/node.js';
-import type { Fact } from '../../../../core/simulation/facts.js';
 import { findPartitionGroups } from '../../../../core/simulation/partition-groups.js';
 import type { World } from '../../../../core/simulation/world.js';
-import { recentCalls } from '../../../../core/history/record/client-calls.js';
+import { recentCalls, type ClientAnswer } from '../../../../core/history/record/client-calls.js';
 
 /** A client's call. Times in ms. */
 export interface ChartClientRequest {
@@ -17,7 +16,7 @@ export interface ChartClientRequest {
   readonly from: number;
   readonly to: number;
   /** The reply, or null if the client is still waiting at the end. */
-  readonly answer: Extract<Fact, { kind: 'client-answered' }>['answer'] | null;
+  readonly answer: ClientAnswer | null;
   /** True if this read is stale: it does not reflect a write that was acknowledged before the read began. */
   readonly isStale?: boolean;
 }
@@ -56,8 +55,6 @@ export interface ComparisonChartData {
 
 /** Plays a run, and collects what happens between two times in ms. */
 export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
-  /** These requests found no leader, so no call was made. */
-  const refused: ChartClientRequest[] = [];
   const cutChanges: World[] = [];
   let lastMoment = run.at(0, 0);
   let maxLogLength = 0;
@@ -66,17 +63,6 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
     const { world } = lastMoment;
     if (world.cuts !== cutChanges.at(-1)?.cuts) cutChanges.push(world);
     maxLogLength = Math.max(maxLogLength, ...world.servers.map(({ node }) => node.log.length));
-    const { event, time } = world;
-    const isRefused = event.facts.some(
-      (fact) => fact.kind === 'command-refused' && fact.reason === 'no-leader',
-    );
-    if (isRefused && event.kind === 'command' && event.command.do === 'request')
-      refused.push({
-        command: event.command.command,
-        from: time,
-        to: time,
-        answer: { error: 'no-leader' },
-      });
   }
   const cuts = cutChanges
     .flatMap((world, i) =>
@@ -92,21 +78,29 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
   // One ms earlier, so that events at the very start are included.
   const all = collectSpaceTimeData(run, run.branch(0), from - 1, to);
   const traffic = { ...all, events: all.events.filter(isChartEvent) };
-  const visibleCalls = [...callsOf(lastMoment, to), ...refused]
+  const visibleCalls = callsOf(lastMoment, to)
     .toSorted((a, b) => a.from - b.from)
     .filter((call) => call.to >= from);
   return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength };
 }
 
-/** Lists the calls. Open ones last until the time `now`. */
-function callsOf({ record }: Moment, now: number): readonly ChartClientRequest[] {
-  return recentCalls(record.calls, Infinity).map(({ request: { command }, at, end }) => ({
-    command,
-    from: at,
-    to: end?.at ?? now,
-    answer: end?.answer ?? null,
-    isStale: end?.isStale ?? false,
-  }));
+/** Lists the requests. Open ones last until the time `now`. */
+function callsOf({ record: { calls } }: Moment, now: number): readonly ChartClientRequest[] {
+  return [
+    ...recentCalls(calls, Infinity).map(({ request: { command }, at, end }) => ({
+      command,
+      from: at,
+      to: end?.at ?? now,
+      answer: end?.answer ?? null,
+      isStale: end?.isStale ?? false,
+    })),
+    ...Array.from(calls.unsent, ({ command, at }) => ({
+      command,
+      from: at,
+      to: at,
+      answer: { error: 'no-leader' } as const,
+    })),
+  ];
 }
 
 function isolatedNodes(world: World): readonly NodeId[] {

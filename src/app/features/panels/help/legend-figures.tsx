@@ -1,3 +1,5 @@
+import type { RequestStatus } from '../../../../core/history/record/client-calls.js';
+import { RequestMarks } from '../../../diagrams/timeline/request-marks.js';
 import { select } from 'd3';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import { PersistentList } from '../../../../core/util/persistent-list.js';
@@ -173,6 +175,18 @@ export function LegendTermSegmentFigure({ kind }: { readonly kind: TermSegment['
         ]}
         layout={{ bandTop: 0, bandHeight: SAMPLE_SIZE_PX.height, fontSize: 12 }}
       />
+    </svg>
+  );
+}
+
+export function LegendRequestFigure({ status }: { readonly status: RequestStatus }) {
+  const { height } = SAMPLE_SIZE_PX;
+  const x = height / 2;
+  const signs = { refused: [], unanswered: [], open: [], [status]: [x] };
+  const bands = status === 'answered' ? [[x, x] as const] : [];
+  return (
+    <svg width={height} height={height} aria-hidden="true">
+      <RequestMarks placed={{ bands, signs }} y={x} height={14} />
     </svg>
   );
 }

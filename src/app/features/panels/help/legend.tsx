@@ -1,3 +1,4 @@
+import { REQUEST_STATUSES } from '../../../../core/history/record/client-calls.js';
 import { range } from 'd3';
 import { Suspense } from 'react';
 import type { HelpWords } from '../../../../i18n/en/help.js';
@@ -26,6 +27,7 @@ import {
   LegendMessageFigure,
   LegendNodeFigure,
   LegendPartitionFigure,
+  LegendRequestFigure,
 } from './legend-figures.js';
 import { capabilitySymbolsIn } from './capability-symbols.js';
 import {
@@ -268,7 +270,7 @@ function LaneEventsSection({ words: { laneEvents } }: Props): Markup {
 }
 
 function TimelineSection({ words }: Props) {
-  const { roles: names } = useWords();
+  const { roles: names, playback } = useWords();
   return (
     <section className="wide stack">
       <h3>{words.time.title}</h3>
@@ -280,6 +282,15 @@ function TimelineSection({ words }: Props) {
           </li>
         ))}
       </ul>
+      <ul className="legend-row muted">
+        {REQUEST_STATUSES.map((status) => (
+          <li key={status}>
+            <LegendRequestFigure status={status} />
+            {playback.requests[status]}
+          </li>
+        ))}
+      </ul>
+      <p className="note">{words.time.requests}</p>
       <p className="note">{words.time.note}</p>
       <ul className="legend-row muted">
         {(['follower', 'candidate', 'leader', 'down'] as const).map((role) => (

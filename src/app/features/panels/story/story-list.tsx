@@ -1,3 +1,4 @@
+import { listClientRows } from '../../../../teaching/story/client-rows.js';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
@@ -78,6 +79,10 @@ const hasWrittenStops = (state: AppState): boolean =>
 const haveSameRows = (a: Moment, b: Moment): boolean =>
   a.record.outcomes === b.record.outcomes &&
   a.record.actions === b.record.actions &&
+  a.record.leaderless === b.record.leaderless &&
+  a.record.outages === b.record.outages &&
+  a.record.unanswered.results === b.record.unanswered.results &&
+  a.record.calls.unsent === b.record.calls.unsent &&
   a.deliveries === b.deliveries;
 
 function MainEvents({ follows }: Props) {
@@ -90,7 +95,9 @@ function MainEvents({ follows }: Props) {
       (outcome) => !unannounced.includes(outcome),
     );
     const main = withOutcomeRows(events, announced);
-    return main.length === 0 ? main : withSummaryRows(withActionRows(main, moment), summaries);
+    if (main.length === 0) return main;
+    const others = withSummaryRows(withActionRows(main, moment), summaries);
+    return [...others, ...listClientRows(moment)].toSorted((a, b) => a.event - b.event);
   }, [events, moment, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.
   if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;

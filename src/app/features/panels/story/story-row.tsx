@@ -1,16 +1,22 @@
+import { formatClientRow, formatRequestEnd } from '../../../../i18n/format-client-row.js';
+import { findRequestEnd } from '../../../../teaching/story/client-rows.js';
 import { X } from 'lucide-react';
 import { memo, type ReactNode } from 'react';
 import { PAPER_SECTION_BY_RULE } from '../../../../core/raft/facts.js';
 import type { TimedFact } from '../../../../core/history/timed-fact.js';
 import { ruleNameWords } from '../../../../i18n/catalogs/rule-names.js';
 import { formatFactTitle } from '../../../../i18n/format-headlines.js';
-import { formatStoryEvent, withoutFullStop } from '../../../../i18n/format-story-event.js';
+import {
+  formatStoryEvent,
+  withoutFullStop,
+  type StoryLine,
+} from '../../../../i18n/format-story-event.js';
 import { formatStoryOutcome } from '../../../../i18n/format-story-outcome.js';
 import {
   mayMiscountCopies,
   mayMiscountVotes,
 } from '../../../../teaching/explain/counting-lines.js';
-import { storyEventOf } from '../../../../teaching/scenarios/story-items.js';
+import { storyEventOf, type StoryEvent } from '../../../../teaching/scenarios/story-items.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { StopSymbol } from '../../../ui/stop-symbol.js';
@@ -62,14 +68,36 @@ function StoryItemText({ item }: { readonly item: RowItem }) {
     return <>{withNonBreakingPhrases(stopMarkerLabel(item, playback.markers, language))}</>;
   }
   const doubts = { votes: mayMiscountVotes(editedLines), copies: mayMiscountCopies(editedLines) };
-  const { text, detail } = isOutcome(item)
-    ? formatStoryOutcome(item, words, facts, doubts)
-    : formatStoryEvent(item, words, facts, doubts);
+  if (item.kind === 'clients') return <LineText {...formatClientRow(item, words)} />;
+  if (isOutcome(item)) return <LineText {...formatStoryOutcome(item, words, facts, doubts)} />;
+  return (
+    <>
+      <LineText {...formatStoryEvent(item, words, facts, doubts)} />
+      {item.fact.kind === 'client-asked' && <RequestEndNote request={item} />}
+    </>
+  );
+}
+
+function LineText({ text, detail }: StoryLine) {
   return (
     <>
       {withNonBreakingPhrases(text)}{' '}
       {detail !== undefined && <small className="note">{withNonBreakingPhrases(detail)}</small>}
     </>
+  );
+}
+
+/** Says how a request has ended, once the playhead has got that far. */
+function RequestEndNote({ request: { event, count } }: { readonly request: StoryEvent }) {
+  const words = useWords().story;
+  const moment = useAppState(
+    (state) => state.moment,
+    (a, b) => a.record.calls.ended === b.record.calls.ended,
+  );
+  const end = findRequestEnd(moment, event);
+  if (end === null) return null;
+  return (
+    <small className="note"> {withNonBreakingPhrases(formatRequestEnd(end, count, words))}</small>
   );
 }
 

@@ -104,10 +104,36 @@ describe('A client’s label', () => {
     ]);
     expect(displayAfter({ error: 'no-leader' })).toEqual(['refused', words['no-leader']]);
     expect(displayAfter({ failure: 'connection-refused' })).toEqual([
-      'gone',
+      'refused',
       words['connection-refused'],
     ]);
-    expect(displayAfter({ failure: 'timed-out' })).toEqual(['gone', words['timed-out']]);
+  });
+
+  it('does not show a request as refused if it may still take effect', () => {
+    const answers = [
+      { failure: 'timed-out' },
+      { failure: 'connection-reset' },
+      { error: 'outcome-unknown' },
+      { error: 'unreachable' },
+    ] as const;
+    expect(answers.map((answer) => displayAfter(answer)[0])).toEqual(answers.map(() => 'gone'));
+    expect(displayAfter(answers[0])[1]).toBe(words['timed-out']);
+  });
+
+  it('says how long a request took, in its remark or else in its bubble', () => {
+    const client = {
+      ...waitingClient,
+      end: { at: 130, event: 0, answer: 'done', ms: 30 },
+    } as const;
+    const bubbleOf = (width: number, duration: 'added' | 'preferred') =>
+      clientBubbleLines(client, words, ([line]) => line!.length <= width, duration);
+    expect(clientStatusTextOptions(client, words)).toEqual(['took 30 ms']);
+    expect(describeClientStatus(client, words)).toBe('done in 30 ms');
+    expect([bubbleOf(9, 'added'), bubbleOf(5, 'added'), bubbleOf(5, 'preferred')]).toEqual([
+      ['x=5 30 ms'],
+      ['x=5'],
+      ['30 ms'],
+    ]);
   });
 
   it('does not show a stale read as a success', () => {

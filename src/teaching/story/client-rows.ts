@@ -1,0 +1,95 @@
+/* Story's rows for what the clients have experienced. Like the rows of outcomes, they are not main events. */
+import { group } from 'd3-array';
+import { durationBetween, type EventTime } from '../../core/history/event-age.js';
+import type { Moment } from '../../core/history/moment.js';
+import type { WriteOutage } from '../../core/history/record/write-outages.js';
+import type { WriteResult } from '../../core/history/record/write-outcomes.js';
+import type { PersistentList } from '../../core/util/persistent-list.js';
+import { binarySearch } from '../../core/util/binary-search.js';
+import {
+  findCallSentIn,
+  statusOfAnswer,
+  type RequestStatus,
+} from '../../core/history/record/client-calls.js';
+import { areCommitsSafe } from '../explain/entry-status.js';
+
+/** A row has the time of the last event that it tells. */
+export type ClientRow = EventTime & { readonly kind: 'clients' } & (
+    | { readonly about: 'leaderless'; readonly ms: number }
+    | { readonly about: 'outage'; readonly ms: number; readonly refused: number }
+    | { readonly about: 'no-leader'; readonly count: number }
+    /** Writes without an answer. `command` is that of the last. */
+    | { readonly about: WriteResult; readonly count: number; readonly command: string }
+  );
+
+/** How a request has ended, and how long its client has waited. `ms` is null if that is not known. */
+export interface RequestEnd {
+  readonly status: Exclude<RequestStatus, 'open'>;
+  readonly ms: number | null;
+}
+
+/** Returns the end of the request that was sent in an event, or null if it has not ended by a moment. */
+export function findRequestEnd({ record, deliveries }: Moment, event: number): RequestEnd | null {
+  const call = findCallSentIn(record.calls, event);
+  const status = statusOfAnswer(call?.end?.answer);
+  if (call?.end == null || status === 'open') return null;
+  return { status, ms: durationBetween(call, call.end, deliveries) };
+}
+
+export const listClientRows = (moment: Moment): readonly ClientRow[] => [
+  ...listRefusalRows(moment),
+  ...listLeaderlessRows(moment),
+  ...listUnansweredRows(moment),
+  ...Array.from(moment.record.outages, outageRow),
+];
+
+const outageRow = ({ at, event, from, refused }: WriteOutage): ClientRow => ({
+  kind: 'clients',
+  about: 'outage',
+  at,
+  event,
+  ms: at - from.at,
+  refused,
+});
+
+/** Nobody sees the instant at which a real leader loses its majority, so observed runs have no such rows. */
+function listLeaderlessRows({ record, deliveries, isObserved }: Moment): readonly ClientRow[] {
+  if (isObserved) return [];
+  const clusterStarts = [...record.actions].filter(({ fact }) => fact.kind === 'cluster-begun');
+  return [...record.leaderless].flatMap(({ start, end }): ClientRow | [] => {
+    if (start === null || end === null) return [];
+    const ms = durationBetween(start, end, deliveries);
+    if (!ms || clusterStarts.some(({ event }) => start.event <= event && event <= end.event))
+      return [];
+    return { kind: 'clients', about: 'leaderless', at: end.at, event: end.event, ms };
+  });
+}
+
+/** The automatic requests that were refused in one period without a leader share a row. */
+function listRefusalRows({ record: { calls, leaderless } }: Moment): readonly ClientRow[] {
+  const periodOf = ({ event }: EventTime): number =>
+    binarySearch(0, leaderless.length, (i) => (leaderless.at(i + 1).start?.event ?? 0) > event);
+  const automatic = [...calls.unsent].filter(({ isAutomatic }) => isAutomatic);
+  return Array.from(group(automatic, periodOf).values(), (requests) => {
+    const { at, event } = requests.at(-1)!;
+    return { kind: 'clients', about: 'no-leader', at, event, count: requests.length };
+  });
+}
+
+/** Equal results between two actions share a row. The loss of a user's write has the row of its outcome instead. */
+function listUnansweredRows(moment: Moment): readonly ClientRow[] {
+  const { unanswered, actions } = moment.record;
+  if (!areCommitsSafe(moment)) return [];
+  const listed = [...unanswered.results].filter(
+    ({ call, result }) => call.isAutomatic || result === 'committed-write',
+  );
+  const groups = group(listed, (one) => `${countUpTo(actions, one)} ${one.result}`);
+  return Array.from(groups.values(), (results) => {
+    const { at, event, result, call } = results.at(-1)!;
+    const { command } = call.request;
+    return { kind: 'clients', about: result, at, event, count: results.length, command };
+  });
+}
+
+const countUpTo = (items: PersistentList<EventTime>, { event }: EventTime): number =>
+  binarySearch(0, items.length, (i) => items.at(i + 1).event > event);

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import type { Moment } from '../../../src/core/history/moment.js';
+import { enStory } from '../../../src/i18n/en/story.js';
+import { formatClientRow, formatRequestEnd } from '../../../src/i18n/format-client-row.js';
+import { findRequestEnd, listClientRows } from '../../../src/teaching/story/client-rows.js';
+import { automatic, OUTAGE_RUNS } from '../../support/outage-runs.js';
+import {
+  crash,
+  heal,
+  isolate,
+  playWithLeader,
+  slowLink,
+  timeOut,
+  write,
+  type Move,
+} from '../../support/short-runs.js';
+
+const readRows = (moment: Moment): readonly string[] =>
+  listClientRows(moment)
+    .toSorted((a, b) => a.event - b.event)
+    .map((row) => Object.values(formatClientRow(row, enStory)).join(': '));
+
+const rowsAfter = (moves: readonly Move[]) => readRows(playWithLeader(moves));
+
+describe('Story’s rows for clients', () => {
+  it('say how long there was no leader, but not for the first election', () => {
+    expect(rowsAfter([])).toEqual([]);
+    expect(rowsAfter([crash('S1'), 130, timeOut('S2'), 100])).toEqual([
+      'There was no working leader for 150 ms',
+    ]);
+  });
+
+  it('count a leader without a majority as no leader', () => {
+    expect(rowsAfter([isolate('S1'), 70, heal])).toEqual(['There was no working leader for 70 ms']);
+  });
+
+  it('give no duration across a new cluster, or in an observed run', () => {
+    const newCluster: Move = { do: 'cluster', nodes: 3, preset: 'figure-2' };
+    expect(rowsAfter([crash('S1'), 30, newCluster, timeOut('S2'), 100])).toEqual([]);
+    const moment = playWithLeader([crash('S1'), 130, timeOut('S2'), 100]);
+    expect(readRows({ ...moment, isObserved: true })).toEqual([]);
+  });
+
+  it('count the refused automatic requests, and measure the outage from answer to answer', () => {
+    expect(rowsAfter(OUTAGE_RUNS['an outage with refusals'])).toEqual([
+      '3 automatic requests are refused: there is no leader',
+      'There was no working leader for 150 ms',
+      'No write was answered for 200 ms: 3 were refused',
+    ]);
+  });
+
+  it('report no outage if the takeover falls between two requests', () => {
+    expect(rowsAfter([automatic(200), 230, crash('S1'), timeOut('S2'), 300])).toEqual([
+      'There was no working leader for 20 ms',
+    ]);
+  });
+
+  it('report no outage if the requests were off for a part of it', () => {
+    const moves = [automatic(50), 80, crash('S1'), 60, automatic(null), timeOut('S2'), 500];
+    expect(rowsAfter([...moves, automatic(50), 100]).join()).not.toContain('No write');
+  });
+
+  it('say that a write without an answer is committed', () => {
+    expect(rowsAfter(OUTAGE_RUNS['a crash after a write has left the leader'])).toContain(
+      'x = 2 is committed: although its client got no answer',
+    );
+  });
+
+  it('say so too if a frozen leader stores the write after its client has given up', () => {
+    const moves: readonly Move[] = [{ do: 'freeze', node: 'S1' }, write(7, 'S1'), 1100];
+    expect(rowsAfter(moves)).toEqual([]);
+    expect(rowsAfter([...moves, { do: 'thaw', node: 'S1' }, 50])).toContain(
+      'x = 7 is committed: although its client got no answer',
+    );
+  });
+
+  it('call a write without an answer lost only once another is committed instead', () => {
+    const moves = OUTAGE_RUNS['a crash before a write has left the leader'];
+    expect(rowsAfter([...moves.slice(0, -1), 30]).join()).not.toContain('lost');
+    expect(rowsAfter(moves)).toContain('x = 2 is lost: its client got no answer');
+  });
+});
+
+describe('The note on a request', () => {
+  function noteAfter(moves: readonly Move[]): string | null {
+    const moment = playWithLeader(moves);
+    const { event } = [...moment.record.actions].find(({ fact }) => fact.kind === 'client-asked')!;
+    const end = findRequestEnd(moment, event);
+    return end && formatRequestEnd(end, 1, enStory);
+  }
+
+  it.each<[string | null, readonly Move[]]>([
+    [null, [write(1), 19]],
+    ['answered in 20 ms', [write(1), 20]],
+    ['answered in 40 ms', [write(1, 'S2'), 50]],
+    ['answered in 20 ms', [slowLink('S1', 'S3', 200), write(1), 50]],
+    ['no answer after 5 ms', [write(1), 5, crash('S1')]],
+    ['no answer after 1,000 ms', [isolate('S1'), write(1), 1000]],
+    ['refused', [crash('S2'), write(1, 'S2')]],
+  ])('is %s after %j', (note, moves) => {
+    expect(noteAfter(moves)).toBe(note);
+  });
+
+  it('has no duration if a message was delivered by hand meanwhile', () => {
+    const { id } = playWithLeader([write(1)]).world.exchanges.find(({ to }) => to === 'S2')!;
+    expect(noteAfter([write(1), { do: 'deliver', exchange: id }, 30])).toBe('answered');
+  });
+});
