@@ -10,10 +10,10 @@ import { median, reportProgress, type Measurement } from './measurements.js';
 
 /**
  * `ms` and `eventsByHand` are the lengths of the short runs. The long ones have 1,000 s of random faults, 3,000
- * actions, or 3,000 events.
+ * actions, 10,000 automatic requests, or 3,000 events.
  */
 const FULL_SIZE = {
-  ms: { faults: 100_000, lecture: 60_000 },
+  ms: { faults: 100_000, lecture: 60_000, requests: 20_000 },
   eventsByHand: 300,
   rounds: 30,
   frames: 30,
@@ -21,7 +21,7 @@ const FULL_SIZE = {
 const LENGTH_FACTOR = 10;
 /** Simulated time between rounds, so that each round measures a different state of the cluster. */
 const ROUND_MS = 170;
-const WORKLOADS = { faults: runRandomFaults, lecture: runLecture };
+const WORKLOADS = { faults: runRandomFaults, lecture: runLecture, requests: runRequests };
 const OPERATIONS = ['action', 'undo', 'step_back', 'step', 'frame'] as const;
 
 /** CPU time of the page's main thread in ms. */
@@ -42,7 +42,7 @@ export async function measureLongRuns(
   { ms, eventsByHand, rounds, frames } = FULL_SIZE,
 ): Promise<readonly Measurement[]> {
   const measurements: Measurement[] = [];
-  for (const workload of ['faults', 'lecture'] as const) {
+  for (const workload of ['faults', 'lecture', 'requests'] as const) {
     const name = `long.${workload}`;
     reportProgress(name);
     const [short, long] = [await openTab(bench), await openTab(bench)];
@@ -170,6 +170,12 @@ async function usedHeapMiB(tab: Tab): Promise<number> {
 async function runRandomFaults(raftarium: ConsoleApi, ms: number): Promise<void> {
   raftarium.dispatch({ do: 'stream', every: 200, to: 'leader' });
   raftarium.dispatch({ do: 'weather', strength: 0.5 });
+  await raftarium.advance(ms);
+}
+
+/** Runs in the page. */
+async function runRequests(raftarium: ConsoleApi, ms: number): Promise<void> {
+  raftarium.dispatch({ do: 'stream', every: 20, to: 'leader' });
   await raftarium.advance(ms);
 }
 

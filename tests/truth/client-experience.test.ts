@@ -153,7 +153,7 @@ function checkRows(moment: Moment, clients: ClientLog, worlds: readonly World[],
       rows.some((row) => row.about === 'outage' && row.event === to.events),
       true,
     );
-  const unsent = clients.requests.filter(({ id, isAutomatic }) => id === null && isAutomatic);
+  const unsent = clients.requests.filter(({ id }) => id === null);
   note('refused requests', place, sumOf('no-leader'), unsent.length);
   note(
     'committed writes',

@@ -78,8 +78,7 @@ export const enStory = {
     leaderless: (ms: string) => `There was no working leader for ${ms} ms`,
     outage: (ms: string) => `No write was answered for ${ms} ms`,
     refusedMeanwhile: (count: number) => `${count} ${count === 1 ? 'was' : 'were'} refused`,
-    refused: (count: number) =>
-      `${count} automatic ${count === 1 ? 'request is' : 'requests are'} refused`,
+    refused: (count: number) => `${count} ${count === 1 ? 'request is' : 'requests are'} refused`,
     noLeader: 'there is no leader',
     committedUnanswered: (count: number): string =>
       `although ${count === 1 ? 'its client' : 'their clients'} got no answer`,

@@ -65,14 +65,17 @@ function listLeaderlessRows({ record, deliveries, isObserved }: Moment): readonl
   });
 }
 
-/** The automatic requests that were refused in one period without a leader share a row. */
+/** The requests that found no leader share a row for each period. Without automatic ones, each has its action's row. */
 function listRefusalRows({ record: { calls, leaderless } }: Moment): readonly ClientRow[] {
-  const periodOf = ({ event }: EventTime): number =>
-    binarySearch(0, leaderless.length, (i) => (leaderless.at(i + 1).start?.event ?? 0) > event);
-  const automatic = [...calls.unsent].filter(({ isAutomatic }) => isAutomatic);
-  return Array.from(group(automatic, periodOf).values(), (requests) => {
-    const { at, event } = requests.at(-1)!;
-    return { kind: 'clients', about: 'no-leader', at, event, count: requests.length };
+  const { unsent } = calls;
+  const ends = [...leaderless].map(({ end }) => (end ? countUpTo(unsent, end) : unsent.length));
+  return ends.flatMap((last, i): ClientRow | [] => {
+    const earlier = ends[i - 1] ?? 0;
+    let automatic = last;
+    while (automatic > earlier && !unsent.at(automatic).isAutomatic) automatic--;
+    if (automatic === earlier) return [];
+    const { at, event } = unsent.at(last);
+    return { kind: 'clients', about: 'no-leader', at, event, count: last - earlier };
   });
 }
 

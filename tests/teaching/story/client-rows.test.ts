@@ -43,10 +43,14 @@ describe('Story’s rows for clients', () => {
 
   it('count the refused automatic requests, and measure the outage from answer to answer', () => {
     expect(rowsAfter(OUTAGE_RUNS['an outage with refusals'])).toEqual([
-      '3 automatic requests are refused: there is no leader',
+      '3 requests are refused: there is no leader',
       'There was no working leader for 150 ms',
       'No write was answered for 200 ms: 3 were refused',
     ]);
+  });
+
+  it('leave a user’s refused request to the row of that action', () => {
+    expect(rowsAfter([crash('S1'), write(1)])).toEqual([]);
   });
 
   it('report no outage if the takeover falls between two requests', () => {
