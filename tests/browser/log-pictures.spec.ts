@@ -22,7 +22,9 @@ test('The first lessons draw only what they have introduced', async ({ app, page
     await expect(page.locator('.log-term, .log-vote')).toHaveCount(0);
     await page.evaluate(`raftarium.dispatch({ do: 'request', to: 'S1', command: 'SET x = 7' })`);
     await app.advance(300);
-    await expect(app.logRow('S2').locator('.log-value')).toContainText(/x = \d/);
+    await expect(page.locator('.machine-row').nth(1).locator('.machine-value')).toContainText(
+      /x = \d/,
+    );
   });
 });
 

@@ -39,6 +39,7 @@ test('Writes to five servers can be followed on a projector', async ({ app, page
       await expect(page.getByRole('listitem', { name: values.row(id) })).toBeInViewport({
         ratio: 0.99,
       });
+    await expect(app.cluster).toBeVisible();
     await expect(app.entries('S5')).toHaveCount(3);
     await expect(app.entries('S5').last()).toBeInViewport({ ratio: 0.99 });
   });

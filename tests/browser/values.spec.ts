@@ -22,10 +22,11 @@ test('A snapshot opens the values, and a preview stops at lastApplied and names 
   })()`);
   await page.getByRole('button', { name: log.opens('S1', 1, 1) }).press('Enter');
   const view = page.getByRole('region', { name: values.name, exact: true });
-  await expect(view.getByRole('group', { name: values.heading })).toBeFocused();
+  await expect(view.getByRole('group', { name: words.page.log.title })).toBeFocused();
   const row = (id: string) => view.getByRole('listitem', { name: values.row(id) });
-  // The last value is the one in the snapshot.
-  await expect(row('S1').getByRole('code')).toHaveText(['x=3', 'y=2', 'z=4', 'x=1']);
+  const snapshot = view.getByRole('group', { name: 'S1', exact: true });
+  await expect(row('S1').locator('.machine-value')).toHaveText(['x = 3', 'y = 2', 'z = 4']);
+  await expect(snapshot.getByRole('code')).toHaveText(['x=1']);
   await expect(row('S2')).toContainText(values.down);
 
   await view.getByRole('button', { name: values.take, exact: true }).click();
@@ -46,7 +47,7 @@ test('A snapshot opens the values, and a preview stops at lastApplied and names 
   expect(await page.evaluate(start)).toBe(1);
   await form.getByRole('button', { name: values.takeUpTo(3) }).click();
   expect(await page.evaluate(start)).toBe(3);
-  await expect(row('S1')).toContainText(values.snapshotUpTo(3, 1));
+  await expect(snapshot).toContainText(values.snapshotUpTo(3, 1));
 });
 
 test('Without snapshots, the values are shown, and the page warns before it switches snapshots on', async ({
@@ -57,7 +58,7 @@ test('Without snapshots, the values are shown, and the page warns before it swit
   await app.advance(1200);
   await page.getByRole('tab', { name: words.page.logView.names.values }).click();
   const view = page.getByRole('region', { name: values.name, exact: true });
-  await expect(view.getByText('x=1', { exact: true })).toHaveCount(3);
+  await expect(view.locator('.machine-value', { hasText: 'x = 1' })).toHaveCount(3);
 
   await view.getByRole('button', { name: values.tryThem }).click();
   await expect(view).toContainText(values.startsNewCluster);
@@ -65,6 +66,43 @@ test('Without snapshots, the values are shown, and the page warns before it swit
   await view.getByRole('button', { name: values.switchOn }).click();
   expect(await page.evaluate('raftarium.world().capabilities')).toEqual(['snapshots']);
   await expect(view.getByText(values.noValues)).toHaveCount(3);
+});
+
+test('An applied entry travels to its value, and keys that do not fit are listed in a menu', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  await app.advance(1200);
+  await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+  const row = page.getByRole('listitem', { name: values.row('S1') });
+
+  await test.step('The entry moves right during playback, and then the value is marked', async () => {
+    await page.evaluate(`window.lefts = [];
+      requestAnimationFrame(function watch() {
+        const entry = document.querySelector('.travelling-entry');
+        if (entry) lefts.push(entry.getBoundingClientRect().left);
+        requestAnimationFrame(watch);
+      });
+      raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET x = 7' });
+      raftarium.advance(15).then(() => raftarium.play())`);
+    await expect
+      .poll(() => page.evaluate('Math.max(...lefts) - lefts[0]'), { timeout: 30_000 })
+      .toBeGreaterThan(50);
+    await expect(page.locator('.machine-value.changed').first()).toHaveText(/x = .*7/);
+    await page.evaluate('raftarium.pause()');
+  });
+
+  await test.step('The menu has all keys', async () => {
+    await page.evaluate(`(async () => {
+      for (let i = 0; i < 30; i++)
+        raftarium.dispatch({ do: 'request', to: 'leader', command: 'SET key' + i + ' = 1' });
+      await raftarium.advance(600);
+    })()`);
+    await expectNoAxeViolations(page, 'Values with many keys', '.values-view');
+    await row.getByRole('button', { name: values.showAll('S1') }).click();
+    await expect(row.getByRole('code').filter({ hasText: 'key' })).toHaveCount(30);
+  });
 });
 
 test('Each server lists the last request of each client', async ({ app, page }) => {

@@ -23,6 +23,7 @@ import {
 import { brokenRuleReason } from '../../src/teaching/headline/subject-reasons.js';
 import { choosePlayingSubject } from '../../src/teaching/headline/playing-subject.js';
 import { listTimerReasons } from '../../src/teaching/headline/reasons/cause-reasons.js';
+import { listApplyingReasons } from '../../src/teaching/headline/reasons/applying-reasons.js';
 import { chooseEventSubject, chooseStepSubject } from '../../src/teaching/headline/step-subject.js';
 import type { SubjectAtMoment } from '../../src/teaching/headline/subject.js';
 import { summarizeSpan } from '../../src/teaching/spans/summarize-span.js';
@@ -85,6 +86,8 @@ function collectExamples(examples: Examples, name: string, moments: Iterable<Mom
     round.push(event);
     const step = chooseStepSubject(summarizeSpan([event]));
     add('one event', step);
+    const own = chooseReason(step.subject, moment)?.kind;
+    add('with Values', step, firstReason(listApplyingReasons([event], own, moment.world), moment));
     add('a page', step, choosePageReason(step.subject, moment));
     if (isNews) {
       const subject = chooseEventSubject(moment, []);

@@ -52,9 +52,13 @@ const LOSS_KEYS = [
 /** `deviations.test.ts` */
 const BUG_KEYS = ['bug-is'] as const;
 
+/** `values.test.ts` */
+const VALUES_KEYS = ['applies-and-changes', 'also-applies'] as const;
+
 export const CHECKED_ELSEWHERE: readonly string[] = [
   ...TIMER_REASONS,
   ...CYCLE_KEYS,
   ...LOSS_KEYS,
   ...BUG_KEYS,
+  ...VALUES_KEYS,
 ] satisfies readonly HeadlinePhrase['text'][];

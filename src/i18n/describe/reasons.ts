@@ -46,6 +46,9 @@ export function reasonPhrase(reason: Reason) {
     case 'logs-ended':
     case 'logs-ended-wrong':
       return phrase(reason.kind, withLastLogEntryPhrases(reason.values));
+    case 'applies-and-changes':
+    case 'also-applies':
+      return phrase(reason.kind, withRange(reason.values));
     case 'keeps-later-entries':
       return phrase(reason.kind, withRange(reason.values));
     case 'keeps-surplus':

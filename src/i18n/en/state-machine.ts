@@ -16,6 +16,7 @@ export const enStateMachine = {
   showAll: (node: string) => `Show all of ${node}’s values`,
   row: (node: string) => `${node}’s values`,
   noValues: 'no values',
+  none: 'none',
   down: 'down: values are only kept in memory',
   /** For a narrow row, and for a real server, which can keep its values on disk. */
   downShort: 'down',

@@ -15,6 +15,7 @@ export const zhStateMachine: StateMachineWords = {
   showAll: (node) => `显示 ${node} 的全部数据`,
   row: (node) => `${node} 的数据`,
   noValues: '没有任何值',
+  none: '无',
   down: '已宕机：数据只保存在内存中',
   downShort: '已宕机',
   unknownShort: '未知',

@@ -13,6 +13,7 @@ import { keyReadBy } from '../../core/history/read-results.js';
 import type { SafetyViolation } from '../../core/safety/safety-state.js';
 import { findLeaseBreakingTimeouts } from '../explain/violations/lease-breaking-timeouts.js';
 import { because, type ReasonIn } from './reason.js';
+import type { listApplyingReasons } from './reasons/applying-reasons.js';
 import {
   listBugReasons,
   listSideDeviationReasons,
@@ -35,7 +36,10 @@ import {
 import type { HeadlineSubject, SubjectOf } from './subject.js';
 
 export type Reason = ReasonIn<
-  typeof listReasons | typeof listLeftOutReasons | typeof listCoveringReasons
+  | typeof listReasons
+  | typeof listLeftOutReasons
+  | typeof listCoveringReasons
+  | typeof listApplyingReasons
 >;
 
 export function listReasons(subject: HeadlineSubject, moment: Moment) {

@@ -65,3 +65,13 @@ it('is compared by its content in tests', () => {
   expect(withKeys(1)).not.toEqual(withKeys(1).set('k0', 1));
   expect({ map: withKeys(1) }).not.toMatchObject({ map: { k0: 1 } });
 });
+
+it.each([
+  [3, 5, 3],
+  [500, 5, 5],
+])('returns distinct keys of a map with %i, up to a limit of %i', (size, limit, expected) => {
+  const map = withKeys(size);
+  const keys = map.someKeys(limit);
+  expect(new Set(keys).size).toBe(expected);
+  expect(keys.filter((key) => map.get(key) === undefined)).toEqual([]);
+});

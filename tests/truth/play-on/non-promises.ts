@@ -27,6 +27,7 @@ export const NON_PROMISES: Readonly<Record<string, readonly HeadlinePhrase['text
   ],
   'reports what one server has done or holds, which its claim checks': [
     'marks-committed',
+    'also-applies',
     'awaits-copies',
     'saves-commit-index',
     'took-over-with-no-op',

@@ -5,8 +5,9 @@ import { formatHeadline, joinSentences } from '../../../i18n/phrases.js';
 import type { GreetingStep } from '../../../teaching/episodes/greeting-step.js';
 import { findLeaderCycle } from '../../../teaching/episodes/leader-cycle.js';
 import type { RecentDeviation } from '../../../teaching/episodes/recent-deviation.js';
-import { firstReason } from '../../../teaching/headline/choose-reason.js';
+import { chooseReason, firstReason } from '../../../teaching/headline/choose-reason.js';
 import { choosePlayingSubject } from '../../../teaching/headline/playing-subject.js';
+import { listApplyingReasons } from '../../../teaching/headline/reasons/applying-reasons.js';
 import { listSideDeviationReasons } from '../../../teaching/headline/reasons/bug-reasons.js';
 import {
   chooseDeviationSubject,
@@ -14,6 +15,8 @@ import {
   chooseStepSubject,
 } from '../../../teaching/headline/step-subject.js';
 import type { SubjectAtMoment } from '../../../teaching/headline/subject.js';
+import type { Reason } from '../../../teaching/headline/subject-reasons.js';
+import { logViewOf } from '../../store/modes/authored-picture.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
@@ -67,10 +70,23 @@ function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
     case 'cycle':
     case 'span':
     case 'between-events': {
-      const headline = formatSubject(currentSubjectOf(state)!, words, state.cellsShowCommands);
+      const chosen = currentSubjectOf(state)!;
+      const reason = chooseShownReason(chosen, state);
+      const headline = formatSubject(chosen, words, state.cellsShowCommands, reason);
       return withRestNote(headline, state, words);
     }
   }
+}
+
+/** With Values open, a step names the value that followers change. A saved stop keeps its text in every view. */
+function chooseShownReason({ subject, moment }: SubjectAtMoment, state: AppState): Reason | null {
+  const own = chooseReason(subject, moment);
+  const source = headlineSourceOf(state);
+  if (source.kind !== 'span' || state.isAtStop || logViewOf(state) !== 'values') return own;
+  const events = source.span.subject?.events ?? [];
+  const applying = firstReason(listApplyingReasons(events, own?.kind, state.moment.world), moment);
+  if (applying === null) return own;
+  return applying;
 }
 
 function withRestNote(headline: HeadlineContent, state: AppState, words: Words): HeadlineContent {

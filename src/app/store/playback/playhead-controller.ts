@@ -24,7 +24,7 @@ import {
   playheadPositionAmongStops,
 } from './scenario-stops.js';
 import { explainedAsStep, type BranchHistoryWithStops } from './step-targets.js';
-import { showsReplication } from '../modes/authored-picture.js';
+import { logViewOf, showsReplication } from '../modes/authored-picture.js';
 import type { StepSize } from '../state/preferences.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
 import type { AppState, SuspendedRun } from '../state/app-state.js';
@@ -215,6 +215,7 @@ export class PlayheadController {
       tip: branch.tip,
       stepSize,
       showsRecords: showsReplication(state),
+      showsValues: logViewOf(state) === 'values' && !showsReplication(state),
     };
   }
 
@@ -223,7 +224,10 @@ export class PlayheadController {
     const { moment, time } = playhead;
     const step =
       this.#stepAtStop.get(playhead) ??
-      explainedAsStep({ moment, time, spanLength: 1 }, this.steppedBranch(state, 'round'));
+      explainedAsStep(
+        { moment, time, spanLength: 1 },
+        { ...this.steppedBranch(state, 'round'), showsValues: false },
+      );
     this.#stepAtStop.set(playhead, step);
     return step;
   }

@@ -81,6 +81,10 @@ export const isProductiveEvent: EventTest = (before, moment) =>
 export const isSignificantEvent: EventTest = (before, moment) =>
   moment.world.event.facts.some(isDecision) || isProductiveEvent(before, moment);
 
+/** True if a follower applies entries, because it learns that they are committed. */
+export const appliesOnFollower = ({ event }: World): boolean =>
+  event.facts.some((fact) => fact.kind === 'commit-learned' && fact.to > fact.from);
+
 export const sendsHeartbeats = ({ event }: World): boolean =>
   event.facts.some(({ kind }) => kind === 'heartbeat-sent');
 

@@ -105,3 +105,26 @@ export function findRoundOf(events: number, source: RoundSource): StepRound | nu
   }
   return isWanted(round) ? round : null;
 }
+
+/**
+ * Divides a round wherever the result of `isSetApart` changes between two events that are worth showing. Returns the part
+ * with an event, or null if that event lies between two parts. The last part ends where the round does.
+ */
+export function findPartOfRound(
+  round: StepRound,
+  events: number,
+  source: RoundSource,
+  isSetApart: (world: World) => boolean,
+): StepRound | null {
+  let part = endingAt(round, round.first);
+  for (let before = round.first; before.world.events < round.last.world.events;) {
+    const moment = source.peek(before);
+    if (source.isWorthShowing(before.world, moment)) {
+      if (isSetApart(moment.world) === isSetApart(part.last.world)) part = endingAt(part, moment);
+      else if (moment.world.events > events) break;
+      else part = { ...round, first: moment, last: moment };
+    }
+    before = moment;
+  }
+  return events <= part.last.world.events ? part : null;
+}

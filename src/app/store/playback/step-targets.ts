@@ -27,6 +27,7 @@ import { replaySpan, type PastMoments } from '../../../teaching/spans/span-event
 import { summarizeSpan, type SpanSummary } from '../../../teaching/spans/summarize-span.js';
 import type { Fold } from './folds.js';
 import {
+  appliesOnFollower,
   commitsBeforeLastCopy,
   emptiesNetwork,
   isBookkeepingEvent,
@@ -36,7 +37,7 @@ import {
   raisesMatchIndex,
   sendsHeartbeats,
 } from './step-events.js';
-import { findRoundOf, type RoundSource, type StepRound } from './step-rounds.js';
+import { findPartOfRound, findRoundOf, type RoundSource, type StepRound } from './step-rounds.js';
 import {
   peekWithoutActions,
   findSummaryStep,
@@ -55,6 +56,8 @@ export interface BranchHistoryWithStops extends BranchHistory {
   readonly stepSize: StepSize;
   /** True if the picture shows a leader's records and its messages to each follower, as Replication does. */
   readonly showsRecords: boolean;
+  /** True if the picture shows the state machines. Followers that apply entries then do so in steps of their own. */
+  readonly showsValues?: boolean;
 }
 
 /** A fold that is shorter than this many ms holds too little to get a step of its own. */
@@ -151,7 +154,10 @@ function findRoundAt(step: Playhead, branch: BranchHistoryWithStops): StepRound 
     hasStopAfter: (moment) => source.hasStopAfter(moment) && !isAtCoveredVote(moment, source),
   });
   const vote = round && findCoveredVote(round, branch);
-  return vote && events <= vote.world.events ? { ...round, last: vote } : round;
+  const shown = vote && events <= vote.world.events ? { ...round, last: vote } : round;
+  return shown && branch.showsValues
+    ? findPartOfRound(shown, events, source, appliesOnFollower)
+    : shown;
 }
 
 /**
@@ -183,11 +189,16 @@ const playheadAfter = ({ first, last }: StepRound): Playhead => ({
 
 /**
  * Returns the same position, explained as the step that ends there. If only the other view has such a step, that one
- * counts, because a link or a stop may have been made there.
+ * counts, because a link or a stop may have been made there. A whole round counts before the part that Values would show.
  */
 export function explainedAsStep(playhead: Playhead, branch: BranchHistoryWithStops): Playhead {
-  for (const showsRecords of [branch.showsRecords, !branch.showsRecords]) {
-    const round = findRoundAt(playhead, { ...branch, showsRecords });
+  const wholeRounds = [branch.showsRecords, !branch.showsRecords].map((showsRecords) => ({
+    ...branch,
+    showsRecords,
+    showsValues: false,
+  }));
+  for (const view of branch.showsValues ? [...wholeRounds, branch] : wholeRounds) {
+    const round = findRoundAt(playhead, view);
     if (round?.last.world.events === playhead.moment.world.events)
       return { ...playheadAfter(round), moment: playhead.moment, time: playhead.time };
   }

@@ -8,6 +8,10 @@ export const enStepReasons = {
   'majority-is-unique':
     'That is a majority, and each server has one vote, so nobody else can win term {term}.',
   'resends-until-confirmed': 'A leader keeps sending an entry until the follower confirms it.',
+  'applies-and-changes':
+    '{nodes} {servers|applies|apply} {range} to {servers|its state machine|their state machines}, where {key} is now {value}.',
+  'also-applies':
+    'The leader also says that {range} {count|is|are} committed. {nodes} {servers|applies|apply} {count|it|them}, so {key} is now {value}.',
   'followers-learn-rule': 'A follower learns what is committed from the leader’s messages.',
   'needs-snapshot':
     '{leader} has replaced that entry with a snapshot, so {node} needs the snapshot.',

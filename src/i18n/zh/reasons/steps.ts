@@ -6,6 +6,8 @@ export const zhStepReasons = {
   'appends-no-op': '{node} 在任期开始时追加一个空操作条目。提交它，之前的条目就随之提交。',
   'majority-is-unique': '得票已过半数，而每台服务器只有一票，所以任期 {term} 不会再有别人当选。',
   'resends-until-confirmed': '跟随者确认之前，领导者会一直重发条目。',
+  'applies-and-changes': '{nodes} 把{range} 应用到自己的状态机，{key} 的值现在是 {value}。',
+  'also-applies': '领导者还告知{range} 已提交。{nodes} 随即应用，{key} 的值现在是 {value}。',
   'followers-learn-rule': '跟随者从领导者的消息中得知哪些条目已提交。',
   'needs-snapshot': '{leader} 已用快照取代了这个条目，所以 {node} 需要这份快照。',
   'copy-after-commit': '{node} 此前已把这个条目标记为已提交。',

@@ -1,7 +1,8 @@
 import { lazyComponent, lazyModule } from '../../../ui/lazy-component.js';
+import { loadValues } from '../../panels/values/lazy.js';
 
-/** What a student needs to take a lesson. */
-const lesson = lazyModule(() => import('./index.js'));
+/** What a student needs to take a lesson. Its logs can have values beside them. */
+const lesson = lazyModule(async () => (await Promise.all([import('./index.js'), loadValues()]))[0]);
 
 export const loadLesson = lesson.load;
 

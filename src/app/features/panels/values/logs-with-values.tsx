@@ -34,13 +34,18 @@ const WIDTHS = {
   lesson: { arrow: 1.1, box: 3.6, minShare: 0.1, maxShare: 0.25 },
 } as const;
 
+/** A box in a tall row is higher than the entries, so that it can list more keys. Both sizes are in em. */
+const BOX_EM = { maxHeight: 4, gap: 0.7 } as const;
+
 interface Props {
   /** True for the Values tab, and false for a lesson's logs. */
   readonly isTab: boolean;
+  /** True if there is room for a bracket that names the log. */
+  readonly namesLog?: boolean;
 }
 
 /** Draws each server's log and, beside it, the state machine that applies it (Figure 1). */
-export function LogsWithValues({ isTab }: Props): Markup {
+export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
   const words = useLocalizedCatalog(stateMachineWords);
   const { servers } = useWorldIgnoringTimers();
   const em = useLogEm();
@@ -63,21 +68,36 @@ export function LogsWithValues({ isTab }: Props): Markup {
     const room = {
       minWidth: Math.max(box, (minShare * rowWidth) / em),
       maxWidth: Math.max(box, (maxShare * rowWidth) / em),
-      height: rows.cell / em,
+      height: Math.max(rows.cell / em, Math.min(BOX_EM.maxHeight, rows.row / em - BOX_EM.gap)),
     };
     const total = max(machines, ({ count }) => count) ?? 0;
     const layout = layOutMachines(columns, total, room, (column, cell) =>
       formatCell(column, cell, words),
     );
-    const style = { '--box': `${layout.width * em}px`, '--arrow': `${arrow * em}px` };
+    const style = {
+      '--box-height': `${room.height * em}px`,
+      '--box': `${layout.width * em}px`,
+      '--arrow': `${arrow * em}px`,
+    };
     return {
       width: (layout.width + arrow) * em,
       replacesSideColumns: isTab,
       heading: isShown && (
-        <div className="machine-headings" style={style} aria-hidden="true">
-          {isTab && <span data-field="lastApplied">{words.applied}</span>}
-          <b>{isTab ? words.stateMachine : words.value}</b>
-        </div>
+        <>
+          {namesLog && (
+            <div className="log-disk log-bracket" aria-hidden="true">
+              <p className="line">
+                <i />
+                <b>{words.log}</b>
+                <i />
+              </p>
+            </div>
+          )}
+          <div className="machine-headings" style={style} aria-hidden="true">
+            {isTab && <span data-field="lastApplied">{words.applied}</span>}
+            <b>{isTab ? words.stateMachine : words.value}</b>
+          </div>
+        </>
       ),
       render: (geometry, freeFrom) =>
         isShown && (

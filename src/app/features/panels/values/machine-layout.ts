@@ -1,6 +1,6 @@
 /*
  * Places the keys in the boxes of the state machines. Every box has the same grid, so a key is at the same place in
- * every row. The largest text and the fewest lines that show all keys win. If none does, the less important keys are
+ * every row. The largest text that shows all keys wins, on as many lines as fit. If none does, the less important keys are
  * left out, and a single key that is still too long is shortened.
  */
 import { max, range, sum } from 'd3';
@@ -89,10 +89,8 @@ export function layOutMachines(
     for (const fontSize of FONT_SIZES_EM.filter(
       (size) => size <= Math.max(SMALL_TEXT_EM, room.height),
     )) {
-      for (let lines = 1; lines <= linesAt(fontSize); lines++) {
-        const layout = arrange(columns.length, fontSize, lines, 0);
-        if (layout.fits) return layout;
-      }
+      const layout = arrange(columns.length, fontSize, linesAt(fontSize), 0);
+      if (layout.fits) return layout;
     }
   }
   for (let count = columns.length; ; count--) {

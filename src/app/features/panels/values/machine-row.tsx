@@ -78,7 +78,7 @@ export function MachineRow(props: Props): Markup {
   );
   const boundsOf = (from: number, to: number): CSSProperties => {
     const { left, width } = indexRangePixelBounds(columns, { from, to });
-    return { '--left': `${spans.cells.left + left}px`, width };
+    return { '--left': `${spans.cells.left + left - 1}px`, width: width + 2 };
   };
   const classes = [applied && 'applying', missing && 'missing', isAfterCheck && 'after-check'];
   return (
@@ -102,7 +102,12 @@ export function MachineRow(props: Props): Markup {
         style={{ '--value-lines': layout.lines, fontSize: layout.fontSize * em }}
       >
         {missing && <MissingNote {...{ missing, layout, geometry }} />}
-        {!missing && count + cells.length === 0 && <small>{words.noValues}</small>}
+        {!missing && count + cells.length === 0 && (
+          <MissingNote
+            missing={{ text: words.noValues, short: words.none }}
+            {...{ layout, geometry }}
+          />
+        )}
         {cells.map(({ place, cell }) => (
           <Value
             key={`${place.column.kind} ${place.column.name}`}
@@ -155,6 +160,8 @@ export function MachineRow(props: Props): Markup {
 
 /** The share of a line that wrapped text is assumed to fill. */
 const FILLED_SHARE = 0.8;
+/** A narrower box would have a single word on each line. */
+const MIN_NOTE_EM = 5;
 
 function MissingNote({
   missing: { text, short },
@@ -162,7 +169,8 @@ function MissingNote({
   geometry,
 }: Pick<Props, 'layout' | 'geometry'> & { readonly missing: MissingValues }): Markup {
   const roomEm = (layout.width - SPARE_EM.cell) * geometry.rows.maxLines * FILLED_SHARE;
-  if (textWidth(text, SMALL_TEXT_EM) <= roomEm) return <small>{text}</small>;
+  if (textWidth(text, SMALL_TEXT_EM) <= roomEm && layout.width >= MIN_NOTE_EM)
+    return <small>{text}</small>;
   return (
     <small title={text}>
       <span aria-hidden="true">{short}</span>
@@ -195,7 +203,7 @@ function Value({ place, cell, em, fontSize, isMoving }: ValueProps): Markup {
     .filter(Boolean)
     .join('; ');
   const showsOld =
-    old !== null && rivals.length === 0 && valueTextWidth(`${text}  ${old}`, fontSize) <= width;
+    old !== null && rivals.length === 0 && valueTextWidth(`${text}   ${old}`, fontSize) <= width;
   const box = { left: left * em, maxWidth: width * em, '--value-line': line };
   const classes = [
     change && 'changed phase',
