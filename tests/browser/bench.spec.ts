@@ -27,7 +27,7 @@ test('The "page" benchmark reports a finite value for each metric', async ({ ben
 });
 
 test('The "long" benchmark reports a finite value for each metric', async ({ bench }) => {
-  const ms = { faults: 400, lecture: 400 };
+  const ms = { faults: 400, lecture: 400, requests: 400 };
   expectFinite(await measureLongRuns(bench, { ms, eventsByHand: 3, rounds: 1, frames: 1 }));
 });
 

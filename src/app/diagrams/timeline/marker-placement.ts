@@ -74,7 +74,8 @@ function spacedEvents(
   const kept: Record<MarkerKind, StoryEvent[]> = { fault: [], major: [], medium: [], minor: [] };
   for (const event of events) {
     const kind = MARKER_KIND_BY_EVENT[event.kind];
-    if (kind === null) continue;
+    // An automatic request has only its mark above the band.
+    if (kind === null || (event.kind === 'request' && event.isAutomatic)) continue;
     const last = kept[kind].at(-1);
     if (!last || storyItemPosition(event, axis) >= storyItemPosition(last, axis) + gap)
       kept[kind].push(event);

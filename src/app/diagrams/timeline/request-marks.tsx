@@ -70,7 +70,8 @@ export function RequestMarks({ placed: { bands, signs }, y, height }: MarksProps
     status === 'answered'
       ? bands
           .map(
-            ([from, to]) => `M${inUnits(from - 1)},-3H${inUnits(to + 1)}v8H${inUnits(from - 1)}Z`,
+            ([from, to]) =>
+              `M${inUnits(from - 1.5)},-3H${inUnits(to + 1.5)}v8H${inUnits(from - 1.5)}Z`,
           )
           .join('')
       : signs[status].map((x) => `M${inUnits(x)},0${SIGN_PATHS[status]}`).join('');

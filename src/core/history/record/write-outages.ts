@@ -44,7 +44,7 @@ export function findEndedOutage(
 
   const failed = ended
     .slice(position + 1)
-    .filter((one) => isWriteCall(one) && !isAnsweredWrite(one));
+    .filter((one) => one.end.event > event && isWriteCall(one) && !isAnsweredWrite(one));
   const firstUnsent = binarySearch(1, unsent.length + 1, (i) => unsent.at(i).event > event);
   const refused =
     failed.filter((one) => statusOfCall(one) === 'refused').length +
