@@ -1,5 +1,6 @@
 // @module-tag slow
 /* Checks what folds hide, and what the page says about them, from the servers' states and messages. No fact is read. */
+import { pairs } from 'd3';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
@@ -107,6 +108,28 @@ it('A fold hides no action, answer or change of a leader or a log, and only the 
     return events.length;
   });
   expect(hidden).toBeGreaterThan(500);
+});
+
+it('A long wait hides no change of a leader, a log or a vote, and overlaps no other fold', async () => {
+  let waits = 0;
+  const property = fc.property(arbitraryTalk, fc.constantFrom(700, 3000), (talk, waitMs) => {
+    const settings = { ...talk.origin.settings, electionTimeout: [1000, 2000] } as const;
+    const page = giveTalk({ ...talk, origin: { ...talk.origin, settings } }, waitMs);
+    const folds = foldsOf(page.store.getState());
+    expect(pairs(folds).filter(([a, b]) => a.to > b.from || a.from >= a.to)).toEqual([]);
+    const events = folds
+      .filter(({ isWait }) => isWait && ++waits)
+      .flatMap(({ from, to }) => eventsBetween(page, from, to - 1));
+    const wrong = events.filter(
+      ([before, after]) =>
+        after.event.kind === 'command' ||
+        lastingStateOf(before) !== lastingStateOf(after) ||
+        newVotesOf([before, after]).some(({ votedFor }) => !isInMinority(after, votedFor!)),
+    );
+    expect(wrong.map(([, { event }]) => event)).toEqual([]);
+  });
+  await fc.assert(property, { numRuns: RUNS });
+  expect(waits).toBeGreaterThanOrEqual(RUNS);
 });
 
 it('The headline of a step across a fold says what happened there', async () => {

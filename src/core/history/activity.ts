@@ -5,11 +5,12 @@
  *     news news      news                                  cause news
  *     |-active-|  |-active-| one heartbeat |---- quiet stretch ----|
  *
- * The wait for an election timeout is neither active nor quiet.
+ * The wait for an election timeout is neither active nor quiet. `long-waits.ts` finds those that are worth shortening.
  */
 import { arrivalTimeOf, isInFlight } from '../simulation/exchange.js';
 import type { World } from '../simulation/world.js';
 import { PersistentList } from '../util/persistent-list.js';
+import { endWaitAt, hasLongWaits, planWait, type LongWait } from './long-waits.js';
 import {
   bringsNews,
   NO_REPETITIONS,
@@ -43,19 +44,25 @@ export interface QuietStretch {
 export interface Activity {
   readonly periods: PersistentList<ActivePeriod>;
   readonly quietStretches: PersistentList<QuietStretch>;
+  readonly longWaits: PersistentList<LongWait>;
   readonly newsAt: number;
   /** The first time since the latest news at which a timer expired, or Infinity. */
   readonly repeatedAt: number;
   readonly repetitions: Repetitions;
 }
 
-export const NO_ACTIVITY: Activity = {
+const NO_ACTIVITY: Activity = {
   periods: PersistentList.empty,
   quietStretches: PersistentList.empty,
+  longWaits: PersistentList.empty,
   newsAt: 0,
   repeatedAt: Infinity,
   repetitions: NO_REPETITIONS,
 };
+
+/** Returns the record of a run's first world. */
+export const initialActivity = (world: World, votes: VoteHistory): Activity =>
+  withWaitPlanned(NO_ACTIVITY, world, votes);
 
 /** Returns whether a moment's event is news. */
 export const isAtNews = (moment: { readonly activity: Activity; readonly world: World }): boolean =>
@@ -68,12 +75,30 @@ export function updateActivity(
   votes: VoteHistory,
   isNotable: boolean,
 ): Activity {
+  return withWaitPlanned(withEvent(before, world, votes, isNotable), world, votes);
+}
+
+function withWaitPlanned(activity: Activity, world: World, votes: VoteHistory): Activity {
+  if (!hasLongWaits(world)) return activity;
+  const { newsAt, periods, repetitions } = activity;
+  const news = { newsAt, activeUntil: periods.last()?.to ?? 0, repetitions };
+  const longWaits = planWait(activity.longWaits, world, news, votes);
+  return longWaits === activity.longWaits ? activity : { ...activity, longWaits };
+}
+
+function withEvent(
+  before: Activity,
+  world: World,
+  votes: VoteHistory,
+  isNotable: boolean,
+): Activity {
   const repetitions = world.event.facts.reduce(rememberFact, before.repetitions);
   let activity = repetitions === before.repetitions ? before : { ...before, repetitions };
   if (isNotable || bringsNews(world, votes, before.repetitions, repetitions)) {
     activity = {
       periods: withNews(before.periods, world),
       quietStretches: withStretchEnded(before.quietStretches, world),
+      longWaits: endWaitAt(before.longWaits, world.time),
       newsAt: world.time,
       repeatedAt: Infinity,
       repetitions,

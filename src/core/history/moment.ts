@@ -23,7 +23,7 @@ import {
   type VoteHistory,
 } from './vote-history.js';
 import { findDiskProblems } from '../safety/disk-problems.js';
-import { NO_ACTIVITY, updateActivity, type Activity } from './activity.js';
+import { initialActivity, updateActivity, type Activity } from './activity.js';
 import {
   withClientFact,
   callsOfNewCluster,
@@ -83,7 +83,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
     deliveries: PersistentList.empty,
     duplicated: [],
     deviations: NO_DEVIATIONS,
-    activity: NO_ACTIVITY,
+    activity: initialActivity(world, initialVoteHistory(world)),
     record: createRecord(world),
     beforeAction: null,
   };

@@ -1,6 +1,6 @@
 import type { ReadRoundField, ReplyInput } from './messages.js';
 import type { LeaderCapabilityState, NodeId, PendingRead, RaftNode } from './node.js';
-import { followersOf } from './quorum.js';
+import { followersOf, hasQuorum, voterSetsOf } from './quorum.js';
 import { FIGURE_2_RULES, type Rules } from './rules.js';
 import type { StepContext } from './step-context.js';
 
@@ -68,6 +68,14 @@ export function recentlyHeardNodes(
 ): readonly NodeId[] {
   const heardAt = node.leadership?.beyond?.heardAt ?? {};
   return [node.id, ...followersOf(node).filter((peer) => isRecent(heardAt[peer] ?? -Infinity))];
+}
+
+/** Returns the latest time, up to `now`, since which a leader has heard from a majority; undefined if it never has. */
+export function lastMajorityContact(node: RaftNode, rules: Rules, now: number): number | undefined {
+  const heardSince = (at: number) => recentlyHeardNodes(node, (heardAt) => heardAt >= at);
+  return [now, ...Object.values(node.leadership?.beyond?.heardAt ?? {})]
+    .toSorted((a, b) => b - a)
+    .find((at) => hasQuorum(voterSetsOf(node, rules), heardSince(at), rules));
 }
 
 /** Returns the leader and the followers that have confirmed a read (D§6.4). */

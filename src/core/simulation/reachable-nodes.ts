@@ -1,5 +1,6 @@
 import type { NodeId, RaftNode } from '../raft/node.js';
 import { followersOf, hasQuorum, voterSetsOf } from '../raft/quorum.js';
+import type { RaftServer } from '../server/raft-server.js';
 import { findServer, linkName, rulesOf, type World } from './world.js';
 
 /** The nodes that a leader can reach, including itself. A paused leader reaches nobody. */
@@ -9,6 +10,15 @@ export function nodesReachableFrom({ servers, cuts }: World, leader: NodeId): re
     .filter(({ id, status }) => status === 'up' && !cuts.includes(linkName(leader, id)))
     .map(({ id }) => id);
 }
+
+/** True if the heartbeats of a leader arrive at a server, and reset its election timer. */
+export const isReachedByLeader = (world: World, { id, node }: RaftServer): boolean =>
+  world.servers.some(
+    (leader) =>
+      leader.node.leadership !== null &&
+      leader.node.currentTerm >= node.currentTerm &&
+      nodesReachableFrom(world, leader.id).includes(id),
+  );
 
 /** The nodes that can exchange messages with a node in both directions, including itself. None if it is not up. */
 export function nodesConnectedTo(world: World, id: NodeId): readonly NodeId[] {

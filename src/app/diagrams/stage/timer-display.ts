@@ -1,7 +1,6 @@
 import { range, scaleLinear, type ScaleLinear } from 'd3';
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
-import type { RaftServer } from '../../../core/server/raft-server.js';
-import { nodesReachableFrom } from '../../../core/simulation/reachable-nodes.js';
+import { isReachedByLeader } from '../../../core/simulation/reachable-nodes.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
 import type { World } from '../../../core/simulation/world.js';
 import type { Point } from './geometry.js';
@@ -51,15 +50,10 @@ export function findTimersOutlastingScenario(
 
 /** Returns the running servers whose election timers compete, because no leader reaches them. */
 export function findCompetingTimers(world: World): readonly NodeId[] {
-  const leaders = world.servers.filter(({ node }) => node.leadership !== null);
-  const isLed = ({ id, node }: RaftServer): boolean =>
-    leaders.some(
-      (leader) =>
-        leader.node.currentTerm >= node.currentTerm &&
-        nodesReachableFrom(world, leader.id).includes(id),
-    );
   return world.servers
-    .filter((one) => one.status === 'up' && displayedTimerOf(one.node) && !isLed(one))
+    .filter(
+      (one) => one.status === 'up' && displayedTimerOf(one.node) && !isReachedByLeader(world, one),
+    )
     .map(({ id }) => id);
 }
 

@@ -1,14 +1,18 @@
 /*
- * A fold is a quiet stretch that the page shortens. Steps, playback, clips, the timeline and Space-time all get their
- * folds from here. All times are in ms.
+ * A fold is a quiet stretch or a long wait that the page shortens. Steps, playback, clips, the timeline and Space-time
+ * all get their folds from here. All times are in ms.
  */
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Activity, QuietStretch } from '../../../core/history/activity.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import type { AppState } from '../state/app-state.js';
 import { activeStops, departureFromScript, outlineOf } from './scenario-stops.js';
 
-export type Fold = QuietStretch;
+export interface Fold extends QuietStretch {
+  /** Set for a long wait, whose end is known before the run has reached it. */
+  readonly isWait?: true;
+}
 type TimeRange = readonly [from: number, to: number];
 export type FoldingState = Pick<
   AppState,
@@ -44,27 +48,62 @@ export function unfoldedRangesOf(state: FoldingState): readonly TimeRange[] {
 const NO_FOLDS: readonly Fold[] = [];
 
 /** The lists are held weakly. A run keeps many past moments, and would otherwise keep a whole list for each of them. */
-const cache = new WeakMap<
-  Activity['quietStretches'],
-  { readonly bounds: readonly number[]; readonly folds: WeakRef<readonly Fold[]> }
->();
+type FoldCache = WeakMap<
+  object,
+  { readonly inputs: readonly unknown[]; readonly folds: WeakRef<readonly Fold[]> }
+>;
+const [quietCache, allCache]: readonly [FoldCache, FoldCache] = [new WeakMap(), new WeakMap()];
+
+/** Returns the parts of some folds that lie outside `unfoldedRangesOf`. `list` is called only if an input has changed. */
+function cachedFolds(
+  cache: FoldCache,
+  state: FoldingState,
+  [key, ...others]: readonly [object, ...object[]],
+  list: () => readonly Fold[],
+): readonly Fold[] {
+  const ranges = unfoldedRangesOf(state);
+  const [cached, inputs] = [cache.get(key), [...others, ...ranges.flat()]];
+  const known = cached?.folds.deref();
+  if (known !== undefined && shallow(cached?.inputs, inputs)) return known;
+  const parts = withoutRanges(list(), ranges);
+  const folds = parts.length === 0 ? NO_FOLDS : parts;
+  cache.set(key, { inputs, folds: new WeakRef(folds) });
+  return folds;
+}
+
+/** Lists only the folds of quiet stretches. Steps use these, because a step passes a wait anyway. */
+export function quietFoldsOf(state: FoldingState): readonly Fold[] {
+  const { quietStretches } = state.branch.tip.activity;
+  if (quietStretches.length === 0) return NO_FOLDS;
+  return cachedFolds(quietCache, state, [quietStretches], () => [...quietStretches]);
+}
 
 /** Lists the folds of the current branch in order. The list is the same object until a fold begins or ends. */
 export function foldsOf(state: FoldingState): readonly Fold[] {
-  const { quietStretches } = state.branch.tip.activity;
-  if (quietStretches.length === 0) return NO_FOLDS;
-  const ranges = unfoldedRangesOf(state);
-  const [cached, bounds] = [cache.get(quietStretches), ranges.flat()];
-  const known = cached?.folds.deref();
-  if (known !== undefined && shallow(cached?.bounds, bounds)) return known;
-  const parts = ranges.reduce(
-    (rest, range) => rest.flatMap((fold) => partsOutside(range, fold)),
-    [...quietStretches],
-  );
-  const folds = parts.length === 0 ? NO_FOLDS : parts;
-  cache.set(quietStretches, { bounds, folds: new WeakRef(folds) });
-  return folds;
+  const { activity } = state.branch.tip;
+  if (activity.longWaits.length === 0 || !foldsWaits(state)) return quietFoldsOf(state);
+  const { longWaits, quietStretches } = activity;
+  return cachedFolds(allCache, state, [longWaits, quietStretches], () => mergeFolds(activity));
 }
+
+/** A lesson or a challenge leaves the learner its time to act, and the timers of real servers are only estimated. */
+const foldsWaits = ({ branch, runDescription }: FoldingState): boolean =>
+  !branch.tip.isObserved &&
+  (runDescription === null || !(runDescription.lesson || hasChallengeGoal(runDescription)));
+
+/** Lists the waits and the quiet stretches in order. A time that belongs to both is left to the wait. */
+function mergeFolds({ longWaits, quietStretches }: Activity): readonly Fold[] {
+  const waits = [...longWaits].map((wait): Fold => ({ ...wait, causeAt: wait.to, isWait: true }));
+  const waitByNews = new Map(waits.map((wait) => [wait.newsAt, wait]));
+  const quiet = [...quietStretches].flatMap((stretch) => {
+    const wait = waitByNews.get(stretch.newsAt);
+    return wait === undefined ? stretch : partsOutside([wait.from, wait.to], stretch);
+  });
+  return [...waits, ...quiet].toSorted((a, b) => a.from - b.from);
+}
+
+const withoutRanges = (folds: readonly Fold[], ranges: readonly TimeRange[]): readonly Fold[] =>
+  ranges.reduce((rest, range) => rest.flatMap((fold) => partsOutside(range, fold)), folds);
 
 function partsOutside([from, to]: TimeRange, fold: Fold): readonly Fold[] {
   const before = { ...fold, causeAt: Math.min(fold.causeAt, from), to: Math.min(fold.to, from) };

@@ -55,8 +55,10 @@ const MAX_EVENTS_PLANNED = 3000;
 const NOTICING_MS = 300;
 /** A demonstration's text describes what is playing, so it is read along instead of beforehand. */
 const MAX_SET_UP_WAIT_MS = 1400;
-/** The longest that playback takes to cross a recorded fold, in real ms. */
+/** The longest that playback takes to cross a fold, in real ms. */
 const CROSSING_MS = 2000;
+/** The lowest speed in a long wait. News can divide a wait, and each part should not take `CROSSING_MS`. */
+const MIN_SPEED_IN_WAIT = 3 / 4;
 
 /** Decides how fast a run plays and where its clock waits, on the page and in clips. */
 export class PlaybackPacer {
@@ -99,7 +101,10 @@ export class PlaybackPacer {
     return { speed, gapSpeed, highlightMs, axis, crossing };
   }
 
-  /** Plans the way through the next wait or fold. A fold ends with the recorded run, because the present plays normally. */
+  /**
+   * Plans the way through the next wait or fold. A quiet stretch ends with the recorded run, because the present plays
+   * normally.
+   */
   #nextCrossing(state: AppState, time: number): FoldCrossing | undefined {
     const waits = state.preferences.skipQuiet ? this.#stretchOf(state)?.idleCrossings : null;
     if (waits) {
@@ -107,11 +112,11 @@ export class PlaybackPacer {
       return wait && { ...wait, speed: Math.max(wait.speed, state.speed) };
     }
     const end = state.branch.tip.world.time;
-    const isReplaying = state.playing && time < end;
-    const fold = isReplaying ? findFoldEndingAfter(this.#foldsOf(state), time) : undefined;
-    if (fold === undefined) return undefined;
-    const [from, to] = [fold.from, Math.min(fold.causeAt, end)];
-    return { from, to, speed: Math.max(gapSpeedFor(state.speed), (to - from) / CROSSING_MS) };
+    const fold = state.playing ? findFoldEndingAfter(this.#foldsOf(state), time) : undefined;
+    if (fold === undefined || (time >= end && !fold.isWait)) return undefined;
+    const [from, to] = [fold.from, fold.isWait ? fold.to : Math.min(fold.causeAt, end)];
+    const lowest = Math.max(gapSpeedFor(state.speed), fold.isWait ? MIN_SPEED_IN_WAIT : 0);
+    return { from, to, speed: Math.max(lowest, (to - from) / CROSSING_MS) };
   }
 
   #isCrossingFold(state: AppState, time: number): boolean {

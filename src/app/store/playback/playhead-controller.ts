@@ -30,7 +30,7 @@ import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy
 import type { AppState, SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
 import { createDrawnStore, type DrawnStore } from './drawn-store.js';
-import { foldsOf } from './folds.js';
+import { foldsOf, quietFoldsOf } from './folds.js';
 import { isAtRest } from '../../../core/history/quiet-future.js';
 import { isAtNews } from '../../../core/history/activity.js';
 import { namesCycle } from '../../../teaching/headline/cycle-subject.js';
@@ -211,7 +211,7 @@ export class PlayheadController {
       ...this.past,
       // Ignore scenario stops while a tool such as Predict is active, because their headlines are hidden then.
       stops: state.tool === null ? activeStops(state) : [],
-      folds: foldsOf({ ...state, branch }),
+      folds: quietFoldsOf({ ...state, branch }),
       tip: branch.tip,
       stepSize,
       showsRecords: showsReplication(state),

@@ -1,6 +1,5 @@
-import { recentlyHeardNodes } from '../../../core/raft/follower-contact.js';
+import { lastMajorityContact, recentlyHeardNodes } from '../../../core/raft/follower-contact.js';
 import { termAt, type NodeId, type RaftNode } from '../../../core/raft/node.js';
-import { hasQuorum, voterSetsOf } from '../../../core/raft/quorum.js';
 import { hasGivenUpLease } from '../../../core/raft/lease.js';
 import { rulesOf, stepClockAndTimeoutsFor, type World } from '../../../core/simulation/world.js';
 
@@ -33,9 +32,7 @@ export function leaderQuorumContact(
   const beyond = node.leadership?.beyond;
   if (beyond == null || !(rules.checksQuorum() || rules.readsByLease())) return null;
   const heardSince = (at: number) => recentlyHeardNodes(node, (heardAt) => heardAt >= at);
-  const at = [time, ...Object.values(beyond.heardAt)]
-    .toSorted((a, b) => b - a)
-    .find((candidate) => hasQuorum(voterSetsOf(node, rules), heardSince(candidate), rules));
+  const at = lastMajorityContact(node, rules, time);
   const { seed, settings, oddities } = world;
   const [minTimeout, maxTimeout] =
     stepClockAndTimeoutsFor(seed, settings, 0, 0, oddities.clocks[node.id] ?? 1).electionTimeouts ??

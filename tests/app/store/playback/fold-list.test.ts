@@ -15,7 +15,7 @@ const quietStretches = PersistentList.of([STRETCH]);
 const stateWith = (runDescription: object | null, actionTimes: number[] = [], skipQuiet = true) =>
   ({
     branch: {
-      tip: { activity: { quietStretches } },
+      tip: { activity: { quietStretches, longWaits: PersistentList.empty } },
       actions: actionTimes.map((at) => ({ after: 0, timed: { at } })),
     },
     preferences: { skipQuiet },
