@@ -1,4 +1,5 @@
 // @module-tag slow
+import { greatest, median } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   describeTrials,
@@ -6,8 +7,12 @@ import {
 } from '../../src/app/features/controls/setup/describe-trials.js';
 import { layOutTrialDots } from '../../src/app/features/controls/setup/place-dots.js';
 import { scenarioOfTrial } from '../../src/app/features/controls/setup/watch-trial.js';
-import { DEFAULT_SETTINGS } from '../../src/core/simulation/settings.js';
-import { advanceWorldOneEvent } from '../../src/core/simulation/advance-world.js';
+import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';
+import {
+  advanceWorldOneEvent,
+  advanceWorldToTime,
+} from '../../src/core/simulation/advance-world.js';
+import type { Exchange } from '../../src/core/simulation/exchange.js';
 import { createWorld, nextEventAt, type Origin } from '../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../src/core/util/progress-generators.js';
 import { enClusterSetup } from '../../src/i18n/en/cluster-setup.js';
@@ -17,7 +22,9 @@ import {
   runCrashTrials,
   type CrashTrial,
   type Trial,
+  withLinksOf,
 } from '../../src/teaching/timeouts/crash-trials.js';
+import { slowLink } from '../support/short-runs.js';
 
 const words = enClusterSetup.newLeader;
 const COUNT = 20;
@@ -38,6 +45,8 @@ const CLUSTERS: Readonly<Record<string, Omit<Origin, 'seed'>>> = {
     capabilities: ['learners'],
     members: ['S2', 'S3', 'S5'],
   },
+  'etcd’s timing': { capabilities: ETCD_CAPABILITIES, settings: { electionTimeout: [1000, 2000] } },
+  'a slow link': { agenda: [{ at: 0, command: slowLink('S2', 'S3', 90) }] },
   'no disks': { preset: 'memory-only' },
 };
 
@@ -134,9 +143,12 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
   });
 
   it('draws each dot at its time, or beyond the axis if it takes longer', () => {
-    const settings = { ...DEFAULT_SETTINGS, ...cluster.settings };
     const crashes = crashTrialsByDuration(trials);
-    const { dots, scale, radius } = layOutTrialDots(crashes, settings, { width: 600, height: 200 });
+    const { dots, scale, radius } = layOutTrialDots(
+      crashes,
+      { seed: 7, ...cluster },
+      { width: 600, height: 200 },
+    );
     const [, end = 0] = scale.domain();
     const misplaced = dots.filter(({ trial: { successor, duration }, x }) =>
       x > scale(end) + 2 * radius
@@ -144,6 +156,71 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
         : successor === null || Math.abs(x - scale(duration)) > 2 * radius,
     );
     expect(misplaced).toEqual([]);
+  });
+});
+
+const termOf = ({ request }: Exchange) => ('term' in request ? request.term : 0);
+
+/** Plays the scenario behind a dot until a time, and lists the messages between servers. */
+function messagesOf(trial: CrashTrial, until: number) {
+  const latest = new Map<number, Exchange>();
+  let world = createWorld(scenarioOfTrial(trial).run.origin);
+  while (nextEventAt(world) <= until) {
+    world = advanceWorldOneEvent(world);
+    for (const exchange of world.exchanges) latest.set(exchange.id, exchange);
+  }
+  return [...latest.values()];
+}
+
+describe("Setup's plot for a run with three sites", () => {
+  const SITES = [['S1', 'S2'], ['S3', 'S4'], ['S5']];
+  const isLocal = (from: string, to: string) =>
+    SITES.some((site) => site.includes(from) && site.includes(to));
+  const cluster: Origin = { seed: 7, nodes: 5 };
+
+  function trialsWithSites(): readonly CrashTrial[] {
+    const ids = SITES.flat();
+    const agenda = ids.flatMap((from) =>
+      ids
+        .filter((to) => !isLocal(from, to))
+        .map((to) => ({ at: 0, command: slowLink(from, to, 60) })),
+    );
+    const world = advanceWorldToTime(createWorld({ ...cluster, agenda }), 500);
+    return runGeneratorToEnd(runCrashTrials(withLinksOf(world, cluster), COUNT)).filter(hasCrash);
+  }
+
+  it('measures from the crash until the next leader’s first message, over the links of that run', () => {
+    const trials = trialsWithSites();
+    expect(trials).toHaveLength(COUNT);
+    for (const trial of trials) {
+      const crashAt = trial.origin.agenda?.find(({ command }) => command.do === 'kill')?.at ?? NaN;
+      const messages = messagesOf(trial, crashAt + trial.duration + 300);
+      const appends = messages.filter(({ path }) => path === '/append_entries');
+      const last = greatest(
+        appends.filter(({ sentAt }) => sentAt < crashAt),
+        termOf,
+      )!;
+      const first = appends.find((one) => termOf(one) > termOf(last))!;
+      expect(trial).toMatchObject({
+        crashed: last.from,
+        successor: first.from,
+        duration: first.sentAt - crashAt,
+      });
+      expect(
+        messages.filter(({ from, sentAt }) => from === last.from && sentAt >= crashAt),
+      ).toEqual([]);
+      const wrongDelays = messages.filter(({ from, to, sentAt, arrivesAt }) =>
+        isLocal(from, to) ? arrivesAt - sentAt > 25 : arrivesAt - sentAt !== 60,
+      );
+      expect(wrongDelays).toEqual([]);
+    }
+  });
+
+  it('takes longer than without the slow links', () => {
+    const [slow, usual] = [trialsWithSites(), trialsOf(cluster).filter(hasCrash)].map((trials) =>
+      median(trials, ({ duration }) => duration),
+    );
+    expect(slow).toBeGreaterThan(usual! + 60);
   });
 });
 

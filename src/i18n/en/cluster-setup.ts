@@ -78,7 +78,9 @@ export const enClusterSetup = {
     withoutSplit: 'no split vote',
     withSplit: 'split vote',
     longer: 'longer',
-    axis: 'ms after the crash. Each dot is a run: choose one to watch it.',
+    axis: 'ms from the crash until another server wins an election. Each dot is a run: choose one to watch it.',
+    links: (count: number) =>
+      `The runs include your settings for ${count} link${count === 1 ? '' : 's'}, which a new cluster does not keep.`,
     plot: 'Runs, from the fastest to the slowest. Press Enter to watch one.',
     outcome: ({ successor, duration }: CrashOutcome): string =>
       successor === null

@@ -61,7 +61,8 @@ export const zhClusterSetup: ClusterSetupWords = {
     withoutSplit: '没有选票分裂',
     withSplit: '有选票分裂',
     longer: '更久',
-    axis: '宕机后的时间（ms）。每个点是一次运行，选一个即可观看。',
+    axis: '从宕机到另一台服务器当选的时间（ms）。每个点是一次运行，选一个即可观看。',
+    links: (count) => `这些运行计入了 ${count} 条链路的单独设置。新集群不保留这些设置。`,
     plot: '各次运行，从最快到最慢。按 Enter 观看。',
     outcome: ({ successor, duration }) =>
       `${formatMs(duration)} ms 后${successor === null ? '仍没有' : '选出'}新的领导者`,

@@ -1,9 +1,17 @@
+import { sum } from 'd3-array';
 import { createFirstMoment, nextMoment, type Moment } from '../../core/history/moment.js';
 import { findSplitOfTerm } from '../../core/history/record/term-outcomes.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { TimedCommand } from '../../core/simulation/command.js';
+import type { SimulationCommand, TimedCommand } from '../../core/simulation/command.js';
 import { RandomPurpose, seededRandom } from '../../core/simulation/random.js';
-import { findLeader, nextEventAt, type Origin } from '../../core/simulation/world.js';
+import {
+  createWorld,
+  findLeader,
+  linkName,
+  nextEventAt,
+  type Origin,
+  type World,
+} from '../../core/simulation/world.js';
 import { SCENARIO_LIMITS } from '../scenarios/expectation-validators.js';
 
 const TRIAL_COUNT = 100;
@@ -24,9 +32,13 @@ export interface CrashTrial {
   readonly successor: NodeId | null;
   /** From the crash until the successor won, or until the trial gave up. */
   readonly duration: number;
+  /** The part of the duration that is spent in long waits, which playback shortens. */
+  readonly waited: number;
   /** True if the vote was split in a term after the crashed leader's, and before the successor's. */
   readonly hasSplitVote: boolean;
 }
+
+type LinkCommand = Extract<SimulationCommand, { do: 'link' }>;
 
 /** A run that had no leader to crash, up to a time in ms. */
 interface LeaderlessTrial {
@@ -37,22 +49,48 @@ export type Trial = CrashTrial | LeaderlessTrial;
 
 export const hasCrash = (trial: Trial): trial is CrashTrial => 'crashed' in trial;
 
-/** Crashes the leader in runs that differ only in their seeds. Yields its progress from 0 to 1. */
+/** Returns an origin whose links start with the delays and losses of a world's single links, where it has both servers. */
+export function withLinksOf({ oddities }: World, origin: Origin): Origin {
+  const ids = serverIdsOf(origin);
+  const commands = ids.flatMap((from) =>
+    ids.flatMap((to): TimedCommand[] => {
+      const quality = oddities.links[linkName(from, to)];
+      return quality ? [{ at: 0, command: { do: 'link', from, to, ...quality } }] : [];
+    }),
+  );
+  return commands.length === 0
+    ? origin
+    : { ...origin, agenda: [...commands, ...(origin.agenda ?? [])] };
+}
+
+/** Lists the commands with which an origin sets single links, one for each direction. */
+export const linkCommandsOf = ({ agenda = [] }: Origin): readonly LinkCommand[] =>
+  agenda.map(({ command }) => command).filter((command) => command.do === 'link');
+
+const serverIdsOf = (origin: Origin): readonly NodeId[] =>
+  createWorld(origin).servers.map(({ id }) => id);
+
+/**
+ * Crashes the leader in runs that differ in their seeds. The voters take turns to start the first election, because
+ * with unequal links it matters which one leads. Yields its progress from 0 to 1.
+ */
 export function* runCrashTrials(origin: Origin, count = TRIAL_COUNT): Generator<number, Trial[]> {
   const trials: Trial[] = [];
+  const voters = origin.members ?? serverIdsOf(origin);
   for (let i = 0; i < count; i++) {
     // Reduce the seed modulo 2³², so that adding `i` gives a safe integer.
-    trials.push(runCrashTrial({ ...origin, seed: (origin.seed % 2 ** 32) + i }));
+    const seed = (origin.seed % 2 ** 32) + i;
+    trials.push(runCrashTrial({ ...origin, seed }, voters[i % voters.length]!));
     yield i / count;
   }
   return trials;
 }
 
-function runCrashTrial(cluster: Origin): Trial {
+function runCrashTrial(cluster: Origin, firstCandidate: NodeId): Trial {
   // Make one server time out immediately, because only the election after the crash is measured.
   const agenda: TimedCommand[] = [
     ...(cluster.agenda ?? []),
-    { at: 0, command: { do: 'time-out', node: cluster.members?.[0] ?? 'S1' } },
+    { at: 0, command: { do: 'time-out', node: firstCandidate } },
   ];
   const before = playUntilCrash(createFirstMoment({ ...cluster, agenda }));
   const leader = findLatestLeader(before.moment);
@@ -71,6 +109,9 @@ function runCrashTrial(cluster: Origin): Trial {
     crashAt: crash.at,
     successor: won?.leader ?? null,
     duration: time - crash.at,
+    waited: sum(moment.activity.longWaits, ({ from, to }) =>
+      from > crash.at ? Math.max(0, Math.min(to, time) - from) : 0,
+    ),
     hasSplitVote: moment.votes
       .slice(1)
       .filter(({ term }) => term > oldTerm && term < (won?.term ?? Infinity))

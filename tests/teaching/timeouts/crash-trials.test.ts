@@ -1,8 +1,14 @@
 import { deviation, mean } from 'd3';
 import { describe, expect, it } from 'vitest';
-import type { Origin } from '../../../src/core/simulation/world.js';
+import { advanceWorldToTime } from '../../../src/core/simulation/advance-world.js';
+import { createWorld, type Origin } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
-import { hasCrash, runCrashTrials } from '../../../src/teaching/timeouts/crash-trials.js';
+import {
+  hasCrash,
+  linkCommandsOf,
+  runCrashTrials,
+  withLinksOf,
+} from '../../../src/teaching/timeouts/crash-trials.js';
 
 const COUNT = 1000;
 
@@ -29,6 +35,30 @@ describe('A trial', () => {
 
   it('has no crash if no leader is ever elected', () => {
     expect(hasCrash(trialOf({ settings: { loss: 1 } }))).toBe(false);
+  });
+});
+
+describe('The trials', () => {
+  it('crash each voter in turn', () => {
+    const origin: Origin = {
+      seed: 1,
+      nodes: 4,
+      capabilities: ['learners'],
+      members: ['S1', 'S3', 'S4'],
+    };
+    const trials = runGeneratorToEnd(runCrashTrials(origin, 4)).filter(hasCrash);
+    expect(trials.map(({ crashed }) => crashed)).toEqual(['S1', 'S3', 'S4', 'S1']);
+  });
+
+  it('take the delay and loss of each direction of a link, if they have both of its servers', () => {
+    const links = [
+      { do: 'link', from: 'S3', to: 'S1', latency: [70, 90], loss: null },
+      { do: 'link', from: 'S3', to: 'S2', latency: null, loss: 0.2 },
+      { do: 'link', from: 'S3', to: 'S4', latency: [70, 90], loss: null },
+    ] as const;
+    const agenda = links.map((command) => ({ at: 0, command }));
+    const world = advanceWorldToTime(createWorld({ seed: 1, nodes: 4, agenda }), 1);
+    expect(linkCommandsOf(withLinksOf(world, { seed: 1, nodes: 3 }))).toEqual(links.slice(0, 2));
   });
 });
 

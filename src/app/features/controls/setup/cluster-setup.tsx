@@ -33,7 +33,8 @@ export function ClusterSetupForm() {
   const isEmbedded = useAppState(({ embedding }) => embedding !== 'none');
   const [lastVisitRun] = useState(() => (isEmbedded ? null : readLastVisitRun()));
   const isOwnRun = useAppState(isFreePlay);
-  const [before] = useState(() => setupDraftOf(raftarium.playhead().moment.world));
+  const [world] = useState(() => raftarium.playhead().moment.world);
+  const [before] = useState(() => setupDraftOf(world));
   const [draft = before, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
   useBlurOnLeave();
   function onChange(changes: Partial<SetupDraft>): void {
@@ -107,7 +108,7 @@ export function ClusterSetupForm() {
       </header>
       <ServerCountAndVoterFields draft={draft} onChange={onChange} />
       <TimingFields draft={draft} onChange={onChange}>
-        <LeaderFailoverTimePlot draft={draft} />
+        <LeaderFailoverTimePlot draft={draft} world={world} />
       </TimingFields>
       <RaftVariantFields draft={draft} onChange={onChange} />
     </div>

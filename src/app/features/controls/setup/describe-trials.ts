@@ -1,7 +1,9 @@
 import { min, sort } from 'd3';
+import type { Origin } from '../../../../core/simulation/world.js';
 import type { ClusterSetupWords } from '../../../../i18n/en/cluster-setup.js';
 import {
   hasCrash,
+  linkCommandsOf,
   type CrashTrial,
   type Trial,
 } from '../../../../teaching/timeouts/crash-trials.js';
@@ -13,6 +15,15 @@ export const crashTrialsByDuration = (trials: readonly Trial[]): readonly CrashT
     ({ successor }) => successor === null,
     ({ duration }) => duration,
   );
+
+/** Says how many links have their own settings in the trials, or returns null if none has. */
+export function describeLinks(
+  origin: Origin,
+  words: ClusterSetupWords['newLeader'],
+): string | null {
+  const pairs = new Set(linkCommandsOf(origin).map(({ from, to }) => [from, to].toSorted().join()));
+  return pairs.size === 0 ? null : words.links(pairs.size);
+}
 
 /** Summarizes the plotted trials in a few sentences. */
 export function describeTrials(

@@ -1,8 +1,10 @@
-import { useId } from 'react';
+import { useId, useMemo } from 'react';
+import type { World } from '../../../../core/simulation/world.js';
+import { withLinksOf } from '../../../../teaching/timeouts/crash-trials.js';
 import { useApp } from '../../../ui/app-context.js';
-import { describeTrials, crashTrialsByDuration } from './describe-trials.js';
+import { describeLinks, describeTrials, crashTrialsByDuration } from './describe-trials.js';
 import { useClusterSetupWords } from './number-field.js';
-import { toleratedFailures, type SetupDraft } from './setup-draft.js';
+import { runOriginOfDraft, toleratedFailures, type SetupDraft } from './setup-draft.js';
 import { TrialPlot } from './trial-plot.js';
 import { useCrashTrials } from './use-crash-trials.js';
 import { watchTrial } from './watch-trial.js';
@@ -10,10 +12,12 @@ import './new-leader-times.css';
 
 interface Props {
   readonly draft: SetupDraft;
+  /** The run from which Setup was opened. The trials use its links. */
+  readonly world: World;
 }
 
 /** Plots how long a cluster with the settings entered in Setup takes to replace a crashed leader. */
-export function LeaderFailoverTimePlot({ draft }: Props) {
+export function LeaderFailoverTimePlot({ draft, world }: Props) {
   const words = useClusterSetupWords().newLeader;
   return (
     <div className="new-leader column">
@@ -21,18 +25,20 @@ export function LeaderFailoverTimePlot({ draft }: Props) {
       {toleratedFailures(draft) === 0 ? (
         <p className="muted">{words.noMajority}</p>
       ) : (
-        <Trials draft={draft} />
+        <Trials draft={draft} world={world} />
       )}
     </div>
   );
 }
 
-function Trials({ draft }: Props) {
+function Trials({ draft, world }: Props) {
   const words = useClusterSetupWords().newLeader;
   const { raftarium } = useApp();
   const summaryId = useId();
-  const latest = useCrashTrials(draft);
-  const isCurrent = latest?.draft === draft;
+  const origin = useMemo(() => withLinksOf(world, runOriginOfDraft(draft)), [draft, world]);
+  const links = describeLinks(origin, words);
+  const latest = useCrashTrials(origin);
+  const isCurrent = latest?.origin === origin;
   const crashes = crashTrialsByDuration(latest?.trials ?? []);
   return (
     <>
@@ -42,12 +48,13 @@ function Trials({ draft }: Props) {
       {latest !== null && crashes.length > 0 && (
         <TrialPlot
           trials={crashes}
-          settings={latest.draft.settings}
+          origin={latest.origin}
           isStale={!isCurrent}
           summaryId={summaryId}
           onWatch={(trial, watched) => void watchTrial(raftarium, trial, watched)}
         />
       )}
+      {links !== null && <p className="note">{links}</p>}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import { groups, max, min, scaleLinear } from 'd3';
-import type { SimulationSettings } from '../../../../core/simulation/settings.js';
-import type { CrashTrial } from '../../../../teaching/timeouts/crash-trials.js';
+import { DEFAULT_SETTINGS } from '../../../../core/simulation/settings.js';
+import type { Origin } from '../../../../core/simulation/world.js';
+import { linkCommandsOf, type CrashTrial } from '../../../../teaching/timeouts/crash-trials.js';
 import type { Size } from '../../../ui/use-element-size.js';
 
 /** The plot's margins, in px. */
@@ -14,15 +15,20 @@ const LONGER_COLUMNS = 5;
  */
 export function layOutTrialDots(
   trials: readonly CrashTrial[],
-  { electionTimeout, latency }: SimulationSettings,
+  origin: Origin,
   { width, height }: Size,
 ) {
+  const { electionTimeout, latency } = { ...DEFAULT_SETTINGS, ...origin.settings };
+  const slowest = Math.max(
+    latency[1],
+    max(linkCommandsOf(origin), (link) => link.latency?.[1]) ?? 0,
+  );
   const pitch = Math.max(7, Math.min(11, width / 55));
   const longerX = width - (LONGER_COLUMNS / 2 + 1) * pitch;
   const axisRight = longerX - (LONGER_COLUMNS / 2) * pitch - MARGIN.beforeLonger;
   const axisY = height - MARGIN.bottom;
   // The axis is sized from the settings instead of the random results. It has room for about three elections.
-  const scale = scaleLinear([0, 3 * (electionTimeout[1] + latency[1])], [MARGIN.left, axisRight]);
+  const scale = scaleLinear([0, 3 * (electionTimeout[1] + slowest)], [MARGIN.left, axisRight]);
   const [, roundEnd = 0] = scale.nice(5).domain();
   // End the axis no later than where a trial timed out, because that trial's real duration is unknown.
   const waited = min(trials, ({ successor, duration }) => (successor === null ? duration : null));

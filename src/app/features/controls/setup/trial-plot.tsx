@@ -1,6 +1,6 @@
 import { leastIndex, pointer } from 'd3';
 import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import type { SimulationSettings } from '../../../../core/simulation/settings.js';
+import type { Origin } from '../../../../core/simulation/world.js';
 import { formatMs } from '../../../../i18n/format-ms.js';
 import type { CrashTrial } from '../../../../teaching/timeouts/crash-trials.js';
 import { useApp } from '../../../ui/app-context.js';
@@ -26,7 +26,8 @@ const TICK_DISTANCE = 90;
 interface TrialPlotProps {
   /** The trials to plot, fastest first. */
   readonly trials: readonly CrashTrial[];
-  readonly settings: SimulationSettings;
+  /** The cluster that the trials have in common. */
+  readonly origin: Origin;
   /** True while the plot still shows results for earlier settings. */
   readonly isStale: boolean;
   readonly summaryId: string;
@@ -34,7 +35,7 @@ interface TrialPlotProps {
 }
 
 /** Plots a dot for each trial. Dots are too small to tap, so a press anywhere on the plot selects the nearest dot. */
-export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: TrialPlotProps) {
+export function TrialPlot({ trials, origin, isStale, summaryId, onWatch }: TrialPlotProps) {
   const words = useClusterSetupWords().newLeader;
   const [plot, size] = useElementSize<HTMLDivElement>();
   const { drafts } = useApp().raftarium;
@@ -47,11 +48,7 @@ export function TrialPlot({ trials, settings, isStale, summaryId, onWatch }: Tri
       plot.current.focus();
   }, [drafts, plot, watched]);
 
-  const { dots, radius, scale, axisY, axisRight, longerX } = layOutTrialDots(
-    trials,
-    settings,
-    size,
-  );
+  const { dots, radius, scale, axisY, axisRight, longerX } = layOutTrialDots(trials, origin, size);
   const clamp = (position: number) => Math.max(0, Math.min(dots.length - 1, position));
   const position = clamp(wanted);
   const chosen = dots[position];

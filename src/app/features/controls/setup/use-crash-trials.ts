@@ -2,23 +2,19 @@ import { useEffect, useState } from 'react';
 import type { Origin } from '../../../../core/simulation/world.js';
 import { runCrashTrials, type Trial } from '../../../../teaching/timeouts/crash-trials.js';
 import { runInTimeSlices } from '../../../store/util/time-slicing.js';
-import { runOriginOfDraft, type SetupDraft } from './setup-draft.js';
 
-interface DraftTrials {
-  readonly draft: SetupDraft;
+interface OriginTrials {
+  readonly origin: Origin;
   readonly trials: readonly Trial[];
 }
 
 /**
- * Returns the most recently computed trials, together with the Setup draft that they used. While the user types, the
- * result can lag behind `draft`.
+ * Returns the most recently computed trials, together with the origin that they used. While the user types, the
+ * result can lag behind `origin`.
  */
-export function useCrashTrials(draft: SetupDraft): DraftTrials | null {
-  const [latest, setLatest] = useState<DraftTrials | null>(null);
-  useEffect(
-    () => startTrials(runOriginOfDraft(draft), (trials) => setLatest({ draft, trials })),
-    [draft],
-  );
+export function useCrashTrials(origin: Origin): OriginTrials | null {
+  const [latest, setLatest] = useState<OriginTrials | null>(null);
+  useEffect(() => startTrials(origin, (trials) => setLatest({ origin, trials })), [origin]);
   return latest;
 }
 

@@ -27,18 +27,31 @@ export async function watchTrial(
   if (problems === null) return;
   raftarium.showProblems(problems);
   if (problems.length > 0) return;
+  allowFolds(raftarium, trial);
   raftarium.showDemonstration(suspended, { sheet: 'setup' });
   raftarium.drafts.write(SELECTED_TRIAL_DRAFT_KEY, position);
   raftarium.selectTab('story');
   raftarium.play();
 }
 
+/** Treats the open trial as a recorded run. The waits of a script are not folded, because an author intends them. */
+function allowFolds(raftarium: Raftarium, { crashAt, duration }: CrashTrial): void {
+  const { runDescription } = raftarium.store.getState();
+  if (runDescription?.outline === undefined) return;
+  const [start, recordedUntil] = [raftarium.playhead().time, crashAt + duration];
+  const outline = { ...runDescription.outline, recordedUntil };
+  raftarium.setRunDescription({ ...runDescription, outline });
+  // Record the whole trial, so that its folds are known from the start.
+  raftarium.seekBy(recordedUntil - start);
+  raftarium.seekTime(start);
+}
+
 const write = (text: (words: ClusterSetupWords['newLeader']) => string) =>
   inAllLanguages(clusterSetupWords, ({ newLeader }) => text(newLeader));
 
 export function scenarioOfTrial(trial: CrashTrial): ScenarioDocument {
-  const { origin, crashed, crashAt, duration } = trial;
-  const minSpeed = Math.max(DEFAULT_PLAYBACK_SPEED, duration / MAX_WATCHING_TIME);
+  const { origin, crashed, crashAt, duration, waited } = trial;
+  const minSpeed = Math.max(DEFAULT_PLAYBACK_SPEED, (duration - waited) / MAX_WATCHING_TIME);
   const speed = PLAYBACK_SPEEDS.find((one) => one >= minSpeed) ?? minSpeed;
   return {
     run: { origin, branches: [RUN_FILE_DEFAULTS.branch] },
