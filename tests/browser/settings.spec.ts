@@ -1,3 +1,4 @@
+import { enCapabilities } from '../../src/i18n/en/capabilities.js';
 import { boundingBoxOf } from './support/bounding-box.js';
 import { DEFAULT_RUN_ORIGIN } from '../../src/app/store/runs/default-run.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
@@ -56,6 +57,27 @@ test('Exit from Setup leaves the run unchanged, and Undo reverts a new cluster',
   await page.getByRole('button', { name: words.page.playback.undo }).click();
   await expect(app.nodes()).toHaveCount(3);
   expect(await world()).toBe(before);
+});
+
+test('The preset for etcd sets its timing, and the plot uses the links of the run', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await page.evaluate(`raftarium.dispatch({ do: 'set-latency', from: 'S1', to: 'S2', ms: 80 })`);
+  const sheet = await app.openSetup();
+  await expect(sheet).toContainText(words.settings.newLeader.links(1));
+  const shortest = sheet.getByLabel(words.settings.lowest(words.settings.electionTimeout));
+  const choose = (name: string) => sheet.getByRole('button', { name, exact: true }).click();
+  await choose(enCapabilities.kinds.etcd);
+  await expect(shortest).toHaveValue('1000');
+  await expect(sheet.getByRole('button', { name: words.settings.reset })).toHaveCount(0);
+  await shortest.fill('500');
+  await expect(sheet).toContainText(enCapabilities.notes.etcdWithOtherTiming(9, 1000, 2000));
+  await choose(words.settings.reset);
+  await expect(shortest).toHaveValue('1000');
+  await choose(enCapabilities.kinds['figure-2']);
+  await expect(shortest).toHaveValue('150');
 });
 
 test('Setup plots the elections of its draft', async ({ app, page }) => {

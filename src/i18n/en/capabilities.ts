@@ -6,10 +6,12 @@ export const enCapabilities = {
   title: 'Kind of Raft',
   kinds: { minimal: 'Minimal (unsafe)', 'figure-2': 'Figure 2', etcd: 'As etcd runs it' },
   notes: {
-    minimal: () => 'Unsafe: a server forgets everything when it restarts.',
-    'figure-2': () => 'Figure 2 is Raft as the paper summarises it. Add capabilities as you like:',
-    etcd: (count: number) =>
-      `Figure 2 plus ${count} capabilities, as in etcd (used by Kubernetes).`,
+    minimal: 'Unsafe: a server forgets everything when it restarts.',
+    'figure-2': 'Figure 2 is Raft as the paper summarises it. Add capabilities as you like:',
+    etcd: (count: number, min: number, max: number) =>
+      `As in etcd (used by Kubernetes): Figure 2 plus ${count} capabilities, and election timeouts of ${formatMs(min)} to ${formatMs(max)} ms.`,
+    etcdWithOtherTiming: (count: number, min: number, max: number) =>
+      `Figure 2 plus etcd’s ${count} capabilities, but not its timing. Its election timeouts are ${formatMs(min)} to ${formatMs(max)} ms.`,
   },
   groups: { elections: 'Elections', log: 'The log', clients: 'Clients', members: 'Membership' },
   /** The capability names, written to fit inside a sentence. */

@@ -10,9 +10,12 @@ export const zhCapabilities: CapabilityWords = {
   title: 'Raft 的种类',
   kinds: { minimal: '最简（不安全）', 'figure-2': '图 2', etcd: 'etcd 的做法' },
   notes: {
-    minimal: () => '不安全：服务器重启后会丢失全部状态。',
-    'figure-2': () => '图 2 是论文对 Raft 的总结。可以按需加上扩展：',
-    etcd: (count) => `图 2 加上 ${count} 项扩展，与 etcd（Kubernetes 的存储系统）一样。`,
+    minimal: '不安全：服务器重启后会丢失全部状态。',
+    'figure-2': '图 2 是论文对 Raft 的总结。可以按需加上扩展：',
+    etcd: (count, min, max) =>
+      `与 etcd（Kubernetes 的存储系统）一样：图 2 加上 ${count} 项扩展，选举超时为 ${formatMs(min)} 到 ${formatMs(max)} ms。`,
+    etcdWithOtherTiming: (count, min, max) =>
+      `图 2 加上 etcd 的 ${count} 项扩展，但计时与 etcd 不同。etcd 的选举超时为 ${formatMs(min)} 到 ${formatMs(max)} ms。`,
   },
   groups: { elections: '选举', log: '日志', clients: '客户端', members: '成员变更' },
   names: zhCapabilityNames,

@@ -4,6 +4,8 @@ import {
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../../../core/raft/capabilities.js';
+import { isSameRange } from '../../../../core/history/script-timing.js';
+import { DEFAULT_SETTINGS, type SimulationSettings } from '../../../../core/simulation/settings.js';
 import type { World } from '../../../../core/simulation/world.js';
 
 type RaftSetup = Pick<World, 'preset' | 'capabilities'>;
@@ -16,6 +18,37 @@ export const NAMED_RAFT_VARIANTS = {
 } as const satisfies Record<string, RaftSetup>;
 
 export type RaftVariant = keyof typeof NAMED_RAFT_VARIANTS | 'own';
+
+type RaftTiming = Pick<SimulationSettings, 'heartbeatInterval' | 'electionTimeout'>;
+
+/** etcd's `--heartbeat-interval` and `--election-timeout`. It draws each timeout from up to twice the latter. */
+const ETCD_TIMING: RaftTiming = { heartbeatInterval: 100, electionTimeout: [1000, 2000] };
+
+/** The timing with which a variant starts. */
+export function defaultTimingOf(variant: RaftVariant): RaftTiming {
+  const { heartbeatInterval, electionTimeout } =
+    variant === 'etcd' ? ETCD_TIMING : DEFAULT_SETTINGS;
+  return { heartbeatInterval, electionTimeout };
+}
+
+export const hasEtcdTiming = ({ heartbeatInterval, electionTimeout }: RaftTiming): boolean =>
+  heartbeatInterval === ETCD_TIMING.heartbeatInterval &&
+  isSameRange(electionTimeout, ETCD_TIMING.electionTimeout);
+
+/**
+ * Returns the setup after the user has chosen a variant. Choosing etcd always sets its timing. The other variants
+ * replace that timing with their own, but keep any that the user has typed.
+ */
+export function chooseRaftVariant(
+  name: keyof typeof NAMED_RAFT_VARIANTS,
+  settings: SimulationSettings,
+): RaftSetup & Pick<World, 'settings'> {
+  const setsTiming = name === 'etcd' || hasEtcdTiming(settings);
+  return {
+    ...NAMED_RAFT_VARIANTS[name],
+    settings: setsTiming ? { ...settings, ...defaultTimingOf(name) } : settings,
+  };
+}
 
 const namesOf = (list: readonly CapabilityName[]) => withRequiredCapabilities(list).join();
 

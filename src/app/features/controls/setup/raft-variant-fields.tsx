@@ -10,6 +10,9 @@ import { useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import { ToggleSwitch } from '../../../ui/toggle-switch.js';
 import {
+  chooseRaftVariant,
+  defaultTimingOf,
+  hasEtcdTiming,
   NAMED_RAFT_VARIANTS,
   raftVariantOf,
   withCapabilityToggled,
@@ -30,6 +33,9 @@ export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
   const words = useLocalizedCatalog(capabilityWords);
   const variant = raftVariantOf(draft);
   const kind = variant === 'own' ? 'figure-2' : variant;
+  const etcdNote = hasEtcdTiming(draft.settings)
+    ? words.notes.etcd
+    : words.notes.etcdWithOtherTiming;
   return (
     <section className="setup-kind column">
       <header className="row spread">
@@ -42,7 +48,7 @@ export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
                 type="button"
                 aria-pressed={name === kind}
                 data-field={name === 'etcd' ? undefined : NAMED_RAFT_VARIANTS[name].preset}
-                onClick={() => onChange(NAMED_RAFT_VARIANTS[name])}
+                onClick={() => onChange(chooseRaftVariant(name, draft.settings))}
               >
                 {words.kinds[name]}
               </button>
@@ -50,7 +56,11 @@ export function RaftVariantFields({ draft, onChange }: SetupDraftProps) {
           )}
         </div>
       </header>
-      <p className="muted">{words.notes[kind](draft.capabilities.length)}</p>
+      <p className="muted" aria-live="polite">
+        {kind === 'etcd'
+          ? etcdNote(draft.capabilities.length, ...defaultTimingOf(kind).electionTimeout)
+          : words.notes[kind]}
+      </p>
       <div className="capabilities tiles">
         {CAPABILITY_GROUPS.map(([group, names]) => (
           <div key={group}>

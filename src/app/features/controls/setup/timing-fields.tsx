@@ -3,12 +3,12 @@ import { Dices } from 'lucide-react';
 import type { PropsWithChildren, ReactNode } from 'react';
 import {
   DEFAULT_ENTRIES_PER_REQUEST,
-  DEFAULT_SETTINGS,
   DEFAULTS_WITH_BATCH_SIZE,
   SETTING_LIMITS,
   type NumberRange,
   type SimulationSettings,
 } from '../../../../core/simulation/settings.js';
+import { defaultTimingOf, raftVariantOf } from '../capabilities/raft-variants.js';
 import { randomSeed } from './start-run-with-new-seed.js';
 import { NumberInput, useClusterSetupWords } from './number-field.js';
 import type { SetupDraftProps } from './setup-draft.js';
@@ -19,30 +19,22 @@ const SEED_LIMIT: NumberRange = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGE
  * The timers, the network, the seed and the batch size of a draft. The children come before the batch size, so that a
  * chart of elections is in view with the settings that affect it.
  */
-export function TimingFields({
-  draft: { settings, seed },
-  onChange,
-  children,
-}: PropsWithChildren<SetupDraftProps>) {
+export function TimingFields({ draft, onChange, children }: PropsWithChildren<SetupDraftProps>) {
   const words = useClusterSetupWords();
+  const { settings, seed } = draft;
   const { electionTimeout, heartbeatInterval, latency, loss } = settings;
   const { entriesPerRequest = DEFAULT_ENTRIES_PER_REQUEST } = settings;
   const configure = (changes: Partial<SimulationSettings>) =>
     onChange({ settings: { ...settings, ...changes } });
-  const isDefault =
-    entriesPerRequest === DEFAULT_ENTRIES_PER_REQUEST &&
-    deepEqual({ ...settings, ...DEFAULT_SETTINGS }, settings);
+  const defaults = { ...DEFAULTS_WITH_BATCH_SIZE, ...defaultTimingOf(raftVariantOf(draft)) };
+  const isDefault = deepEqual({ ...settings, ...defaults }, { ...settings, entriesPerRequest });
   const lossLimit: NumberRange = [SETTING_LIMITS.loss[0] * 100, SETTING_LIMITS.loss[1] * 100];
   return (
     <section className="setup-timing column">
       <header className="row spread">
         <h2 className="section-title">{words.timing}</h2>
         {!isDefault && (
-          <button
-            type="button"
-            className="plain"
-            onClick={() => configure(DEFAULTS_WITH_BATCH_SIZE)}
-          >
+          <button type="button" className="plain" onClick={() => configure(defaults)}>
             {words.reset}
           </button>
         )}

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { chooseRaftVariant } from '../../../../../src/app/features/controls/capabilities/raft-variants.js';
 import { describeSetupDraft } from '../../../../../src/app/features/controls/setup/describe-setup-draft.js';
 import {
   setupDraftOf,
@@ -35,6 +36,27 @@ it.each([
   (entriesPerRequest, changes) => {
     const settings = { ...before.settings, entriesPerRequest };
     expect(settingsToApply(before, draft({ settings }))).toEqual(changes);
+  },
+);
+
+it.each([
+  ['etcd', [150, 300], 100, [1000, 2000], 100],
+  ['etcd', [400, 800], 50, [1000, 2000], 100],
+  ['figure-2', [1000, 2000], 100, [150, 300], 100],
+  ['minimal', [1000, 2000], 100, [150, 300], 100],
+  ['figure-2', [400, 800], 50, [400, 800], 50],
+  ['minimal', [1000, 2000], 50, [1000, 2000], 50],
+] as const)(
+  'The preset %s turns timeouts of %j ms and heartbeats of %i ms into %j and %i, and keeps the network',
+  (name, electionTimeout, heartbeatInterval, ...expected) => {
+    const network = { latency: [5, 9], loss: 0.1 } as const;
+    expect(
+      chooseRaftVariant(name, { ...network, electionTimeout, heartbeatInterval }).settings,
+    ).toEqual({
+      ...network,
+      electionTimeout: expected[0],
+      heartbeatInterval: expected[1],
+    });
   },
 );
 
