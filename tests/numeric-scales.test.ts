@@ -31,7 +31,7 @@ describe('A scale in the built page', () => {
     const [built, original] = [builtScale, scaleLinear].map((create) => {
       const scale = create([-1, 100, 1103], [0, 20, 47]).nice(5);
       const values = [-7, 0, 33.3, 100, 900, 5000];
-      return [values.map(scale), values.map(scale.invert), scale.ticks(4)];
+      return [values.map(scale), values.map((value) => scale.invert(value)), scale.ticks(4)];
     });
     expect(built).toEqual(original);
   });

@@ -123,9 +123,12 @@ describe('A long wait', () => {
     expect(others.flatMap((other) => waitsOf({ ...state, ...other } as FoldingState))).toEqual([]);
   });
 
-  it('is no step, even if heartbeats go on in it', () => {
-    const page = after(isolate('S2'));
-    playUntil(page, 'pre-vote-started');
+  it.each([
+    [[isolate('S2')], 'pre-vote-started'],
+    [[crash('S2'), crash('S3')], 'stepped-down'],
+  ])('is no step after %j, although heartbeats go on in it', (actions, kind) => {
+    const page = after(...actions);
+    playUntil(page, kind);
     const [{ from, to } = { from: 0, to: Infinity }] = waitsOf(stateOf(page));
     const times = stepThrough(page, () => page.playhead().time);
     expect(times.filter((time) => time > from && time <= to)).toEqual([]);
