@@ -2,6 +2,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { encodeRunLink } from '../../src/formats/run-link.js';
+import FIGURE_1 from '../../src/teaching/scenarios/library/figure-1.json' with { type: 'json' };
+import { readBuiltInFile } from '../../src/teaching/scenarios/scenario-document.js';
 import { words } from '../support/words.js';
 import { findDifferentRegions, pngFile, type ImageFile } from './support/different-regions.js';
 import { downloadWith } from './support/download.js';
@@ -92,6 +95,22 @@ for (const [moment, open] of Object.entries(MOMENTS))
       }
       await page.keyboard.press('Escape');
     }
+  });
+
+for (const [view, selector] of [
+  ['values', '.machine-box'],
+  ['roles', '.role-figure'],
+] as const)
+  test(`The PNG of a stop with ${view} has the pixels of the screen`, async ({ app, page }) => {
+    const scenario = readBuiltInFile({ ...FIGURE_1, picture: { view } });
+    await app.open(`/?play=no#run=${await encodeRunLink(scenario)}`);
+    await page.locator(`main ${selector}`).first().waitFor();
+    await app.seek(188);
+    await recordOffscreenPictures(page);
+    await app.openShare('picture');
+    const png = pngFile(await downloadWith(page, words.export.png));
+    const copy = (await findOffscreenPictures(page, selector)).flat().at(-1)!;
+    await expectSamePixels(page, view, await screenshotOffscreenPicture(page, copy), png);
   });
 
 test('The comparison finds one missing tick, cell or label', async ({ app, page }) => {

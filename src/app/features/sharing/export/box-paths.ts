@@ -58,3 +58,18 @@ export function boxSidePath(
   const start = `M${point(-reach(first), first)}${cornerArc(first, dx + dy, dy - dx)}`;
   return `${start}L${point(reach(last) - last, 0)}${cornerArc(last, dx - dy, dy + dx)}`;
 }
+
+/**
+ * Returns one side of a box that consists only of its borders, which is how CSS draws an arrowhead. Returns null for any
+ * other box. `widths` go clockwise from the top.
+ */
+export function borderTrianglePath(
+  { width, height }: BoxSize,
+  [top = 0, right = 0, bottom = 0, left = 0]: readonly number[],
+  side: number,
+): string | null {
+  if (width - left - right >= 1 || height - top - bottom >= 1) return null;
+  const [x, y] = [width / 2, height / 2];
+  const corners = [`${-x},${-y}`, `${x},${-y}`, `${x},${y}`, `${-x},${y}`];
+  return `M${corners[side]}L${corners[(side + 1) % 4]}L${left - x},${top - y}Z`;
+}

@@ -1,11 +1,17 @@
-import { boxPath, boxSidePath, roundedRectPath, type BoxSize } from './box-paths.js';
+import {
+  boxPath,
+  boxSidePath,
+  borderTrianglePath,
+  roundedRectPath,
+  type BoxSize,
+} from './box-paths.js';
 import {
   type CaptureContext,
   clipRectNeededForBox,
   parseCssPaintColor,
   withOpacityOf,
 } from './capture-styles.js';
-import { type Drawable, DEFAULT_PATH_STYLE } from './drawable.js';
+import { type Drawable, type DrawablePath, DEFAULT_PATH_STYLE } from './drawable.js';
 import type { PaintedBox } from './paint-order.js';
 
 /** Dash and gap lengths for each border style, as multiples of the border's width. */
@@ -19,7 +25,7 @@ const NO_BORDER = { width: 0, stroke: null, dashes: [] };
 /** The computed background of a log entry with bands: a gradient of one colour. */
 const BAND = /^linear-gradient\((rgb\(.*?\)), \1\)/;
 
-/** The background and border of a box. */
+/** The background, border and outline of a box. */
 export function captureCssBox(
   style: CSSStyleDeclaration,
   box: DOMRect,
@@ -29,14 +35,14 @@ export function captureCssBox(
   const clip = clipRectNeededForBox(context.clip, box);
   if (clip === undefined || style.visibility === 'hidden') return [];
   const fill = parseCssPaintColor(style.backgroundColor, opacity);
-  const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => {
-    const width = Number.parseFloat(style[`border${side}Width`]);
-    return {
-      width,
-      stroke: parseCssPaintColor(style[`border${side}Color`], opacity),
-      dashes: (BORDER_DASHES[style[`border${side}Style`]] ?? []).map((length) => length * width),
-    };
-  });
+  const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) =>
+    readLine(
+      style[`border${side}Width`],
+      style[`border${side}Style`],
+      style[`border${side}Color`],
+      opacity,
+    ),
+  );
   const isRotated = style.rotate !== 'none';
   const size = isRotated
     ? { width: Number.parseFloat(style.width), height: Number.parseFloat(style.height) }
@@ -51,20 +57,43 @@ export function captureCssBox(
     ({ width, dashes, stroke }) =>
       width === top.width && dashes[0] === top.dashes[0] && stroke?.color === top.stroke?.color,
   );
-  const outline = hasUniformBorder && top.width > 0 ? top : NO_BORDER;
+  const border = hasUniformBorder && top.width > 0 ? top : NO_BORDER;
   const drawables: Drawable[] = [];
-  if (fill !== null || outline.stroke !== null)
-    drawables.push({ ...common, ...outline, path: boxPath(size, radii, outline.width / 2), fill });
+  if (fill !== null || border.stroke !== null)
+    drawables.push({ ...common, ...border, path: boxPath(size, radii, border.width / 2), fill });
   const [, color] = BAND.exec(style.backgroundImage) ?? [];
   if (color !== undefined) {
-    const path = bandsPath(style, size.width - radii[0]!, size.height - 2 * outline.width);
+    const path = bandsPath(style, size.width - radii[0]!, size.height - 2 * border.width);
     drawables.push({ ...common, path, fill: parseCssPaintColor(color, opacity) });
   }
-  if (hasUniformBorder) return drawables;
-  for (const [i, side] of sides.entries())
-    if (side.width > 0 && side.stroke !== null)
-      drawables.push({ ...common, ...side, path: boxSidePath(size, radii, side.width / 2, i) });
+  const widths = sides.map(({ width }) => width);
+  for (const [i, side] of sides.entries()) {
+    if (hasUniformBorder || side.width === 0 || side.stroke === null) continue;
+    const triangle = borderTrianglePath(size, widths, i);
+    drawables.push(
+      triangle === null
+        ? { ...common, ...side, path: boxSidePath(size, radii, side.width / 2, i) }
+        : { ...common, path: triangle, fill: side.stroke },
+    );
+  }
+  const outline = readLine(style.outlineWidth, style.outlineStyle, style.outlineColor, opacity);
+  if (style.outlineStyle !== 'none' && outline.stroke !== null) {
+    const inset = -Number.parseFloat(style.outlineOffset) - outline.width / 2;
+    drawables.push({ ...common, ...outline, path: boxPath(size, radii, inset) });
+  }
   return drawables;
+}
+
+/** Reads a border or an outline from its computed values. */
+function readLine(
+  cssWidth: string,
+  lineStyle: string,
+  color: string,
+  opacity: number,
+): Pick<DrawablePath, 'width' | 'stroke' | 'dashes'> {
+  const width = Number.parseFloat(cssWidth);
+  const dashes = (BORDER_DASHES[lineStyle] ?? []).map((length) => length * width);
+  return { width, stroke: parseCssPaintColor(color, opacity), dashes };
 }
 
 /** Returns the bands of an entry, in a rectangle around the origin. */
