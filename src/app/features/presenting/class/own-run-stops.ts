@@ -4,6 +4,7 @@ import { compareRunPoints, type RunPoint } from '../../../../core/history/run-po
 import type { Branch } from '../../../../core/history/run-source.js';
 import type { Run } from '../../../../core/history/run.js';
 import { arrivalTimeOf, isInFlight } from '../../../../core/simulation/exchange.js';
+import type { RunEvent } from '../../../../teaching/annotations/annotation-types.js';
 import { SCENARIO_LIMITS } from '../../../../teaching/scenarios/expectation-validators.js';
 import { findClusterSettleTime } from '../../../../teaching/scenarios/outcome-time.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
@@ -23,7 +24,7 @@ import {
 } from '../../../../teaching/story/scenario-outline.js';
 import { momentAtPoint } from '../../course/scenarios/document-with-stops.js';
 import { departureFromScript } from '../../../store/playback/scenario-stops.js';
-import { isAtDelayedMessage } from '../../../store/playback/step-events.js';
+import { appliesOnFollower, isAtDelayedMessage } from '../../../store/playback/step-events.js';
 import {
   findNextStep,
   isEarlier,
@@ -84,6 +85,10 @@ function endWithSummary(run: Run, id: number, from: Moment, time: number): numbe
   return Math.max(time, findSummaryStep(moment, history)?.moment.world.time ?? 0);
 }
 
+/** True if a follower applies entries. Automatic requests are left out, because each would get a stop. */
+const changesFollowerValues = ({ after }: RunEvent): boolean =>
+  after.stream === null && appliesOnFollower(after);
+
 /** Steps by rounds from one point of a branch to another. Yields its progress from 0 to 1. */
 function* listSteps(
   run: Run,
@@ -116,6 +121,7 @@ function* listSteps(
       const isRequired =
         isNoted ||
         isAtDelayedMessage(moment) ||
+        (picture?.view === 'values' && span.events.some(changesFollowerValues)) ||
         (branch.showsRecords && span.events.some(endsTrail));
       steps.push({ moment, span, isRequired, summary: summaryKindOf(span.events.at(-1), branch) });
     }

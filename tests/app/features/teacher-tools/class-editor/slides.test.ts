@@ -111,6 +111,19 @@ describe('The picture of a stop', () => {
   });
 });
 
+it.each([
+  ['values', ['7', '7', '7']],
+  ['logs', ['1', '1', '7']],
+] as const)('With %s open, the last drafted stop has the values %j', async (logView, values) => {
+  const editor = await openTab();
+  editor.page.seekBy(750);
+  editor.page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 7' });
+  editor.page.showLogView(logView);
+  await addCurrentRun(editor);
+  const { servers } = statesAtStops(await presented(editor)).at(-1)!.moment.world;
+  expect(servers.map(({ machine }) => machine.get('x'))).toEqual(values);
+});
+
 describe.each([2, -1])('A duplicate of stop %i', (position) => {
   async function questionAndAnswer(): Promise<Raftarium> {
     const editor = await editRun();
