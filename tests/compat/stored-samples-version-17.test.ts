@@ -1,15 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { openClassItem } from '../../src/app/features/presenting/class/open-class-item.js';
+import { createRaftarium } from '../../src/app/store/store.js';
 import { contentOfItem } from '../../src/formats/class-document.js';
 import { parseClassFile } from '../../src/formats/class-file.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
-import { openSampleLink } from './sample-pages.js';
+import { returningVisitorPreferences } from '../support/preferences.js';
+import { openSampleLink, visitStops } from './sample-pages.js';
 import { documentOf } from './stored-samples.js';
 
 /*
- * Files and links of version 17. Every later release must read them in the same way. Each run ends with a late
+ * Files and links of version 17. Every later release must read them in the same way. Most runs end with a late
  * rejection, after which S2's nextIndex is 5 if the leader has ignored it, and 2 otherwise.
  */
 
@@ -42,4 +45,15 @@ it('keeps the rule of each run in a class', () => {
     [5],
     [2],
   ]);
+});
+
+it.each([
+  [0, '161 values, 168 values, 178 values, 188 values, 226 values, 245 values'],
+  [1, '0 roles, 168 roles, 203 roles, 332 values, 424 cluster'],
+])('keeps the times and pictures of item %i in a class with Values and Roles', async (i, stops) => {
+  const read = parseClassFile(readSample('class-with-pictures.json'));
+  const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
+  if (read.ok) await openClassItem(page, read.value.items[i]!, 1, () => {});
+  const seen = visitStops(page).map(([time, , picture]) => [time, picture].join(' '));
+  expect(seen.join(', ')).toBe(stops);
 });

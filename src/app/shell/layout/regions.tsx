@@ -43,8 +43,8 @@ export function layoutAttributes(
     hasManyServers ||
     showsCauses(state) ||
     activePanelToolName(state) !== null;
-  // The row of log tabs is needed to return from Values, and to report a safety violation.
-  const needsLogTabs = logViewOf(state) !== 'logs' || moment.safety.violations.length > 0;
+  // The row of log tabs is needed to undo the user's choice of Values, and to report a safety violation.
+  const needsLogTabs = state.logView !== 'logs' || moment.safety.violations.length > 0;
   const isChallenge = runDescription !== null && hasChallengeGoal(runDescription);
   const showsOnlyDiagrams =
     layout === 'story' && mainViewOf(state) === 'cluster' && logViewOf(state) === 'logs';

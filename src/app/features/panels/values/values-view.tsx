@@ -5,6 +5,7 @@ import type { RaftServer } from '../../../../core/server/raft-server.js';
 import { findLeader, findServer } from '../../../../core/simulation/world.js';
 import { useLogEm } from '../../../diagrams/log/use-log-em.js';
 import {
+  useApp,
   useAppState,
   useLocalizedCatalog,
   useWorldIgnoringTimers,
@@ -25,6 +26,7 @@ const ROOMY_EM = { frame: 5, row: 1.8 } as const;
 /** The Values tab. Below the rows, it shows the snapshot of the selected server, or else of the leader. */
 export function StateMachineValuesView(): Markup {
   const words = useLocalizedCatalog(stateMachineWords);
+  const { raftarium } = useApp();
   const world = useWorldIgnoringTimers();
   const selectedId = useAppState(({ selection }) =>
     selection?.kind === 'node' ? selection.id : '',
@@ -34,11 +36,14 @@ export function StateMachineValuesView(): Markup {
   const [view, { height }] = useElementSize<HTMLElement>();
   const namesLog = height / useLogEm() >= ROOMY_EM.frame + ROOMY_EM.row * world.servers.length;
   useEffect(() => {
-    // Take the focus if nothing has it. Clicking a snapshot opens this view and removes the clicked element.
+    // Clicking a snapshot selects its server, opens this view and removes the clicked element, which had the focus.
+    // A link or a stop that opens the view leaves the focus alone.
+    const { selection } = raftarium.store.getState();
+    if (selection?.kind !== 'node' || selection.by === 'saved-run') return;
     const page = view.current?.ownerDocument;
     if (page?.activeElement === page?.body)
       view.current?.querySelector<HTMLElement>('.log-rows')?.focus({ preventScroll: true });
-  }, [view]);
+  }, [view, raftarium]);
   return (
     <section className="values-view" aria-label={words.name} ref={view}>
       <LogsWithValues isTab namesLog={namesLog} />
