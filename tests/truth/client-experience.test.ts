@@ -91,7 +91,12 @@ function checkEvent(scene: Scene, moment: Moment, index: RequestIndex, place: st
     if (request.id === null) continue;
     const ms = clients.msBetween(request.sent, scene.after);
     const { status } = request;
-    note('Story’s note', place, findRequestEnd(moment, request.sent.events), { status, ms });
+    note(
+      'Story’s note',
+      place,
+      findRequestEnd(moment, { kind: 'request', event: request.sent.events }),
+      { status, ms },
+    );
     const client = visibleClientRequests(moment).find(({ call }) => call === request.id);
     if (client)
       note(
@@ -100,6 +105,13 @@ function checkEvent(scene: Scene, moment: Moment, index: RequestIndex, place: st
         client.end?.ms,
         status === 'answered' ? (ms ?? undefined) : undefined,
       );
+  }
+  const ofCommit = findRequestEnd(moment, { kind: 'commit', event: scene.after.events });
+  if (ofCommit !== null) {
+    const durations = clients.requests
+      .filter(({ ended, status }) => ended === scene.after && status === 'answered')
+      .map(({ sent }) => clients.msBetween(sent, scene.after));
+    note('Story’s note', place, durations.includes(ofCommit.ms), true);
   }
   const marks = index.at(moment);
   // The clients' log begins again with each cluster.

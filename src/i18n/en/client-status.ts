@@ -20,8 +20,8 @@ export const enClientStatus = {
   'outcome-unknown': 'outcome unknown',
   'old-sequence': 'old number',
   'connection-refused': 'server is down',
-  'connection-reset': 'no reply',
-  'bad-answer': 'no reply',
+  'connection-reset': 'no answer',
+  'bad-answer': 'no answer',
   'timed-out': 'gives up',
   inWords: (name: string, id: string, command: string, state: string) =>
     `Client ${name} at ${id}, ${command}: ${state}`,

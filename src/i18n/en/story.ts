@@ -74,7 +74,7 @@ export const enStory = {
       unanswered: (ms: string | null): string =>
         ms === null ? 'no answer' : `no answer after ${ms} ms`,
     },
-    last: (end: string) => `(the last: ${end})`,
+    last: (end: string) => `(last request: ${end})`,
     leaderless: (ms: string) => `There was no working leader for ${ms} ms`,
     outage: (ms: string) => `No write was answered for ${ms} ms`,
     refusedMeanwhile: (count: number) => `${count} ${count === 1 ? 'was' : 'were'} refused`,

@@ -65,7 +65,7 @@ export const zhStory: StoryWords = {
       refused: () => '被拒绝',
       unanswered: (ms) => (ms === null ? '没有应答' : `等了 ${ms} 毫秒，没有应答`),
     },
-    last: (end) => `（最后一个：${end}）`,
+    last: (end) => `（最后一个请求：${end}）`,
     leaderless: (ms) => `有 ${ms} 毫秒没有能工作的领导者`,
     outage: (ms) => `有 ${ms} 毫秒没有任何写入得到确认`,
     refusedMeanwhile: (count) => `其间 ${count} 个写请求被拒绝`,

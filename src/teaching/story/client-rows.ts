@@ -1,4 +1,5 @@
 /* Story's rows for what the clients have experienced. Like the rows of outcomes, they are not main events. */
+import type { StoryEvent } from '../scenarios/story-items.js';
 import { group } from 'd3-array';
 import { durationBetween, type EventTime } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
@@ -9,7 +10,10 @@ import { binarySearch } from '../../core/util/binary-search.js';
 import {
   findCallSentIn,
   statusOfAnswer,
+  statusOfCall,
   type RequestStatus,
+  type ClientCall,
+  type ClientCalls,
 } from '../../core/history/record/client-calls.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 
@@ -28,12 +32,24 @@ export interface RequestEnd {
   readonly ms: number | null;
 }
 
-/** Returns the end of the request that was sent in an event, or null if it has not ended by a moment. */
-export function findRequestEnd({ record, deliveries }: Moment, event: number): RequestEnd | null {
-  const call = findCallSentIn(record.calls, event);
+/**
+ * Returns the end of the request that a row stands for, or null if it has not ended by a moment. A row of several commits
+ * has replaced the rows of their requests, and stands for the last that it has answered.
+ */
+export function findRequestEnd(
+  { record: { calls }, deliveries }: Moment,
+  { kind, event }: Pick<StoryEvent, 'kind' | 'event'>,
+): RequestEnd | null {
+  const call = kind === 'commit' ? findCallAnsweredIn(calls, event) : findCallSentIn(calls, event);
   const status = statusOfAnswer(call?.end?.answer);
   if (call?.end == null || status === 'open') return null;
   return { status, ms: durationBetween(call, call.end, deliveries) };
+}
+
+function findCallAnsweredIn({ ended }: ClientCalls, event: number): ClientCall | undefined {
+  const count = binarySearch(0, ended.length, (i) => ended.at(i + 1).end.event > event);
+  const [call] = ended.slice(count, count);
+  return call?.end.event === event && statusOfCall(call) === 'answered' ? call : undefined;
 }
 
 export const listClientRows = (moment: Moment): readonly ClientRow[] => [

@@ -89,7 +89,7 @@ describe('The note on a request', () => {
   function noteAfter(moves: readonly Move[]): string | null {
     const moment = playWithLeader(moves);
     const { event } = [...moment.record.actions].find(({ fact }) => fact.kind === 'client-asked')!;
-    const end = findRequestEnd(moment, event);
+    const end = findRequestEnd(moment, { kind: 'request', event });
     return end && formatRequestEnd(end, 1, enStory);
   }
 
@@ -103,6 +103,14 @@ describe('The note on a request', () => {
     ['refused', [crash('S2'), write(1, 'S2')]],
   ])('is %s after %j', (note, moves) => {
     expect(noteAfter(moves)).toBe(note);
+  });
+
+  it('is that of the last answered request on a row of several commits', () => {
+    const moment = playWithLeader([write(1), 5, write(2), 100]);
+    const { event } = [...moment.feed].findLast(({ fact }) => fact.kind === 'committed')!;
+    expect(formatRequestEnd(findRequestEnd(moment, { kind: 'commit', event })!, 2, enStory)).toBe(
+      '(last request: answered in 35 ms)',
+    );
   });
 
   it('has no duration if a message was delivered by hand meanwhile', () => {

@@ -56,7 +56,7 @@ export const enLogReasons = {
     '{command} is from an earlier term, so {leader} could mark it as committed only together with an entry of its own.',
   'older-writes-committed':
     '{count} entries are from earlier terms, so {leader} could mark them as committed only together with an entry of its own.',
-  'client-unaware': 'The client stopped waiting, and does not know that {command} succeeded.',
+  'client-unaware': '{command} has taken effect, although its client got no answer.',
   'added-twice':
     'One request was executed twice: {key} became {result}, not {once}. Client sessions prevent this.',
   'executed-again':

@@ -42,7 +42,7 @@ export const zhLogReasons = {
     '{command} 属于之前的任期，所以 {leader} 只能把它和本任期的条目一起标记为已提交。',
   'older-writes-committed':
     '有 {count} 个条目属于之前的任期，所以 {leader} 只能把它们和本任期的条目一起标记为已提交。',
-  'client-unaware': '客户端已不再等待，不知道 {command} 已经成功。',
+  'client-unaware': '{command} 已经生效，但它的客户端没有得到应答。',
   'added-twice':
     '同一个请求执行了两次：{key} 变成了 {result}，而不是 {once}。客户端会话可以避免这种情况。',
   'executed-again':

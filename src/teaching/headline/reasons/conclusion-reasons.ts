@@ -41,11 +41,21 @@ const READ_REASONS = {
 export const readReason = (by: keyof typeof READ_REASONS, node: NodeId) =>
   because(READ_REASONS[by], { node });
 
-/** Lists what the commits since the latest action or win have meant for other writes and for clients. */
+/**
+ * Lists what the commits since the latest action or win have meant for other writes and for clients. The commit's own step
+ * explains why an older write had to wait, so a conclusion prefers what the client has missed.
+ */
 export function listLatestCommitReasons(moment: Moment) {
   const since = latestActionOrWinOf(moment.record);
-  return [...listSplitFateReasons(moment, since), ...listCommitReasons(moment, since)];
+  const reasons = listCommitReasons(moment, since);
+  const isUnaware = reasons.some((one) => one && one.kind === 'client-unaware');
+  return [
+    ...listSplitFateReasons(moment, since),
+    ...reasons.filter((one) => !(isUnaware && one && OLDER_COMMIT_REASONS.has(one.kind))),
+  ];
 }
+
+const OLDER_COMMIT_REASONS = new Set(['older-write-committed', 'older-writes-committed']);
 
 export function listAnswerReasons(answer: CommittedWrites | ServedRead, moment: Moment) {
   if (answer.kind === 'served-read') {

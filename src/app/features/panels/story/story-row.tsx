@@ -73,7 +73,9 @@ function StoryItemText({ item }: { readonly item: RowItem }) {
   return (
     <>
       <LineText {...formatStoryEvent(item, words, facts, doubts)} />
-      {item.fact.kind === 'client-asked' && <RequestEndNote request={item} />}
+      {(item.kind === 'request' || (item.kind === 'commit' && item.count > 1)) && (
+        <RequestEndNote row={item} />
+      )}
     </>
   );
 }
@@ -88,16 +90,19 @@ function LineText({ text, detail }: StoryLine) {
 }
 
 /** Says how a request has ended, once the playhead has got that far. */
-function RequestEndNote({ request: { event, count } }: { readonly request: StoryEvent }) {
+function RequestEndNote({ row }: { readonly row: StoryEvent }) {
   const words = useWords().story;
   const moment = useAppState(
     (state) => state.moment,
     (a, b) => a.record.calls.ended === b.record.calls.ended,
   );
-  const end = findRequestEnd(moment, event);
+  const end = findRequestEnd(moment, row);
   if (end === null) return null;
   return (
-    <small className="note"> {withNonBreakingPhrases(formatRequestEnd(end, count, words))}</small>
+    <small className="note">
+      {' '}
+      {withNonBreakingPhrases(formatRequestEnd(end, row.count, words))}
+    </small>
   );
 }
 
