@@ -113,7 +113,7 @@ describe('The headline of a playing run', () => {
   );
 
   it.each([
-    ['S1', 'older-write-committed'],
+    ['S1', 'client-unaware'],
     ['S4', 'older-write-lost'],
   ] as const)(
     'says what happens to an entry on two of five servers after %s wins',

@@ -72,7 +72,7 @@ function fateIn({ servers }: World, { index, term }: Write): 'committed' | 'lost
 }
 
 const WORDS = {
-  committed: /(?:is|are) committed|has committed|could mark it as committed/,
+  committed: /(?:is|are) committed|has committed|could mark it as committed|has taken effect/,
   lost: /(?:is|are) lost/,
   open: /waiting|safe on|survived|new write|missing from|not committed|as committed yet/,
 };

@@ -1,8 +1,16 @@
+import { TimelineRequests } from '../../../src/app/diagrams/timeline/request-marks.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { renderInPage } from '../../support/render-in-page.js';
 import { range } from 'd3';
+import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
 import { RequestIndex } from '../../../src/app/diagrams/timeline/request-index.js';
 import { placeRequests } from '../../../src/app/diagrams/timeline/request-placement.js';
-import { createTimeScale } from '../../../src/app/diagrams/timeline/timeline-layout.js';
+import {
+  createTimeScale,
+  layOutTimeline,
+} from '../../../src/app/diagrams/timeline/timeline-layout.js';
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { RequestStatus } from '../../../src/core/history/record/client-calls.js';
 import { CLOCK_AXIS } from '../../../src/core/history/run-axis.js';
@@ -91,4 +99,19 @@ describe('The marks for requests', () => {
       open: [],
     });
   });
+});
+
+it('The timeline tells screen readers how many requests have each status', () => {
+  const page = createRaftarium({ seed: 1, nodes: 3 }, returningVisitorPreferences);
+  page.dispatch(timeOut('S1'));
+  page.seekBy(80);
+  page.dispatchAll([write(1), write(2)]);
+  page.seekBy(120);
+  page.dispatchAll([write(3), crash('S1'), write(4)]);
+  const layout = layOutTimeline({ width: 800, height: 70 }, 16);
+  const scale = createTimeScale([0, 1000], layout.edges);
+  const marks = createElement(TimelineRequests, { scale, layout, descriptionId: 'requests' });
+  expect(renderInPage(page, marks)).toContain(
+    '<title id="requests">Requests: 2 answered, 1 refused, 1 without an answer</title>',
+  );
 });

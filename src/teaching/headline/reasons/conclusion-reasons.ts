@@ -51,11 +51,9 @@ export function listLatestCommitReasons(moment: Moment) {
   const isUnaware = reasons.some((one) => one && one.kind === 'client-unaware');
   return [
     ...listSplitFateReasons(moment, since),
-    ...reasons.filter((one) => !(isUnaware && one && OLDER_COMMIT_REASONS.has(one.kind))),
+    ...reasons.filter((one) => !(isUnaware && one && one.kind === 'older-write-committed')),
   ];
 }
-
-const OLDER_COMMIT_REASONS = new Set(['older-write-committed', 'older-writes-committed']);
 
 export function listAnswerReasons(answer: CommittedWrites | ServedRead, moment: Moment) {
   if (answer.kind === 'served-read') {
