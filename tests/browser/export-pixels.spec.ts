@@ -71,6 +71,31 @@ async function expectSamePixels(
   expect.soft(regions, `the regions in which ${name} differs from the screen`).toEqual([]);
 }
 
+test('The PNG of Values has the pixels of the screen, with a changed value and two leaders', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await page.evaluate(`(async () => {
+    const { dispatch, advance } = raftarium;
+    dispatch({ do: 'time-out', node: 'S1' });
+    await advance(150);
+    dispatch({ do: 'request', to: 'S1', command: 'SET x = 1' });
+    await advance(200);
+    dispatch({ do: 'partition', groups: [['S1']] });
+    await advance(1000);
+    dispatch({ do: 'request', to: 'leader', command: 'SET x = 2' });
+  })()`);
+  await page.getByRole('tab', { name: words.page.logView.names.values }).click();
+  while ((await page.locator('.machine-value s').count()) === 0) await app.stepThrough(1);
+  await recordOffscreenPictures(page);
+  await app.openShare('picture');
+  const png = await downloadWith(page, words.export.png);
+  const copy = (await findOffscreenPictures(page, '.machine-value.differs')).flat().at(-1)!;
+  const screenshot = await screenshotOffscreenPicture(page, copy);
+  await expectSamePixels(page, 'the PNG of Values', screenshot, pngFile(png));
+});
+
 for (const [moment, open] of Object.entries(MOMENTS))
   test(`The PNG and the SVG of ${moment} have the pixels of the screen, in every view`, async ({
     app,

@@ -2,6 +2,7 @@
 import { createElement } from 'react';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
+import { toggleNodeView } from '../../src/app/features/panels/server-knowledge/toggle-node-view.js';
 import { LogsWithValues } from '../../src/app/features/panels/values/logs-with-values.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import type { RaftServer } from '../../src/core/server/raft-server.js';
@@ -161,6 +162,20 @@ describe('Values', () => {
     request(page, 'SET x = 2');
     checkSteps(page, 4);
     expect(readPicture(page).filter(({ values }) => values[0]?.hasSign)).toHaveLength(2);
+  });
+
+  it('shows only its own values in one server’s view', () => {
+    const page = openValues(1, 3);
+    request(page, 'SET x = 1');
+    page.seekBy(200);
+    toggleNodeView(page, 'S2');
+    expect(
+      readPicture(page).map(({ lastApplied, values }) => [lastApplied, values.length]),
+    ).toEqual([
+      ['?', 0],
+      ['1', 1],
+      ['?', 0],
+    ]);
   });
 
   it.each(Array.from({ length: runCount(6, 60) }, (_, i) => SEED * 1000 + i))(

@@ -30,7 +30,7 @@ import './logs-with-values.css';
  * most. A lesson's texts are about the logs, so those get more room.
  */
 const WIDTHS = {
-  tab: { arrow: 3.2, box: 6.2, minShare: 0.24, maxShare: 0.38 },
+  tab: { arrow: 3.2, box: 6.6, minShare: 0.24, maxShare: 0.38 },
   lesson: { arrow: 1.1, box: 3.6, minShare: 0.1, maxShare: 0.25 },
 } as const;
 

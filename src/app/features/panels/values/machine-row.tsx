@@ -78,7 +78,7 @@ export function MachineRow(props: Props): Markup {
   );
   const boundsOf = (from: number, to: number): CSSProperties => {
     const { left, width } = indexRangePixelBounds(columns, { from, to });
-    return { '--left': `${spans.cells.left + left - 1}px`, width: width + 2 };
+    return { '--left': `${spans.cells.left + left}px`, '--width': `${width}px` };
   };
   const classes = [applied && 'applying', missing && 'missing', isAfterCheck && 'after-check'];
   return (
@@ -91,7 +91,11 @@ export function MachineRow(props: Props): Markup {
       {applied && (
         <i className="applied-entries phase" style={boundsOf(applied.from, applied.to)} />
       )}
-      <i className="machine-arrow" />
+      <i className="machine-arrow">
+        <svg viewBox="0 0 5 6" aria-hidden="true">
+          <path d="M0 0L5 3L0 6Z" />
+        </svg>
+      </i>
       {showsLastApplied && (
         <b className="last-applied" aria-hidden="true">
           {missing?.lastApplied ?? node.lastApplied}
@@ -145,8 +149,8 @@ export function MachineRow(props: Props): Markup {
               className={`travelling-entry phase ${termColorClass(term)}`}
               style={{
                 ...boundsOf(index, index),
-                width: undefined,
                 '--target': `${place.left * em}px`,
+                '--target-shift': (place.line + 0.5) / layout.lines - 0.5,
               }}
               aria-hidden="true"
             >
