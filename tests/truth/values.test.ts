@@ -125,7 +125,7 @@ function openValues(seed: number, nodes: number): Raftarium {
 }
 
 const request = (page: Raftarium, command: string): void =>
-  void page.dispatch({ do: 'request', to: 'leader', command });
+  page.dispatch({ do: 'request', to: 'leader', command });
 
 /** Checks some steps, and returns their reasons. */
 const checkSteps = (page: Raftarium, count: number): readonly string[] =>
@@ -197,6 +197,7 @@ describe('Values', () => {
         else if (chance(0.3)) page.dispatch({ do: 'heal-all' });
         checkSteps(page, 1 + integerBelow(5));
       }
+      expect(worldOf(page).servers.some(({ node }) => node.log.length > 0)).toBe(true);
     },
   );
 });

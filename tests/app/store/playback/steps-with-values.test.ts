@@ -68,6 +68,18 @@ describe('With Values open', () => {
     }
   });
 
+  it('a link to the end of a round opens with that whole round', () => {
+    const page = sendTwoWrites('logs', seed);
+    for (let press = 0; press < 4; press++) {
+      page.stepOver(1);
+      const { spanLength } = page.playhead();
+      page.showLogView('values');
+      page.explainAsStep();
+      expect(page.playhead().spanLength).toBe(spanLength);
+      page.showLogView('logs');
+    }
+  });
+
   it('saved stops keep their rounds and their text', { tags: 'slow' }, async () => {
     const own = sendTwoWrites('logs', seed);
     const steps = listSteps(own);
