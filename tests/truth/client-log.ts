@@ -21,7 +21,7 @@ export interface LoggedRequest {
 /** After these replies, a client cannot tell whether its command is carried out. */
 const DOUBTFUL = /timed-out|connection-reset|outcome-unknown|unreachable/;
 
-export const isWrite = ({ command }: LoggedRequest): boolean => !command.startsWith('GET ');
+const isWrite = ({ command }: LoggedRequest): boolean => !command.startsWith('GET ');
 
 /** The clients' requests, from the exchanges, the replies and the servers' logs. It does not read the run's record. */
 export class ClientLog {

@@ -1,7 +1,3 @@
-import { TimelineRequests } from '../../../src/app/diagrams/timeline/request-marks.js';
-import { createRaftarium } from '../../../src/app/store/store.js';
-import { returningVisitorPreferences } from '../../support/preferences.js';
-import { renderInPage } from '../../support/render-in-page.js';
 import { range } from 'd3';
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
@@ -14,6 +10,10 @@ import {
 import type { Moment } from '../../../src/core/history/moment.js';
 import type { RequestStatus } from '../../../src/core/history/record/client-calls.js';
 import { CLOCK_AXIS } from '../../../src/core/history/run-axis.js';
+import { TimelineRequests } from '../../../src/app/diagrams/timeline/request-marks.js';
+import { createRaftarium } from '../../../src/app/store/store.js';
+import { returningVisitorPreferences } from '../../support/preferences.js';
+import { renderInPage } from '../../support/render-in-page.js';
 import { crash, isolate, playWithLeader, timeOut, write } from '../../support/short-runs.js';
 
 const timesOf = (moment: Moment, index = new RequestIndex()) =>
@@ -62,19 +62,19 @@ describe('The timeline’s requests', () => {
   });
 });
 
-describe('The marks for requests', () => {
-  /** Places requests on a timeline of 1,000 px. */
-  function place(times: Partial<Record<RequestStatus, readonly number[]>>, lengthMs = 1000) {
-    const at = (status: RequestStatus) => (times[status] ?? []).map((ms) => ({ at: ms, event: 0 }));
-    const requests = {
-      answered: at('answered'),
-      refused: at('refused'),
-      unanswered: at('unanswered'),
-      open: at('open'),
-    };
-    return placeRequests(requests, createTimeScale([0, lengthMs], [0, 1000]), CLOCK_AXIS, 10);
-  }
+/** Places requests on a timeline of 1,000 px. */
+function place(times: Partial<Record<RequestStatus, readonly number[]>>, lengthMs = 1000) {
+  const at = (status: RequestStatus) => (times[status] ?? []).map((ms) => ({ at: ms, event: 0 }));
+  const requests = {
+    answered: at('answered'),
+    refused: at('refused'),
+    unanswered: at('unanswered'),
+    open: at('open'),
+  };
+  return placeRequests(requests, createTimeScale([0, lengthMs], [0, 1000]), CLOCK_AXIS, 10);
+}
 
+describe('The marks for requests', () => {
   it('are single for answers that are apart, and a band for close ones', () => {
     expect(place({ answered: [125, 250, 253, 256] }).bands).toEqual([
       [125, 125],

@@ -85,14 +85,14 @@ describe('Story’s rows for clients', () => {
   });
 });
 
-describe('The note on a request', () => {
-  function noteAfter(moves: readonly Move[]): string | null {
-    const moment = playWithLeader(moves);
-    const { event } = [...moment.record.actions].find(({ fact }) => fact.kind === 'client-asked')!;
-    const end = findRequestEnd(moment, { kind: 'request', event });
-    return end && formatRequestEnd(end, 1, enStory);
-  }
+function noteAfter(moves: readonly Move[]): string | null {
+  const moment = playWithLeader(moves);
+  const { event } = [...moment.record.actions].find(({ fact }) => fact.kind === 'client-asked')!;
+  const end = findRequestEnd(moment, { kind: 'request', event });
+  return end && formatRequestEnd(end, 1, enStory);
+}
 
+describe('The note on a request', () => {
   it.each<[string | null, readonly Move[]]>([
     [null, [write(1), 19]],
     ['answered in 20 ms', [write(1), 20]],
