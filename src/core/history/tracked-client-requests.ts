@@ -184,7 +184,8 @@ export function nextClientSequence(moment: Moment): ClientIdAndSequence {
 }
 
 function resultOf(call: ClientCall, deliveries: Moment['deliveries']): TrackedClientResult {
-  if (call.end === null) return { at: call.at, event: 0, answer: 'done' };
+  // The page has seen no answer of a real server, for example because that server has crashed.
+  if (call.end === null) return { at: call.at, event: 0, answer: { error: 'outcome-unknown' } };
   const { at, event, answer, isStale } = call.end;
   if (!('index' in answer)) return { at, event, answer };
   const ms = durationBetween(call, call.end, deliveries);

@@ -1,5 +1,4 @@
 /* Story's rows for what the clients have experienced. Like the rows of outcomes, they are not main events. */
-import type { StoryEvent } from '../scenarios/story-items.js';
 import { group } from 'd3-array';
 import { durationBetween, type EventTime } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
@@ -16,6 +15,7 @@ import {
   type ClientCalls,
 } from '../../core/history/record/client-calls.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
+import type { StoryEvent } from '../scenarios/story-items.js';
 
 /** A row has the time of the last event that it tells. */
 export type ClientRow = EventTime & { readonly kind: 'clients' } & (

@@ -44,6 +44,13 @@ export class RequestIndex {
       list.splice(bySending.right(list, request.event), 0, request);
     }
     this.#calls = calls;
-    return { ...this.#requests, open: listWaitingCalls(calls, world) };
+    const open = listWaitingCalls(calls, world);
+    if (open.length === calls.open.length) return { ...this.#requests, open };
+    // The page has stopped waiting for the answers of real servers to these calls.
+    const unseen = calls.open.filter((call) => !open.includes(call));
+    const unanswered = [...this.#requests.unanswered, ...unseen].toSorted(
+      (a, b) => a.event - b.event,
+    );
+    return { ...this.#requests, open, unanswered };
   }
 }

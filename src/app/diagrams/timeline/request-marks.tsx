@@ -22,10 +22,15 @@ const SIGN_PATHS = {
 const shownMomentOf = (state: AppState): Moment =>
   hidesFuture(state) ? state.moment : state.branch.tip;
 
+/** A call to a real server can expire without a change to the record. */
+const haveSameRequests = (a: Moment, b: Moment): boolean =>
+  a.record.calls === b.record.calls &&
+  (a.world.exchanges === b.world.exchanges || !b.isObserved || b.record.calls.open.length === 0);
+
 /** Returns the requests that the timeline shows. */
 function useRequests(): RequestsByStatus {
   const [index] = useState(() => new RequestIndex());
-  const moment = useAppState(shownMomentOf, (a, b) => a.record.calls === b.record.calls);
+  const moment = useAppState(shownMomentOf, haveSameRequests);
   return useMemo(() => index.at(moment), [index, moment]);
 }
 
