@@ -1,4 +1,4 @@
-import { SMALL_TEXT_EM, textWidth, type Font } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import type { LabelBox, Point } from './geometry.js';
 
 /** The attributes that place an SVG text. */
@@ -74,12 +74,8 @@ export function splitStatusIntoTwoLines(text: string): readonly [first: string, 
 
 /** The attributes that condense a long word, such as "Pre-candidate", to the width of its caption. */
 export function svgTextFitAttributes(
-  text: string,
-  fontSize: number,
-  font: Font,
+  textWidthPx: number,
   { width }: LabelBox,
 ): { readonly textLength?: number; readonly lengthAdjust?: string } {
-  return textWidth(text, fontSize, font) > width
-    ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' }
-    : {};
+  return textWidthPx > width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : {};
 }

@@ -14,7 +14,7 @@ import { CROWN_PATH } from '../../ui/icons.js';
 import { roleNameOf, termColorClass } from '../../ui/formatting.js';
 import { rightClickProps } from '../../ui/right-click-props.js';
 import { PlayheadSvgSpan } from '../../ui/playhead-text.js';
-import { SMALL_TEXT_EM } from '../../ui/text-width.js';
+import { SMALL_TEXT_EM, textWidth } from '../../ui/text-width.js';
 import { useDeepEqualSlice } from '../../ui/use-deep-equal-slice.js';
 import { DiscDrawing } from './disc-drawing.js';
 import type { Box, LabelBox, StageGeometry, NodePlacement } from './geometry.js';
@@ -142,6 +142,9 @@ export function termTextsOf(term: number, words: Words): readonly string[] {
   return [words.term(term), `t${term}`];
 }
 
+/** The font size of a role in a wide caption, in em. */
+const ROLE_TEXT_EM = 1.05;
+
 /** Renders a server's role, and a status text if its countdown is not running. */
 function Caption({ server, caption, geometry, words, roleName, roleDetail, note }: ShapeProps) {
   const isSimulated = useSimulationStartMs() !== null;
@@ -156,14 +159,15 @@ function Caption({ server, caption, geometry, words, roleName, roleDetail, note 
   const stopped = isUnseenLeader ? words.stage.leadsByReport : stoppedStatusText(server, words);
   const status = note ?? (server.status === 'up' || isDiskUnknown ? null : stopped);
   const role = roleName ?? (isUnseenLeader ? words.roles.leader : roleNameOf(server, words));
+  const detail = roleDetail && !isNarrow ? ` ${roleDetail}` : '';
+  const roleWidthEm =
+    textWidth(role, detail === '' ? SMALL_TEXT_EM : ROLE_TEXT_EM, 'bold') +
+    textWidth(detail, SMALL_TEXT_EM);
   return (
     <g className={`words ${isNarrow ? 'narrow' : ''}`}>
-      <text
-        {...lines.role}
-        {...svgTextFitAttributes(role, SMALL_TEXT_EM * geometry.em, 'bold', caption)}
-      >
+      <text {...lines.role} {...svgTextFitAttributes(roleWidthEm * geometry.em, caption)}>
         <tspan className="role">{role}</tspan>
-        {roleDetail && !isNarrow && <tspan className="role-detail"> {roleDetail}</tspan>}
+        {detail && <tspan className="role-detail">{detail}</tspan>}
       </text>
       {status && lines.hasStatus && (
         <text
@@ -171,7 +175,7 @@ function Caption({ server, caption, geometry, words, roleName, roleDetail, note 
           {...lines.status}
           {...(typeof status === 'string' &&
             lines.secondLineY === null &&
-            svgTextFitAttributes(status, SMALL_TEXT_EM * geometry.em, 'sans', caption))}
+            svgTextFitAttributes(textWidth(status, SMALL_TEXT_EM * geometry.em), caption))}
         >
           {typeof status === 'string' ? (
             <MultilineNodeStatus text={status} lines={lines} />
