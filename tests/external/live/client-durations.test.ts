@@ -5,24 +5,26 @@ import { visibleClientRequests } from '../../../src/core/history/tracked-client-
 import { listClientRows } from '../../../src/teaching/story/client-rows.js';
 import { arrivalsWhenAttachedLate } from '../../support/late-attach.js';
 import { liveMoments, playLiveRun } from '../../support/live-runs.js';
-import { crash, timeOut, write } from '../../support/short-runs.js';
+import { crash, isolate, timeOut, write } from '../../support/short-runs.js';
 import { SimulatedProcesses } from '../../support/simulated-processes.js';
 
-/** S1 gets a write at 100 ms, and answers it at 120 ms unless it crashes at 105 ms. */
+/** S1 gets a write at 40 ms, and answers it at 60 ms unless it crashes at once. */
 function simulateWrite(crashes: boolean): SimulatedProcesses {
   const settings = { latency: [10, 10] } as const;
   const processes = new SimulatedProcesses({ seed: 1, preset: 'figure-2', settings });
   processes.apply(timeOut('S1'));
   processes.advanceBy(100);
+  if (crashes) processes.apply(isolate('S1'));
   processes.apply(write(1));
-  processes.advanceBy(5);
   if (crashes) processes.apply(crash('S1'));
-  processes.advanceBy(crashes ? 3000 : 300);
+  processes.advanceBy(crashes ? 11_000 : 300);
   return processes;
 }
 
 const endsIn = (moments: readonly Moment[]) =>
-  moments.flatMap((moment) => visibleClientRequests(moment, 5000).flatMap(({ end }) => end ?? []));
+  moments.flatMap((moment) =>
+    visibleClientRequests(moment, 20_000).flatMap(({ end }) => end ?? []),
+  );
 
 describe('A client of real servers', () => {
   it('shows the time between the two observed ends of its request', () => {
@@ -31,7 +33,7 @@ describe('A client of real servers', () => {
   });
 
   it('shows no duration if the page has missed the request', () => {
-    const arrivals = arrivalsWhenAttachedLate(simulateWrite(false).arrivals, 110);
+    const arrivals = arrivalsWhenAttachedLate(simulateWrite(false).arrivals, 50);
     expect(endsIn(liveMoments(playLiveRun(arrivals)))).toEqual([]);
   });
 
