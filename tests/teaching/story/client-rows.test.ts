@@ -78,6 +78,12 @@ describe('Story’s rows for clients', () => {
     );
   });
 
+  it('call no write without an answer committed while a bug can take it back', () => {
+    const bug: Move = { do: 'mistake', mistake: 'no-up-to-date-check', node: null };
+    const rows = rowsAfter([bug, ...OUTAGE_RUNS['a crash after a write has left the leader']]);
+    expect(rows.join()).not.toContain('committed');
+  });
+
   it('call a write without an answer lost only once another is committed instead', () => {
     const moves = OUTAGE_RUNS['a crash before a write has left the leader'];
     expect(rowsAfter([...moves.slice(0, -1), 30]).join()).not.toContain('lost');
