@@ -30,7 +30,7 @@ import {
   unsentCommandOf,
   findStoredCommand,
   withStoredCommand,
-} from './record/client-calls.js';
+} from './record/update-calls.js';
 import { changesAnyServer } from './news.js';
 import type { RunRecord } from './record/run-record.js';
 import { createRecord, recordOfNewCluster, updateRecord } from './record/update-record.js';

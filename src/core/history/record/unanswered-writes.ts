@@ -4,13 +4,8 @@
  */
 import { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
-import {
-  findStoredCommand,
-  isWriteCall,
-  statusOfCall,
-  type EndedCall,
-  type EntryPlace,
-} from './client-calls.js';
+import { isWriteCall, statusOfCall, type EndedCall, type EntryPlace } from './client-calls.js';
+import { findStoredCommand } from './update-calls.js';
 import type { EventContext } from './event-context.js';
 import { resultOfEntry, type WriteResult } from './write-outcomes.js';
 

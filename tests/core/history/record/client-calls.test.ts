@@ -5,8 +5,8 @@ import {
   needsRetry,
   NO_CLIENT_CALLS,
   recentCalls,
-  withClientFact,
 } from '../../../../src/core/history/record/client-calls.js';
+import { withClientFact } from '../../../../src/core/history/record/update-calls.js';
 import {
   crash,
   isolate,
