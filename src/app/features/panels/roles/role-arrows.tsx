@@ -1,3 +1,4 @@
+import { Fragment, type ReactNode } from 'react';
 import { roleWords } from '../../../../i18n/catalogs/roles.js';
 import {
   ROLE_ARROWS,
@@ -5,6 +6,15 @@ import {
   type RoleChange,
 } from '../../../../teaching/explain/role-changes.js';
 import { useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+
+/** Lets a line end after a Chinese comma. The labels use `word-break: keep-all`, with which WebKit does not. */
+const withLineBreaks = (label: string): ReactNode =>
+  label.split(/(?<=，)/).map((part, i) => (
+    <Fragment key={`${i} ${part}`}>
+      {part}
+      <wbr />
+    </Fragment>
+  ));
 
 /** The labelled arrows between the roles. An arrow that was just taken is labelled with the actual cause. */
 export function RoleArrows({ changes }: { readonly changes: readonly RoleChange[] }) {
@@ -31,10 +41,10 @@ export function RoleArrows({ changes }: { readonly changes: readonly RoleChange[
             <p>
               <span className="in-words">{words.arrow(roles[from], roles[to])}</span>
               {taken.length === 0 ? (
-                usualLabels[name]
+                withLineBreaks(usualLabels[name])
               ) : (
                 <>
-                  <mark>{labels.join(' / ')}</mark>
+                  <mark>{withLineBreaks(labels.join(' / '))}</mark>
                   <span className="in-words">{words.takenBy(facts.grammar.list(servers))}</span>
                 </>
               )}
