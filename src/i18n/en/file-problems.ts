@@ -193,7 +193,7 @@ export const enFileProblems = {
     amount: 'a whole number, or a pair such as [1, 3], the smaller first,',
     nodes: 'a list of servers, such as ["S1", "S2"], or a number of servers',
     diagram: '"cluster" or "logs"',
-    'stop-explanation': '"event" or "result"',
+    'stop-explanation': '"step", "event" or "result"',
     'entry-detail': '"terms" or "commands"',
     'picture-view': '"cluster", "values", "roles", "replication", "space-time" or "text"',
     'picture-mark':

@@ -161,7 +161,7 @@ export const zhFileProblems: FileProblemWords = {
     amount: '一个整数，或一对整数，例如 [1, 3]，小的在前',
     nodes: '服务器列表，例如 ["S1", "S2"]，或者服务器的个数',
     diagram: ' "cluster" 或 "logs"',
-    'stop-explanation': ' "event" 或 "result"',
+    'stop-explanation': ' "step"、"event" 或 "result"',
     'entry-detail': ' "terms" 或 "commands"',
     'picture-view': '"cluster"、"values"、"roles"、"replication"、"space-time" 或 "text"',
     'picture-mark':
