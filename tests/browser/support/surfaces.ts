@@ -123,7 +123,7 @@ const tourMenus: Tour = async (app, check) => {
   while ((await menu.count()) > 0) await page.keyboard.press('Escape');
 
   await page.getByRole('tab', { name: logView.names.values }).click();
-  await visit('Take a snapshot', page.locator('.values-view [popovertarget]'));
+  await visit('Take a snapshot', page.locator('.values-view > footer [popovertarget]'));
   await pickKnownBug(app);
   await visit('Ask your class', page.locator('.rule-verdict [popovertarget]'));
   await app.open('/lesson/write/');

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { placeholderCommandsOf } from '../../../../core/history/placeholder-command.js';
 import type { RaftServer } from '../../../../core/server/raft-server.js';
+import { PersistentMap } from '../../../../core/util/persistent-map.js';
 import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
 import { lessonAidsOf } from '../../../diagrams/log/lesson-aids.js';
 import { LogPanel, type ColumnBesideLogs } from '../../../diagrams/log/log-panel.js';
@@ -56,6 +57,8 @@ export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
   const whyMissing = useMissingValues();
   const machines = servers
     .filter((server) => whyMissing(server) === null)
+    // A lesson explains sessions with a table of its own.
+    .map((server) => (isTab ? server : { ...server, sessions: PersistentMap.empty }))
     .map((server) => ({
       server,
       applied: findRecentApplication(server, events),
@@ -103,7 +106,7 @@ export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
         isShown && (
           <ul className="machines" style={style} aria-label={words.heading}>
             {servers.map((server) => {
-              const machine = machines.find((one) => one.server === server);
+              const machine = machines.find((one) => one.server.id === server.id);
               return (
                 <MachineRow
                   key={server.id}
