@@ -3,7 +3,7 @@ import type { Moment } from '../../../src/core/history/moment.js';
 import { reasonPhrase } from '../../../src/i18n/describe/reasons.js';
 import { subjectTitle } from '../../../src/i18n/describe/subject-titles.js';
 import { enHeadlines } from '../../../src/i18n/en/headlines.js';
-import { formatPhrases } from '../../../src/i18n/phrases.js';
+import { formatPhrases, type Phrase } from '../../../src/i18n/phrases.js';
 import { reportEpisode } from '../../../src/teaching/episodes/episode.js';
 import { chooseReason } from '../../../src/teaching/headline/choose-reason.js';
 import { choosePlayingSubject } from '../../../src/teaching/headline/playing-subject.js';
@@ -20,10 +20,9 @@ import {
 function headlineAt(moment: Moment): string {
   const subject = choosePlayingSubject(reportEpisode(moment), false);
   const reason = chooseReason(subject, moment);
-  return formatPhrases(enHeadlines, [
-    ...subjectTitle(subject),
-    ...(reason === null ? [] : [reasonPhrase(reason)]),
-  ]);
+  const phrases: Phrase[] = [...subjectTitle(subject)];
+  if (reason !== null) phrases.push(reasonPhrase(reason));
+  return formatPhrases(enHeadlines, phrases);
 }
 
 it.each<[string, readonly Move[]]>([
