@@ -11,7 +11,7 @@ export interface ScenarioStopRef {
  * appear in URLs and must not change.
  */
 export const SCENARIO_STOP_BY_QUESTION = {
-  raft: { scenario: 'figure-1', stop: 5 },
+  raft: { scenario: 'replication', stop: 5 },
   'who-leads': { scenario: 'first-election', stop: 3 },
   'leader-crashes': { scenario: 'leader-crash', stop: 3 },
   'two-leaders': { scenario: 'minority-leader', stop: 3 },

@@ -84,9 +84,7 @@ function chooseShownReason({ subject, moment }: SubjectAtMoment, state: AppState
   const source = headlineSourceOf(state);
   if (source.kind !== 'span' || state.isAtStop || logViewOf(state) !== 'values') return own;
   const events = source.span.subject?.events ?? [];
-  const applying = firstReason(listApplyingReasons(events, own?.kind, state.moment.world), moment);
-  if (applying === null) return own;
-  return applying;
+  return firstReason(listApplyingReasons(events, own?.kind, state.moment.world), moment) ?? own;
 }
 
 function withRestNote(headline: HeadlineContent, state: AppState, words: Words): HeadlineContent {
