@@ -19,10 +19,7 @@ import {
 import { withVoterCount } from './voter-tallies.js';
 import { fatesPhrase, writeNamePhrases } from './write-fates.js';
 
-/** Has one member for each kind, because TypeScript infers no union of more than 1,000 object types. */
-type AsPhrase<R extends ReasonOf> = {
-  [Key in R['kind']]: Phrase<Key, Extract<R, { readonly kind: Key }>['values']>;
-}[R['kind']];
+type AsPhrase<R> = R extends ReasonOf<infer Key, infer Values> ? Phrase<Key, Values> : never;
 
 export function reasonPhrase(reason: Reason) {
   switch (reason.kind) {

@@ -5,7 +5,8 @@ export const enClientStatus = {
   waits: 'waiting',
   done: 'done',
   doneCommand: (command: string) => `${command} done`,
-  duration: (ms: number) => `${formatMs(ms)} ms`,
+  /** For a bubble, whose command has no spaces either. */
+  duration: (ms: number) => `${formatMs(ms)}ms`,
   took: (ms: number) => `took ${formatMs(ms)} ms`,
   withDuration: (result: string, ms: number) => `${result} in ${formatMs(ms)} ms`,
   afterWaiting: (failure: string, ms: number) => `${failure} after ${formatMs(ms)} ms`,

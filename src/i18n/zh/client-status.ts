@@ -5,7 +5,7 @@ export const zhClientStatus: ClientStatusWords = {
   waits: '等待中',
   done: '已完成',
   doneCommand: (command) => `${command} 完成`,
-  duration: (ms) => `${formatMs(ms)} ms`,
+  duration: (ms) => `${formatMs(ms)}ms`,
   took: (ms) => `用时 ${formatMs(ms)} 毫秒`,
   withDuration: (result, ms) => `${result}，用时 ${formatMs(ms)} 毫秒`,
   afterWaiting: (failure, ms) => `等了 ${formatMs(ms)} 毫秒，${failure}`,

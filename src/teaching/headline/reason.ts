@@ -24,10 +24,14 @@ export function because<const Kind extends string, Values = object>(
 }
 
 /** The reasons that a list can contain. */
-export type ReasonIn<List extends (...args: never[]) => readonly unknown[]> = Extract<
-  ReturnType<List>[number],
-  ReasonOf
+export type ReasonIn<List extends (...args: never[]) => readonly unknown[]> = OnePerKind<
+  Extract<ReturnType<List>[number], ReasonOf>
 >;
+
+/** Merges the members of one kind, because TypeScript infers no union of more than 1,000 object types. */
+type OnePerKind<Reasons extends ReasonOf> = {
+  [Kind in Reasons['kind']]: ReasonOf<Kind, Extract<Reasons, { readonly kind: Kind }>['values']>;
+}[Reasons['kind']];
 
 /** The values with which a reason names the entries from `first` to `last`, such as "entries 4 to 6". */
 export const entryRange = (

@@ -1,4 +1,5 @@
 /* Story's rows for what the clients have experienced. Like the rows of outcomes, they are not main events. */
+import type { CommittedWrites } from '../../core/history/record/outcome-types.js';
 import { group } from 'd3-array';
 import { durationBetween, type EventTime } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
@@ -51,6 +52,29 @@ function findCallAnsweredIn({ ended }: ClientCalls, event: number): ClientCall |
   const [call] = ended.slice(count, count);
   return call?.end.event === event && statusOfCall(call) === 'answered' ? call : undefined;
 }
+
+/** Inserts the clients' rows among others. A write that such a row calls committed is left out of the plain row. */
+export function withClientRows<Row extends EventTime>(
+  rows: readonly (Row | CommittedWrites)[],
+  moment: Moment,
+): readonly (Row | CommittedWrites | ClientRow)[] {
+  const added = listClientRows(moment);
+  const named = new Set(
+    added.flatMap((row) =>
+      row.about === 'committed-write' && row.count === 1 ? `${row.event} ${row.command}` : [],
+    ),
+  );
+  const others = rows.flatMap((row): Row | CommittedWrites | [] => {
+    if (!isCommitRow(row)) return row;
+    const writes = row.writes.filter(({ command }) => !named.has(`${row.event} ${command}`));
+    if (writes.length === row.writes.length) return row;
+    return writes.length === 0 ? [] : { ...row, writes };
+  });
+  return [...others, ...added].toSorted((a, b) => a.event - b.event);
+}
+
+const isCommitRow = (row: EventTime): row is CommittedWrites =>
+  'kind' in row && row.kind === 'committed-write';
 
 export const listClientRows = (moment: Moment): readonly ClientRow[] => [
   ...listRefusalRows(moment),

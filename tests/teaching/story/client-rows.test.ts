@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { enStory } from '../../../src/i18n/en/story.js';
 import { formatClientRow, formatRequestEnd } from '../../../src/i18n/format-client-row.js';
-import { findRequestEnd, listClientRows } from '../../../src/teaching/story/client-rows.js';
+import {
+  findRequestEnd,
+  listClientRows,
+  withClientRows,
+} from '../../../src/teaching/story/client-rows.js';
 import { automatic, OUTAGE_RUNS } from '../../support/outage-runs.js';
 import {
   crash,
@@ -14,6 +18,7 @@ import {
   write,
   type Move,
 } from '../../support/short-runs.js';
+import { listStoryRows } from '../../support/story-rows.js';
 
 const readRows = (moment: Moment): readonly string[] =>
   listClientRows(moment)
@@ -76,6 +81,15 @@ describe('Story’s rows for clients', () => {
     expect(rowsAfter([...moves, { do: 'thaw', node: 'S1' }, 50])).toContain(
       'x = 7 is committed: although its client got no answer',
     );
+  });
+
+  it('replace the plain row for the commit of that write', () => {
+    const moment = playWithLeader([write(1), 15, crash('S1'), timeOut('S2'), 50, write(2), 50]);
+    const named = withClientRows(listStoryRows(moment), moment).flatMap((row) =>
+      row.kind === 'committed-write' ? row.writes.map(({ command }) => command) : [],
+    );
+    expect(named).toEqual(['SET x = 2']);
+    expect(readRows(moment)).toContain('x = 1 is committed: although its client got no answer');
   });
 
   it('call no write without an answer committed while a bug can take it back', () => {

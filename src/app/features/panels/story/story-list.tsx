@@ -1,4 +1,4 @@
-import { listClientRows } from '../../../../teaching/story/client-rows.js';
+import { withClientRows } from '../../../../teaching/story/client-rows.js';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
@@ -96,8 +96,7 @@ function MainEvents({ follows }: Props) {
     );
     const main = withOutcomeRows(events, announced);
     if (main.length === 0) return main;
-    const others = withSummaryRows(withActionRows(main, moment), summaries);
-    return [...others, ...listClientRows(moment)].toSorted((a, b) => a.event - b.event);
+    return withClientRows(withSummaryRows(withActionRows(main, moment), summaries), moment);
   }, [events, moment, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.
   if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;

@@ -130,9 +130,9 @@ describe('A client’s label', () => {
     expect(clientStatusTextOptions(client, words)).toEqual(['took 30 ms']);
     expect(describeClientStatus(client, words)).toBe('done in 30 ms');
     expect([bubbleOf(9, 'added'), bubbleOf(5, 'added'), bubbleOf(5, 'preferred')]).toEqual([
-      ['x=5 30 ms'],
+      ['x=5 30ms'],
       ['x=5'],
-      ['30 ms'],
+      ['30ms'],
     ]);
   });
 
