@@ -162,7 +162,7 @@ describe('A client that gives up', () => {
     page.seekBy(ms);
     page.dispatch({ do: 'restart', node: 'S1' });
     for (const text of [stepTo(page, 'committed'), textAfter(page, 300)])
-      expect(text.includes('does not know that x = 13 succeeded')).toBe(isUnaware);
+      expect(text.includes('x = 13 has taken effect, although its client')).toBe(isUnaware);
   });
 });
 

@@ -32,7 +32,7 @@ export interface NodeDecoration {
   /** Replaces the name of its role. */
   readonly roleName?: string;
   /** Follows the role, if there is room. */
-  readonly roleDetail?: ReactNode;
+  readonly roleDetail?: string;
   /** Stands in for the text of its countdown. */
   readonly note?: string | ((lines: CaptionLayout) => ReactNode) | undefined;
   readonly ariaDetails?: string;

@@ -73,7 +73,7 @@ export function membershipDecoration(
   if (choice === null) return decoration;
   if (choice.kind === 'guess') {
     const selected = choice.chosen.includes(server.id);
-    return { ...decoration, selected, roleDetail: selected && words.bet.has };
+    return { ...decoration, selected, ...(selected && { roleDetail: words.bet.has }) };
   }
   const restarts = !mayBeUp(server) && needsNewCluster(world, choice);
   const effect = effectOfDraft(server.id, choice, members) ?? (restarts ? 'restart' : null);
