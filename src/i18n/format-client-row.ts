@@ -9,10 +9,8 @@ export function formatClientRow(row: ClientRow, { clients, outcomes }: StoryWord
   switch (row.about) {
     case 'leaderless':
       return { text: clients.leaderless(formatMs(row.ms)) };
-    case 'outage': {
-      const text = clients.outage(formatMs(row.ms));
-      return row.refused === 0 ? { text } : { text, detail: clients.refusedMeanwhile(row.refused) };
-    }
+    case 'outage':
+      return { text: clients.outage(formatMs(row.ms)), detail: clients.outageDetail(row.refused) };
     case 'no-leader':
       return { text: clients.refused(row.count), detail: clients.noLeader };
     default: {

@@ -48,7 +48,7 @@ function readPicture(page: Raftarium) {
         ...row.matchAll(/class="machine-value([^"]*)".*?title="(.*?)".*?>(.*?)<\/span>/g),
       ].map(([, classes = '', label = '', drawn = '']) => ({
         label,
-        text: drawn.replaceAll(/<\/?text-run>/g, '').replaceAll(/<s>.*?<\/s> |<b>.*?<\/b>/g, ''),
+        text: drawn.replaceAll(/<\/?text-run>/g, '').replaceAll(/<s>.*?<\/s>→|<b>.*?<\/b>/g, ''),
         struck: /<s>(.*?)<\/s>/.exec(drawn)?.[1],
         isChanged: classes.includes('changed'),
         hasSign: drawn.includes('≠'),

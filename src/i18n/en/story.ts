@@ -77,7 +77,8 @@ export const enStory = {
     last: (end: string) => `(last request: ${end})`,
     leaderless: (ms: string) => `There was no working leader for ${ms} ms`,
     outage: (ms: string) => `No write was answered for ${ms} ms`,
-    refusedMeanwhile: (count: number) => `${count} ${count === 1 ? 'was' : 'were'} refused`,
+    outageDetail: (refused: number) =>
+      `from one answer to the next${refused === 0 ? '' : `; ${refused} ${refused === 1 ? 'was' : 'were'} refused`}`,
     refused: (count: number) => `${count} ${count === 1 ? 'request is' : 'requests are'} refused`,
     noLeader: 'there is no leader',
     committedUnanswered: (count: number): string =>

@@ -68,7 +68,8 @@ export const zhStory: StoryWords = {
     last: (end) => `（最后一个请求：${end}）`,
     leaderless: (ms) => `有 ${ms} 毫秒没有能工作的领导者`,
     outage: (ms) => `有 ${ms} 毫秒没有任何写入得到确认`,
-    refusedMeanwhile: (count) => `其间 ${count} 个写请求被拒绝`,
+    outageDetail: (refused) =>
+      `从上一次确认到下一次确认${refused === 0 ? '' : `，其间 ${refused} 个写请求被拒绝`}`,
     refused: (count) => `${count} 个请求被拒绝`,
     noLeader: '没有领导者',
     committedUnanswered: () => '但客户端没有得到应答',

@@ -112,6 +112,6 @@ it('The timeline tells screen readers how many requests have each status', () =>
   const scale = createTimeScale([0, 1000], layout.edges);
   const marks = createElement(TimelineRequests, { scale, layout, descriptionId: 'requests' });
   expect(renderInPage(page, marks)).toContain(
-    '<title id="requests">Requests: 2 answered, 1 refused, 1 without an answer</title>',
+    '<desc id="requests">Requests: 2 answered, 1 refused, 1 without an answer</desc>',
   );
 });

@@ -50,7 +50,7 @@ describe('Story’s rows for clients', () => {
     expect(rowsAfter(OUTAGE_RUNS['an outage with refusals'])).toEqual([
       '3 requests are refused: there is no leader',
       'There was no working leader for 150 ms',
-      'No write was answered for 200 ms: 3 were refused',
+      'No write was answered for 200 ms: from one answer to the next; 3 were refused',
     ]);
   });
 

@@ -19,6 +19,9 @@ const SIGN_PATHS = {
   open: 'm-4.5,0a4.5,4.5 0 1 0 9,0a4.5,4.5 0 1 0 -9,0',
 } as const;
 
+/** The marks as characters, for the tooltip. */
+const LEGEND_SIGNS = { answered: '▮', refused: '×', unanswered: '?', open: '○' } as const;
+
 const shownMomentOf = (state: AppState): Moment =>
   hidesFuture(state) ? state.moment : state.branch.tip;
 
@@ -48,12 +51,15 @@ export function TimelineRequests({ scale, layout, descriptionId }: Props): Marku
   const axis = useAppState(({ branch }) => axisOf(branch));
   const height = Math.min(layout.fontSize, layout.bandTop - 1);
   const placed = placeRequests(requests, scale, axis, (height * SIGN_WIDTH) / SIGN_HEIGHT);
-  const counts = REQUEST_STATUSES.filter((status) => requests[status].length > 0).map((status) =>
-    words.count(requests[status].length, words[status]),
-  );
+  const statuses = REQUEST_STATUSES.filter((status) => requests[status].length > 0);
+  const countOf = (status: RequestStatus): string =>
+    words.count(requests[status].length, words[status]);
   return (
     <g>
-      <title id={descriptionId}>{counts.length === 0 ? '' : words.summary(counts)}</title>
+      <title>
+        {statuses.map((status) => `${LEGEND_SIGNS[status]} ${countOf(status)}`).join('\n')}
+      </title>
+      <desc id={descriptionId}>{statuses.length > 0 && words.summary(statuses.map(countOf))}</desc>
       <rect className="request-row" width={layout.width} height={layout.bandTop} />
       <RequestMarks placed={placed} y={layout.bandTop - 1 - height / 2} height={height} />
     </g>

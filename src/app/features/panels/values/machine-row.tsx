@@ -207,7 +207,7 @@ function Value({ place, cell, em, fontSize, isMoving }: ValueProps): Markup {
     .filter(Boolean)
     .join('; ');
   const showsOld =
-    old !== null && rivals.length === 0 && valueTextWidth(`${text}   ${old}`, fontSize) <= width;
+    old !== null && rivals.length === 0 && valueTextWidth(`${text}→${old}`, fontSize) <= width;
   const box = { left: left * em, maxWidth: width * em, '--value-line': line };
   const classes = [
     change && 'changed phase',
@@ -232,7 +232,7 @@ function Value({ place, cell, em, fontSize, isMoving }: ValueProps): Markup {
         {showsOld && value !== null ? (
           <>
             {text.slice(0, -value.length)}
-            <s>{old}</s> {value}
+            <s>{old}</s>→{value}
           </>
         ) : (
           text
