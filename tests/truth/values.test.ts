@@ -1,6 +1,6 @@
 /* Checks the drawn state machines, and the reasons about them, against a replay of each server's applied entries. */
 import { createElement } from 'react';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { currentHeadline } from '../../src/app/diagrams/headline/current-headline.js';
 import { toggleNodeView } from '../../src/app/features/panels/server-knowledge/toggle-node-view.js';
 import { LogsWithValues } from '../../src/app/features/panels/values/logs-with-values.js';
@@ -11,14 +11,10 @@ import { enStateMachine } from '../../src/i18n/en/state-machine.js';
 import { en } from '../../src/i18n/en/words.js';
 import { loadLanguage } from '../../src/i18n/languages.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
-import { renderInPage } from '../support/render-in-page.js';
+import { renderWithRoom } from '../support/render-with-room.js';
 import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import { createRandom } from './runs.js';
-
-vi.mock('../../src/app/ui/use-element-size.js', () => ({
-  useElementSize: () => [{ current: null }, { width: 1400, height: 400 }],
-}));
 
 beforeAll(() => loadLanguage('en'));
 
@@ -38,7 +34,8 @@ function replay({ node }: RaftServer, upTo = node.lastApplied): ReadonlyMap<stri
 
 /** Returns, for each server, the values as they are drawn and as screen readers get them. */
 function readPicture(page: Raftarium) {
-  const html = renderInPage(page, createElement(LogsWithValues, { isTab: true }));
+  const picture = createElement(LogsWithValues, { isTab: true });
+  const html = renderWithRoom(page, picture, { width: 1400, height: 400 });
   return html
     .split('<li class="machine-row')
     .slice(1)
@@ -62,9 +59,6 @@ function checkStep(page: Raftarium, before: World): void {
   const leaders = servers.filter(({ status, node }) => status === 'up' && node.leadership);
   const picture = readPicture(page);
   expect(picture).toHaveLength(servers.length);
-  const keyCount = new Set(
-    picture.flatMap(({ values }) => values.map(({ text }) => /[xyz]/.exec(text ?? '')?.[0])),
-  ).size;
   for (const [i, server] of servers.entries()) {
     const { values, lastApplied } = picture[i]!;
     if (server.status === 'down') {
@@ -95,11 +89,7 @@ function checkStep(page: Raftarium, before: World): void {
       const struck = isChanged && value !== undefined && rivals.length === 0 ? was : undefined;
       return [{ label, text, struck, isChanged, hasSign: rivals.length > 0 }];
     });
-    // Among several keys, an old value is struck out only if it has room. It is always in the label.
-    const hasNoRoom = (at: number): boolean => keyCount > 1 && values[at]?.struck === undefined;
-    expect(values).toEqual(
-      expected.map((one, at) => (hasNoRoom(at) ? { ...one, struck: undefined } : one)),
-    );
+    expect(values).toEqual(expected);
   }
   checkReason(reasonOf(page), before, worldOf(page));
 }
