@@ -1,11 +1,10 @@
 /* Story's rows for what the clients have experienced. Like the rows of outcomes, they are not main events. */
-import type { CommittedWrites } from '../../core/history/record/outcome-types.js';
+import { countUpTo } from '../../core/history/record/latest-items.js';
 import { group } from 'd3-array';
 import { durationBetween, type EventTime } from '../../core/history/event-age.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { WriteOutage } from '../../core/history/record/write-outages.js';
 import type { WriteResult } from '../../core/history/record/write-outcomes.js';
-import type { PersistentList } from '../../core/util/persistent-list.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 import {
   findCallSentIn,
@@ -17,6 +16,7 @@ import {
 } from '../../core/history/record/client-calls.js';
 import { areCommitsSafe } from '../explain/entry-status.js';
 import type { StoryEvent } from '../scenarios/story-items.js';
+import type { MainRow } from './outcome-rows.js';
 
 /** A row has the time of the last event that it tells. */
 export type ClientRow = EventTime & { readonly kind: 'clients' } & (
@@ -54,27 +54,24 @@ function findCallAnsweredIn({ ended }: ClientCalls, event: number): ClientCall |
 }
 
 /** Inserts the clients' rows among others. A write that such a row calls committed is left out of the plain row. */
-export function withClientRows<Row extends EventTime>(
-  rows: readonly (Row | CommittedWrites)[],
+export function withClientRows(
+  rows: readonly MainRow[],
   moment: Moment,
-): readonly (Row | CommittedWrites | ClientRow)[] {
+): readonly (MainRow | ClientRow)[] {
   const added = listClientRows(moment);
   const named = new Set(
     added.flatMap((row) =>
       row.about === 'committed-write' && row.count === 1 ? `${row.event} ${row.command}` : [],
     ),
   );
-  const others = rows.flatMap((row): Row | CommittedWrites | [] => {
-    if (!isCommitRow(row)) return row;
+  const others = rows.flatMap((row): MainRow | [] => {
+    if (row.kind !== 'committed-write') return row;
     const writes = row.writes.filter(({ command }) => !named.has(`${row.event} ${command}`));
     if (writes.length === row.writes.length) return row;
     return writes.length === 0 ? [] : { ...row, writes };
   });
   return [...others, ...added].toSorted((a, b) => a.event - b.event);
 }
-
-const isCommitRow = (row: EventTime): row is CommittedWrites =>
-  'kind' in row && row.kind === 'committed-write';
 
 export const listClientRows = (moment: Moment): readonly ClientRow[] => [
   ...listRefusalRows(moment),
@@ -108,7 +105,9 @@ function listLeaderlessRows({ record, deliveries, isObserved }: Moment): readonl
 /** The requests that found no leader share a row for each period. Without automatic ones, each has its action's row. */
 function listRefusalRows({ record: { calls, leaderless } }: Moment): readonly ClientRow[] {
   const { unsent } = calls;
-  const ends = [...leaderless].map(({ end }) => (end ? countUpTo(unsent, end) : unsent.length));
+  const ends = [...leaderless].map(({ end }) =>
+    end ? countUpTo(unsent, end.event) : unsent.length,
+  );
   return ends.flatMap((last, i): ClientRow | [] => {
     const earlier = ends[i - 1] ?? 0;
     let automatic = last;
@@ -126,13 +125,10 @@ function listUnansweredRows(moment: Moment): readonly ClientRow[] {
   const listed = [...unanswered.results].filter(
     ({ call, result }) => call.isAutomatic || result === 'committed-write',
   );
-  const groups = group(listed, (one) => `${countUpTo(actions, one)} ${one.result}`);
+  const groups = group(listed, (one) => `${countUpTo(actions, one.event)} ${one.result}`);
   return Array.from(groups.values(), (results) => {
     const { at, event, result, call } = results.at(-1)!;
     const { command } = call.request;
     return { kind: 'clients', about: result, at, event, count: results.length, command };
   });
 }
-
-const countUpTo = (items: PersistentList<EventTime>, { event }: EventTime): number =>
-  binarySearch(0, items.length, (i) => items.at(i + 1).event > event);

@@ -1,4 +1,5 @@
 import type { PersistentList } from '../../util/persistent-list.js';
+import { binarySearch } from '../../util/binary-search.js';
 import type { EventTime } from '../event-age.js';
 
 /** Keeps the cost of a headline independent of the length of the run. */
@@ -15,3 +16,7 @@ export function itemsSince<Item extends EventTime>(
     items.push(list.at(i));
   return items;
 }
+
+/** Counts the items up to and including an event. */
+export const countUpTo = (items: PersistentList<EventTime>, event: number): number =>
+  binarySearch(0, items.length, (i) => items.at(i + 1).event > event);

@@ -1,11 +1,10 @@
 /* Measures what a time without a working leader has cost the clients, while they send automatic requests. */
-import { binarySearch } from '../../util/binary-search.js';
 import type { PersistentList } from '../../util/persistent-list.js';
 import { durationBetween, type EventTime } from '../event-age.js';
 import type { TimedFact } from '../timed-fact.js';
 import { isWriteCall, statusOfCall, type EndedCall } from './client-calls.js';
 import type { EventContext } from './event-context.js';
-import { itemsSince } from './latest-items.js';
+import { itemsSince, countUpTo } from './latest-items.js';
 import { keyReadBy } from '../read-results.js';
 import type { LeaderlessPeriod } from './leaderless-periods.js';
 
@@ -45,7 +44,7 @@ export function findEndedOutage(
   const failed = ended
     .slice(position + 1)
     .filter((one) => one.end.event > event && isWriteCall(one) && !isAnsweredWrite(one));
-  const firstUnsent = binarySearch(1, unsent.length + 1, (i) => unsent.at(i).event > event);
+  const firstUnsent = countUpTo(unsent, event) + 1;
   const refused =
     failed.filter((one) => statusOfCall(one) === 'refused').length +
     unsent.slice(firstUnsent).filter(({ command }) => keyReadBy(command) === null).length;

@@ -3,8 +3,7 @@
  * was answered for 412 ms, and 3 were refused."
  */
 import type { Moment } from '../../../core/history/moment.js';
-import { itemsSince } from '../../../core/history/record/latest-items.js';
-import { binarySearch } from '../../../core/util/binary-search.js';
+import { itemsSince, countUpTo } from '../../../core/history/record/latest-items.js';
 import { findLeader } from '../../../core/simulation/world.js';
 import { areCommitsSafe } from '../../explain/entry-status.js';
 import { because } from '../reason.js';
@@ -42,7 +41,7 @@ function countUnansweredResults(
 ): Record<'committed' | 'lost', number> {
   const { results } = moment.record.unanswered;
   if (!areCommitsSafe(moment)) return { committed: 0, lost: 0 };
-  const earlier = binarySearch(0, results.length, (i) => results.at(i + 1).event > afterEvent);
+  const earlier = countUpTo(results, afterEvent);
   const committedUpTo = (count: number): number =>
     count === 0 ? 0 : results.at(count).committedSoFar;
   const committed = committedUpTo(results.length) - committedUpTo(earlier);

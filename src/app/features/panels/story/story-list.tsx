@@ -1,9 +1,8 @@
-import { withClientRows } from '../../../../teaching/story/client-rows.js';
+import { findRowsStart, listRowsAfter } from '../../../../teaching/story/story-rows.js';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { newestFeedLines } from '../../../../teaching/explain/feed-filter.js';
 import { filterOfScope, type StoryFilter } from '../../../../teaching/story/story-filter.js';
-import { withActionRows } from '../../../../teaching/story/action-rows.js';
-import { isAnnounced, withOutcomeRows } from '../../../../teaching/story/outcome-rows.js';
+import { isAnnounced } from '../../../../teaching/story/outcome-rows.js';
 import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import {
   hidesFutureStoryItems,
@@ -39,7 +38,8 @@ export function StoryList({ filter, follows }: Props & { readonly filter: StoryF
 }
 
 function Stops({ follows }: Props) {
-  return <Items items={useScenarioStops()} follows={follows} />;
+  const [pages, setPages] = useState(1);
+  return <Items items={useScenarioStops()} hasEarlier={false} {...{ follows, pages, setPages }} />;
 }
 
 const listedMomentOf = (state: AppState): Moment =>
@@ -90,27 +90,35 @@ function MainEvents({ follows }: Props) {
   const moment = useAppState(listedMomentOf, haveSameRows);
   const unannounced = useAppState((state) => listUnannounced(listedMomentOf(state)), shallow);
   const summaries = useSummaryRows();
+  const [pages, setPages] = useState(1);
+  const start = useAppState((state) =>
+    findRowsStart(events, moment, state.moment.world.events, pages * ROWS_PER_PAGE),
+  );
   const rows = useMemo(() => {
-    const announced = [...moment.record.outcomes].filter(
-      (outcome) => !unannounced.includes(outcome),
-    );
-    const main = withOutcomeRows(events, announced);
-    if (main.length === 0) return main;
-    return withClientRows(withSummaryRows(withActionRows(main, moment), summaries), moment);
-  }, [events, moment, unannounced, summaries]);
+    const main = listRowsAfter(events, moment, start, unannounced);
+    const later = summaries.filter(({ event }) => event > start);
+    return main.length === 0 ? main : withSummaryRows(main, later);
+  }, [events, moment, start, unannounced, summaries]);
   // A repair or a pre-vote can take many steps before its first main event.
   if (rows.length === 0) return <AllEvents filter={filterOfScope('main')} follows={follows} />;
-  return <Items items={rows} follows={follows} />;
+  return <Items items={rows} hasEarlier={start > 0} {...{ follows, pages, setPages }} />;
 }
 
-function Items({ items, follows }: Props & { readonly items: readonly RowItem[] }) {
-  const [pages, setPages] = useState(1);
+interface ItemsProps extends Props {
+  readonly items: readonly RowItem[];
+  /** True if the run has rows before the first item. */
+  readonly hasEarlier: boolean;
+  readonly pages: number;
+  readonly setPages: (pages: number) => void;
+}
+
+function Items({ items, hasEarlier, follows, pages, setPages }: ItemsProps) {
   const reached = useReachedItemCount(items);
   const start = Math.max(0, reached - pages * ROWS_PER_PAGE);
   return (
     <Rows
       followedRow={follows ? items[reached - 1] : undefined}
-      onEarlier={start > 0 ? () => setPages(pages + 1) : null}
+      onEarlier={start > 0 || hasEarlier ? () => setPages(pages + 1) : null}
     >
       {items.slice(start, reached + ROWS_PER_PAGE).map((item, i, shown) => (
         // Rows are only added or merged at the end, so their positions are stable keys.

@@ -10,6 +10,7 @@ import { chooseEventSubject } from '../../../../teaching/headline/step-subject.j
 import type { SubjectAtMoment } from '../../../../teaching/headline/subject.js';
 import type { PastMoments } from '../../../../teaching/spans/span-events.js';
 import type { MainRow } from '../../../../teaching/story/outcome-rows.js';
+import type { ClientRow } from '../../../../teaching/story/client-rows.js';
 import { findSummaryStep } from '../../../store/playback/summary-steps.js';
 import { conclusionOf } from '../../../../teaching/episodes/episode-types.js';
 import type { Moment } from '../../../../core/history/moment.js';
@@ -93,13 +94,15 @@ export function listSummaryRows(branch: Branch, past: PastMoments): readonly Sum
   return rows.filter(({ event }, i) => event !== rows[i - 1]?.event);
 }
 
+type Row = MainRow | ClientRow | SummaryRow;
+
 /** Inserts summary rows among the others. A repair and its conclusion share a row. */
 export function withSummaryRows(
-  rows: readonly MainRow[],
+  rows: readonly (MainRow | ClientRow)[],
   summaries: readonly SummaryRow[],
-): readonly (MainRow | SummaryRow)[] {
+): readonly Row[] {
   const all = [...rows, ...summaries].toSorted((a, b) => a.event - b.event);
-  return all.flatMap((row, i): MainRow | SummaryRow | [] => {
+  return all.flatMap((row, i): Row | [] => {
     const previous = all[i - 1];
     if (row.kind === 'log-repair' && isCatchUpSummary(all[i + 1])) return [];
     const hasRepair =
@@ -108,7 +111,7 @@ export function withSummaryRows(
   });
 }
 
-function isCatchUpSummary(row: MainRow | SummaryRow | undefined): boolean {
+function isCatchUpSummary(row: Row | undefined): boolean {
   if (row?.kind !== 'summary' || row.subject.kind !== 'conclusion') return false;
   const result = conclusionOf(row.subject.episode);
   return result.kind === 'still-leads' && result.caughtUp.length > 0;
