@@ -20,7 +20,7 @@ const SIGN_PATHS = {
 } as const;
 
 /** The marks as characters, for the tooltip. */
-const LEGEND_SIGNS = { answered: '▮', refused: '×', unanswered: '?', open: '○' } as const;
+const LEGEND_SIGNS = { answered: '|', refused: '×', unanswered: '?', open: 'o' } as const;
 
 const shownMomentOf = (state: AppState): Moment =>
   hidesFuture(state) ? state.moment : state.branch.tip;
