@@ -158,7 +158,10 @@ describe('Requests', () => {
 
   it('are named when a later leader commits them', () => {
     const story = storyAfter([write(1), 11, crash('S1'), timeOut('S2'), 50, write(2), 50]);
-    expect(story.at(-1)).toBe('x = 1 and x = 2 are committed');
+    expect(story.slice(-2)).toEqual([
+      'x = 2 is committed',
+      'x = 1 is committed [although its client got no answer]',
+    ]);
   });
 
   it('are not named again after a row that has their commands', () => {

@@ -2,11 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/core/history/moment.js';
 import { enStory } from '../../../src/i18n/en/story.js';
 import { formatClientRow, formatRequestEnd } from '../../../src/i18n/format-client-row.js';
-import {
-  findRequestEnd,
-  listClientRows,
-  withClientRows,
-} from '../../../src/teaching/story/client-rows.js';
+import { findRequestEnd, listClientRows } from '../../../src/teaching/story/client-rows.js';
 import { automatic, OUTAGE_RUNS } from '../../support/outage-runs.js';
 import {
   crash,
@@ -85,7 +81,7 @@ describe('Story’s rows for clients', () => {
 
   it('replace the plain row for the commit of that write', () => {
     const moment = playWithLeader([write(1), 15, crash('S1'), timeOut('S2'), 50, write(2), 50]);
-    const named = withClientRows(listStoryRows(moment), moment).flatMap((row) =>
+    const named = listStoryRows(moment).flatMap((row) =>
       row.kind === 'committed-write' ? row.writes.map(({ command }) => command) : [],
     );
     expect(named).toEqual(['SET x = 2']);
