@@ -121,6 +121,7 @@ export function momentFromWorldAndSafety(
   let { calls } = record;
   const { event } = world;
   const isDuplicated = moment.duplicated.some((id) => id === exchangeIdOfEvent(event));
+  const storedCommand = findStoredCommand(moment.world, world);
   let isRoutine = true;
   for (const fact of event.facts) {
     const priority = factTrait(fact, 'priority');
@@ -129,8 +130,7 @@ export function momentFromWorldAndSafety(
     if (factTrait(fact, 'topic') === 'elections')
       votes = addFactToVoteHistory(votes, fact, world.time, world);
     calls = withClientFact(calls, fact, { world, deliveries }, isAutomaticEvent(world));
-    if (fact.kind === 'entry-stored')
-      calls = withStoredCommand(calls, findStoredCommand(moment.world, world));
+    if (fact.kind === 'entry-stored') calls = withStoredCommand(calls, storedCommand);
     if (fact.kind === 'message-delivered' && fact.by === 'you')
       deliveries = deliveries.append(world.events);
     if (priority === 0) continue;
@@ -171,6 +171,7 @@ export function momentFromWorldAndSafety(
       safety,
       votes,
       calls,
+      storedCommand,
       deliveries,
       activity,
     });

@@ -68,6 +68,10 @@ export function fromPlainState(plain: {
 /** The `data` of a snapshot that a recording mentions without its content. */
 export const UNKNOWN_SNAPSHOT_DATA = toPlainState(EMPTY_STATE_MACHINE_STATE);
 
+/** Returns whether a snapshot's data is missing. A recording can mention a snapshot without containing its data. */
+export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
+  snapshot !== null && (snapshot.data ?? UNKNOWN_SNAPSHOT_DATA) === UNKNOWN_SNAPSHOT_DATA;
+
 export const stateInSnapshot = (snapshot: Snapshot | null): ReplicatedState =>
   fromPlainState(snapshot?.data ?? UNKNOWN_SNAPSHOT_DATA);
 

@@ -7,6 +7,7 @@ import type { ClientCalls, ClientCall } from './client-calls.js';
 import type { TimedFact } from '../timed-fact.js';
 import type { VoteHistory } from '../vote-history.js';
 import type { RunOutcome } from './outcome-types.js';
+import type { StoredCommand } from './update-calls.js';
 
 /** The worlds around an event, and what else is known of the run after it. */
 export interface EventContext {
@@ -17,6 +18,7 @@ export interface EventContext {
   readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
   readonly calls: ClientCalls;
+  readonly storedCommand: StoredCommand | null;
   readonly deliveries: Present['deliveries'];
   readonly activity: Activity;
 }

@@ -5,7 +5,6 @@
 import { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
 import { isWriteCall, statusOfCall, type EndedCall, type EntryPlace } from './client-calls.js';
-import { findStoredCommand } from './update-calls.js';
 import type { EventContext } from './event-context.js';
 import { resultOfEntry, type WriteResult } from './write-outcomes.js';
 
@@ -58,7 +57,7 @@ export function updateUnansweredWrites(
 
 /** Lists the calls that have just ended with an entry, and one whose first entry comes after its end. */
 function listNewlyStored(
-  { calls, before, world }: EventContext,
+  { calls, storedCommand: stored }: EventContext,
   now: EventTime,
 ): readonly StoredCall[] {
   const { ended, clusterStart } = calls;
@@ -67,7 +66,6 @@ function listNewlyStored(
     const call = ended.at(i);
     if (call.entry !== null) found.unshift({ call, entry: call.entry });
   }
-  const stored = findStoredCommand(before, world);
   if (stored === null || calls.open.some(({ request }) => request.call === stored.call))
     return found;
   for (let i = ended.length; i >= clusterStart && ended.at(i).end.at >= stored.sentAt; i--) {

@@ -86,7 +86,7 @@ export const unsentCommandOf = (fact: Fact, { event }: World): string | null =>
     : null;
 
 /** A leader has stored the command of the call with the id `call`, which was sent to it at `sentAt`. */
-interface StoredCommand {
+export interface StoredCommand {
   readonly call: number;
   readonly sentAt: number;
   readonly entry: EntryPlace;

@@ -1,7 +1,7 @@
 /* The reasons that a step has only while the picture shows the state machines. */
 import { shownEntryOf } from '../../../core/history/placeholder-command.js';
 import { parseKvCommand } from '../../../core/kv/command.js';
-import { UNKNOWN_SNAPSHOT_DATA } from '../../../core/server/state-machine-state.js';
+import { isSnapshotContentUnknown } from '../../../core/server/state-machine-state.js';
 import { findServer, type World } from '../../../core/simulation/world.js';
 import type { RunEvent } from '../../annotations/annotation-types.js';
 import { because, entryRange } from '../reason.js';
@@ -39,9 +39,8 @@ function findChangedValue({ before, after, moment }: RunEvent, now: World) {
   const [was, is] = [before, now].map((world) => findServer(world, fact.node));
   if (!was || is?.node.lastApplied !== fact.to) return null;
   const { log, lastApplied } = is.node;
-  const isKnown =
-    log.snapshot === null || (log.snapshot.data ?? UNKNOWN_SNAPSHOT_DATA) !== UNKNOWN_SNAPSHOT_DATA;
-  if (!isKnown || lastApplied <= was.node.lastApplied || !log.has(lastApplied)) return null;
+  if (isSnapshotContentUnknown(log.snapshot)) return null;
+  if (lastApplied <= was.node.lastApplied || !log.has(lastApplied)) return null;
   const entry = shownEntryOf(log.at(lastApplied), lastApplied, moment.initialDisks);
   const parsed = parseKvCommand(entry.command);
   if (!parsed.ok) return null;

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { placeholderCommandsOf } from '../../../../core/history/placeholder-command.js';
 import type { RaftServer } from '../../../../core/server/raft-server.js';
+import { isSnapshotContentUnknown } from '../../../../core/server/state-machine-state.js';
 import { PersistentMap } from '../../../../core/util/persistent-map.js';
 import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
 import { lessonAidsOf } from '../../../diagrams/log/lesson-aids.js';
@@ -22,7 +23,6 @@ import { useInitialDisks } from '../../../ui/use-shown-values.js';
 import { layOutMachines } from './machine-layout.js';
 import { formatCell, MachineRow, type MissingValues } from './machine-row.js';
 import { explainedEventsOf, findRecentApplication } from './recent-applications.js';
-import { isSnapshotContentUnknown } from './state-machine-contents.js';
 import { countValues, listValueColumns } from './value-table.js';
 import './logs-with-values.css';
 

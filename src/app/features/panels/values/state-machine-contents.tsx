@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { stateMachineWords } from '../../../../i18n/catalogs/state-machine.js';
 import type { Snapshot } from '../../../../core/raft/log.js';
 import {
-  UNKNOWN_SNAPSHOT_DATA,
+  isSnapshotContentUnknown,
   stateInSnapshot,
   type ReplicatedState,
 } from '../../../../core/server/state-machine-state.js';
@@ -11,10 +11,6 @@ import { useShownValues } from '../../../ui/use-shown-values.js';
 
 /** The most keys that are listed for a state machine. The same limit applies to its clients. */
 const MAX_ITEMS = 40;
-
-/** Returns whether a snapshot's data is missing. A recording can mention a snapshot without containing its data. */
-export const isSnapshotContentUnknown = (snapshot: Snapshot | null): boolean =>
-  snapshot !== null && (snapshot.data ?? UNKNOWN_SNAPSHOT_DATA) === UNKNOWN_SNAPSHOT_DATA;
 
 /** The values of a state machine, and its table of clients (D§6.3). */
 export function StateMachineContents({
