@@ -161,6 +161,35 @@ describe('Values', () => {
     expect(readPicture(page).filter(({ values }) => values[0]?.hasSign)).toHaveLength(2);
   });
 
+  it(
+    'marks what each server has just applied of automatic requests, while it plays',
+    { tags: 'slow' },
+    () => {
+      const page = openValues(1, 3);
+      page.dispatch({ do: 'stream', to: 'leader', every: 200 });
+      page.play();
+      const appliedAt = [0, 0, 0];
+      const marked = new Set<string>();
+      for (let frame = 1; worldOf(page).time < 800; frame++) {
+        const before = worldOf(page);
+        page.tick(200, 200 * frame);
+        const { servers, time } = worldOf(page);
+        for (const [i, { values }] of readPicture(page).entries()) {
+          const server = servers[i]!;
+          const { lastApplied } = server.node;
+          const hasApplied = lastApplied > before.servers[i]!.node.lastApplied;
+          if (hasApplied) appliedAt[i] = time;
+          expect(hasApplied && !values[0]?.isChanged).toBe(false);
+          if (!values[0]?.isChanged) continue;
+          expect(time - appliedAt[i]!).toBeLessThanOrEqual(40);
+          expect(values[0].label).toBe(`x = ${replay(server).get('x')}; just written`);
+          marked.add(`${server.id} ${values[0].text}`);
+        }
+      }
+      expect([...marked]).toEqual(expect.arrayContaining(['S1 x = 2', 'S2 x = 2', 'S3 x = 2']));
+    },
+  );
+
   it('shows only its own values in one server’s view', () => {
     const page = openValues(1, 3);
     request(page, 'SET x = 1');

@@ -12,6 +12,7 @@ export const enStateMachine = {
   absent: (key: string) => `no ${key}`,
   changedFrom: (value: string) => `just changed from ${value}`,
   added: 'just added',
+  written: 'just written',
   differsFrom: (nodes: readonly string[]) => `differs from ${nodes.join(', ')}`,
   showAll: (node: string) => `Show all of ${node}’s values`,
   row: (node: string) => `${node}’s values`,

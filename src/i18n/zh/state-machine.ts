@@ -11,6 +11,7 @@ export const zhStateMachine: StateMachineWords = {
   absent: (key) => `没有 ${key}`,
   changedFrom: (value) => `刚刚改变，原来是 ${value}`,
   added: '刚刚写入',
+  written: '刚刚写入',
   differsFrom: (nodes) => `与 ${nodes.join('、')} 不同`,
   showAll: (node) => `显示 ${node} 的全部数据`,
   row: (node) => `${node} 的数据`,

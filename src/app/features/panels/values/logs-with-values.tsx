@@ -22,7 +22,12 @@ import { useNodePerspective } from '../../../ui/use-node-view.js';
 import { useInitialDisks } from '../../../ui/use-shown-values.js';
 import { layOutMachines } from './machine-layout.js';
 import { formatCell, MachineRow, type MissingValues } from './machine-row.js';
-import { explainedEventsOf, findRecentApplication } from './recent-applications.js';
+import {
+  explainedEventsOf,
+  findAutomaticApplication,
+  findRecentApplication,
+  listAutomaticCommits,
+} from './recent-applications.js';
 import { countValues, listValueColumns } from './value-table.js';
 import './logs-with-values.css';
 
@@ -52,6 +57,7 @@ export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
   const em = useLogEm();
   const isShown = useAppState((state) => isTab || lessonAidsOf(state).showsValues === true);
   const events = useAppState(explainedEventsOf, shallow);
+  const commits = useAppState(listAutomaticCommits, shallow);
   const disks = useInitialDisks();
   const placeholders = useMemo(() => placeholderCommandsOf(disks), [disks]);
   const whyMissing = useMissingValues();
@@ -61,7 +67,7 @@ export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
     .map((server) => (isTab ? server : { ...server, sessions: PersistentMap.empty }))
     .map((server) => ({
       server,
-      applied: findRecentApplication(server, events),
+      applied: findRecentApplication(server, events) ?? findAutomaticApplication(server, commits),
       count: countValues(server, placeholders),
     }));
   const columns = listValueColumns(machines, placeholders);

@@ -191,6 +191,11 @@ interface ValueProps {
   readonly isMoving: boolean;
 }
 
+function describeChange(old: string | null | undefined, words: StateMachineWords): string {
+  if (old === undefined) return words.written;
+  return old === null ? words.added : words.changedFrom(old);
+}
+
 /** A value. If it has just changed, it has a spot, and the old value is struck out beside it if there is room. */
 function Value({ place, cell, em, fontSize, isMoving }: ValueProps): Markup {
   const words = useLocalizedCatalog(stateMachineWords);
@@ -201,7 +206,7 @@ function Value({ place, cell, em, fontSize, isMoving }: ValueProps): Markup {
   const isSession = column.kind === 'client' && value !== null;
   const label = [
     isSession ? words.session(column.name, Number(value)) : text,
-    change && (old === null ? words.added : words.changedFrom(old)),
+    change && describeChange(change.old, words),
     rivals.length > 0 && words.differsFrom(rivals),
   ]
     .filter(Boolean)

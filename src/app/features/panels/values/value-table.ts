@@ -16,8 +16,8 @@ export interface KnownMachine {
 export interface ValueCell {
   /** Null if the server has no such key. */
   readonly value: string | null;
-  /** Set if the entries that were just applied have changed the value. */
-  readonly change: { readonly old: string | null; readonly index: number | null } | null;
+  /** Set if the entries that were just applied have changed the value. If the `old` one is unknown, they have written it. */
+  readonly change: { readonly old?: string | null; readonly index: number | null } | null;
   /** The servers that have another value, although both lead, or both have applied the same number of entries. */
   readonly rivals: readonly NodeId[];
 }
@@ -60,13 +60,14 @@ export function listValueColumns(
     const values = machines.map(({ server }) => read(server));
     const cells = machines.map(({ server, applied }, i): [NodeId, ValueCell] => {
       const value = values[i] ?? null;
-      const old = applied ? read(applied.before) : value;
+      const old = applied?.before ? read(applied.before) : value;
       const write = writes.get(server.id)?.find(({ key }) => kind === 'key' && key === name);
       const index = applied && write && write.index >= applied.from ? write.index : null;
       const rivals = machines
         .filter((other, j) => values[j] !== value && shouldAgree(server, other.server))
         .map((other) => other.server.id);
-      return [server.id, { value, change: old === value ? null : { old, index }, rivals }];
+      const written = applied?.before === null && index !== null ? { index } : null;
+      return [server.id, { value, change: old === value ? written : { old, index }, rivals }];
     });
     return { kind, name, cells: new Map(cells) };
   }
