@@ -1,10 +1,13 @@
+import { createElement } from 'react';
 import { expect, it } from 'vitest';
 import { lessonAidsOf } from '../../../src/app/diagrams/log/lesson-aids.js';
 import { labelVocabularyOf } from '../../../src/app/diagrams/stage/messages/label-vocabulary.js';
 import { openLessonStep } from '../../../src/app/features/course/lesson/lesson-runner.js';
 import { openLessonByName } from '../../../src/app/features/course/lesson/resume-lesson.js';
+import { LogsWithValues } from '../../../src/app/features/panels/values/logs-with-values.js';
 import { scenarioAt } from '../../support/opened-scenario.js';
 import { openReleasedLesson } from '../../support/released-lessons.js';
+import { renderWithRoom } from '../../support/render-with-room.js';
 
 /** Returns the page's state at each step of a lesson. */
 async function statesOf(name: string) {
@@ -45,6 +48,23 @@ it('A lesson with chapters keeps the columns for terms and votes in Replication'
 it('A later lesson shows values only in the steps about applying entries', async () => {
   const shown = (await statesOf('figure-2')).map((state) => lessonAidsOf(state).showsValues);
   expect([...new Set(shown)]).toEqual([false, true]);
+});
+
+it('Hidden values keep their room in wide rows, and leave it to the entries on a phone', async () => {
+  const page = scenarioAt('replication');
+  await openLessonByName(page, 'figure-2');
+  const roomAt = (width: number): number => {
+    const logs = createElement(LogsWithValues, { isTab: false });
+    return Number(
+      /--beside:([\d.]+)px/.exec(renderWithRoom(page, logs, { width, height: 200 }))?.[1],
+    );
+  };
+  expect(lessonAidsOf(page.store.getState())).toMatchObject({
+    hasValueColumn: true,
+    showsValues: false,
+  });
+  expect(roomAt(370)).toBe(0);
+  expect(roomAt(800)).toBeGreaterThan(0);
 });
 
 it.each([

@@ -28,7 +28,7 @@ export function CheckQuestion({ check, geometry: { columns, spans }, gap }: Prop
   const words = useWords().log.check;
   const { leader, follower, index, term, passes } = check;
   const x = spans.cells.left + (columns.x(index - 1) + columns.x(index)) / 2;
-  const share = x / Math.max(x, spans.cells.left + spans.cells.width);
+  const share = x / Math.max(x, spans.row.width);
   return (
     <div className="verdicts-below check-question" style={{ top: -gap }} role="note">
       <i style={{ left: x }} />

@@ -18,7 +18,7 @@ export interface LessonAids {
   /** True if each row shows the values that its server has applied. */
   readonly showsValues?: boolean;
   readonly marksDisk?: boolean;
-  /** These two are true if any step of the same run has that aid. Its room is kept, so that nothing moves. */
+  /** These two are true if any step of the same run has that aid. Its room is kept where that fits, so that nothing moves. */
   readonly hasValueColumn?: boolean;
   readonly hasDiskRow?: boolean;
 }

@@ -43,6 +43,9 @@ const WIDTHS = {
 /** A box in a tall row is higher than the entries, so that it can list more keys. Both sizes are in em. */
 const BOX_EM = { maxHeight: 4, gap: 0.7 } as const;
 
+/** In rows of this width, hidden values keep their room, so that nothing moves. Narrower rows need it for entries. */
+const MIN_ROW_FOR_HIDDEN_EM = 30;
+
 interface Props {
   /** True for the Values tab, and false for a lesson's logs. */
   readonly isTab: boolean;
@@ -89,7 +92,7 @@ export function LogsWithValues({ isTab, namesLog = false }: Props): Markup {
       '--arrow': `${arrow * em}px`,
     };
     return {
-      width: (layout.width + arrow) * em,
+      width: isShown || rowWidth >= MIN_ROW_FOR_HIDDEN_EM * em ? (layout.width + arrow) * em : 0,
       replacesSideColumns: isTab,
       heading: isShown && (
         <>
