@@ -65,7 +65,7 @@ export function clientShortText(client: TrackedClientRequest): string {
  * Returns the lines of a client's bubble: its command or, after a success, its result. It takes the longest wording
  * that `fits`, and splits a long command into two lines before it shortens the command.
  *
- * Without room for a remark, the bubble shows a write's `duration` too. A lone client gives up its command for that.
+ * Without room for a remark, the bubble shows a write's `duration` too. If that is `preferred`, it can replace the command.
  */
 export function clientBubbleLines(
   client: TrackedClientRequest,

@@ -66,8 +66,8 @@ interface Props {
   readonly box: Box;
   readonly spot: NodePlacement;
   readonly geometry: StageGeometry;
-  /** True if the stage has only one client. */
-  readonly isAlone?: boolean;
+  /** True if a small bubble may show the duration in place of the command. */
+  readonly mayHideCommand?: boolean;
 }
 
 const queuedLookOf = ({ end }: TrackedClientRequest) => (end === null ? 'behind' : 'gone');
@@ -105,7 +105,7 @@ function divideWidth(
  * Draws the clients beside a node. The first client has a speech bubble, and the others queue behind. If they do not
  * all fit, the last slot shows how many more are waiting. If only one figure fits, that figure shows the count.
  */
-export function ClientQueue({ clients, box: room, spot, geometry, isAlone }: Props) {
+export function ClientQueue({ clients, box: room, spot, geometry, mayHideCommand }: Props) {
   const words = useWords().clientStatus;
   const [first] = clients;
   const isJustAnswered =
@@ -160,7 +160,7 @@ export function ClientQueue({ clients, box: room, spot, geometry, isAlone }: Pro
       client,
       words,
       (lines) => lines.length <= maxLines && widthOf(client, lines) <= maxBubbleEm,
-      isHigh ? 'hidden' : isAlone ? 'preferred' : 'added',
+      isHigh ? 'hidden' : mayHideCommand ? 'preferred' : 'added',
     );
   const asked = { ...first, end: null };
   const answered = { ...first, end: first.end ?? ({ at: 0, event: 0, answer: 'done' } as const) };

@@ -20,6 +20,8 @@ export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
     selection?.kind === 'clients' ? selection.node : null,
   );
   const followedCommand = useAppState(followedCommandOf);
+  // The command tells clients apart, and a lesson's text refers to it.
+  const mayHideCommand = useAppState(({ tool }) => tool?.name !== 'lesson') && clients.length === 1;
   return geometry.spots.map((spot) => {
     const box = boxes[spot.id];
     return (
@@ -36,7 +38,7 @@ export function SelectableClients({ clients, boxes, geometry }: Props): Markup {
           <rect x={box.x} y={box.y} width={box.width} height={box.height} />
           <ClientQueue
             clients={clientQueueAt(clients, spot.id, followedCommand)}
-            isAlone={clients.length === 1}
+            mayHideCommand={mayHideCommand}
             {...{ box, spot, geometry }}
           />
         </g>
