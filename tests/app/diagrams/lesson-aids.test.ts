@@ -52,7 +52,11 @@ it('A later lesson shows values only in the steps about applying entries', async
 
 it('Hidden values keep their room in wide rows, and leave it to the entries on a phone', async () => {
   const page = scenarioAt('replication');
+  const step = (await statesOf('figure-2'))
+    .map(lessonAidsOf)
+    .findIndex(({ hasValueColumn, showsValues }) => hasValueColumn && !showsValues);
   await openLessonByName(page, 'figure-2');
+  openLessonStep(page, page.store.getState().runDescription!, step);
   const roomAt = (width: number): number => {
     const logs = createElement(LogsWithValues, { isTab: false });
     return Number(
