@@ -17,7 +17,7 @@ beforeAll(() => loadLanguage('en'));
 function renderQuestion(passes: boolean | null): string {
   const geometry = {
     columns: { x: (index: number) => 40 * index },
-    spans: { cells: { left: 100, width: 300 } },
+    spans: { cells: { left: 100, width: 300 }, row: { left: 0, width: 640 } },
   } as LogGeometry;
   const check = { leader: 'S1', follower: 'S2', index: 2, term: 1, passes, refused: [] };
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
@@ -34,6 +34,10 @@ it.each([
 
 it('The question points at the middle of the checked entry', () => {
   expect(renderQuestion(null)).toContain('<i style="left:160px">');
+});
+
+it('The question is shifted by its place in the whole row, so that it stays inside', () => {
+  expect(renderQuestion(null)).toContain('translate:-25%');
 });
 
 it('The question gives way to deleted entries', () => {
