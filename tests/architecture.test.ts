@@ -30,6 +30,7 @@ const FOLDERS: Readonly<Record<string, readonly string[]>> = {
     'bug-lab',
     'model-check',
     'timeouts',
+    'comparison',
   ],
   app: ['store', 'ui', 'urls', 'diagrams', 'features', 'navigation', 'inline-scripts', 'shell'],
   node: [

@@ -136,8 +136,9 @@ function commandCodec(timeFields: readonly string[]): Codec {
   });
   return {
     pack: (readable) => {
-      // Any command can have `usesSendOrder`, but few do, so they stay readable.
-      if (!isJsonObject(readable) || 'usesSendOrder' in readable) return readable;
+      // Any command can have these flags, but few do, so they stay readable.
+      if (!isJsonObject(readable) || 'usesSendOrder' in readable || 'scripted' in readable)
+        return readable;
       const kind = kinds.find(({ word }) => word === ownField(readable, 'do'));
       return kind ? [kind.letter].concat(kind.rest.pack(readable) as string[]) : readable;
     },
@@ -247,4 +248,5 @@ export const runLinkCodec = objectCodec({
   startPicture: asIs,
   ending: asIs,
   corrects: asIs,
+  compare: asIs,
 });

@@ -5,12 +5,13 @@ import { formatLogSheetHash } from './log-sheet-hash.js';
 import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
 
 /**
- * Returns the URL hash of the open logs sheet, question or comparison, which is shared instead of the run. Returns null
+ * Returns the URL hash of the open logs sheet, question or prepared comparison, which is shared instead of the run. Returns null
  * if none is open, or if the logs cannot be shared yet.
  */
 export function overlayHashOf(state: AppState): string | null {
   const [logSheet, question] = [visibleLogSheet(state), visibleQuestion(state)];
   if (logSheet !== null) return asksAboutUnreadText(state) ? null : formatLogSheetHash(logSheet);
   if (question !== null) return `${QUESTION_HASH_PREFIX}${question}`;
-  return state.comparison === null ? null : `${COMPARISON_HASH_PREFIX}${state.comparison}`;
+  const { comparison } = state;
+  return typeof comparison === 'string' ? `${COMPARISON_HASH_PREFIX}${comparison}` : null;
 }

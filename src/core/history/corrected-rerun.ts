@@ -1,13 +1,13 @@
 import type { BugName } from '../edits/bugs.js';
 import type { NodeId } from '../raft/node.js';
 import type { SimulationCommand } from '../simulation/command.js';
-import { isInFlight } from '../simulation/exchange.js';
 import { initialMembersOf } from '../simulation/initial-members.js';
 import type { World } from '../simulation/world.js';
 import type { Branch } from './run-source.js';
 import type { Moment } from './moment.js';
 import type { TimedFact } from './timed-fact.js';
 import { mostImportantFact } from './fact-priority.js';
+import { repeatBranch } from './repeat-branch.js';
 import type { Run } from './run.js';
 
 /** An active bug in a node, or in all nodes (null), and the event that switched it on. */
@@ -82,38 +82,25 @@ export function* rerunWithCorrectRaft(
   const correction = findCorrectionForRerun(run, broken);
   if (correction === null) return null;
   const { event, command: fix } = correction;
-  const { tip } = run.branch(branch);
-  let original = run.at(branch, event);
-  const at = original.world.time;
+  const from = run.at(branch, event);
+  const { time: end } = run.branch(branch).tip.world;
   const { id } = run.addActionInsteadOfScript(branch, run.at(branch, Math.max(0, event - 1)), {
-    at,
+    at: from.world.time,
     command: fix,
   });
-  const end = tip.world.time;
   let isComplete = false;
   try {
-    while (original.world.events < tip.world.events) {
-      const before = original;
-      original = run.next(branch, original);
-      const command = commandToRepeat(before.world, original.world);
-      if (command === null) continue;
-      const { time } = original.world;
-      // Repeat the command before the other events of its millisecond, unless it originally followed such an event.
-      const followsEvent = before.world.time === time && before.world.event.kind !== 'command';
-      yield* advanceBranch(run, id, followsEvent ? time : time - 1, end);
-      const now = run.branch(id).tip;
-      run.addAction(id, now, {
-        at: time,
-        command: retargetCommand(command, before.world, now.world),
-      });
-    }
-    yield* advanceBranch(run, id, end, end);
+    const plan = { from, end, alignsAt: [], adapt: withoutBugsAndEdits };
+    yield* repeatBranch({ run, branch }, { run, branch: id }, plan);
     isComplete = true;
   } finally {
     if (!isComplete) run.remove(id);
   }
   return run.branch(id);
 }
+
+const withoutBugsAndEdits = (command: SimulationCommand): SimulationCommand | null =>
+  command.do === 'mistake' || command.do === 'edit' ? null : command;
 
 /**
  * Returns the id of the faulty branch that a corrected rerun repeats, or null if `branch` is not a rerun. If several
@@ -158,56 +145,6 @@ function isCorrectedBy(
   if (correction.do !== 'cluster') return command?.do === 'mistake' && command !== correction;
   const isClusterStart = events === 1 || command?.do === 'cluster';
   return isClusterStart && preset === 'memory-only' && servers.length === correction.nodes;
-}
-
-/**
- * Returns the event's user or scripted command, which a rerun repeats. Returns null for automatic events, bugs and
- * edits.
- */
-function commandToRepeat({ agenda }: World, { event }: World): SimulationCommand | null {
-  if (event.kind !== 'command') return null;
-  if (event.command.do === 'mistake' || event.command.do === 'edit') return null;
-  const scripted = agenda[0]?.command === event.command;
-  return event.by === 'you' || scripted ? event.command : null;
-}
-
-/** Advances a branch up to and including a time; yields its progress towards `end`. */
-function* advanceBranch(
-  run: Run,
-  branch: number,
-  time: number,
-  end: number,
-): Generator<number, void> {
-  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time;) {
-    tip = run.next(branch, tip);
-    yield tip.world.time / end;
-  }
-}
-
-const NO_EXCHANGE_ID = 0;
-
-/**
- * Moves a command about a message to the matching message in another run: same sender, receiver and time. If there is
- * none, the command will be rejected.
- */
-function retargetCommand(
-  command: SimulationCommand,
-  before: World,
-  after: World,
-): SimulationCommand {
-  if (!('exchange' in command)) return command;
-  const target = before.exchanges.find(({ id }) => id === command.exchange);
-  const candidates = after.exchanges.filter(
-    (exchange) =>
-      isInFlight(exchange) &&
-      exchange.phase === target?.phase &&
-      exchange.path === target.path &&
-      exchange.from === target.from &&
-      exchange.to === target.to &&
-      exchange.sentAt === target.sentAt,
-  );
-  const match = candidates.find(({ id }) => id === target?.id) ?? candidates[0];
-  return { ...command, exchange: match?.id ?? NO_EXCHANGE_ID };
 }
 
 /** The first difference of a rerun: a fact that only occurs in it (`isInRerun`), or only in the original. */

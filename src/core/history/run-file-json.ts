@@ -77,10 +77,11 @@ const entryToJson = (entry: Entry) =>
 
 const diskToJson = (disk: InitialDisk) => ({ ...disk, log: disk.log.map(entryToJson) });
 
-const flattenTimedCommand = ({ at, command, usesSendOrder }: TimedCommand) => ({
+const flattenTimedCommand = ({ at, command, usesSendOrder, scripted }: TimedCommand) => ({
   at,
   ...command,
   ...(usesSendOrder && { usesSendOrder }),
+  ...(scripted && { scripted }),
 });
 
 /** Returns the starting point without default values, and with its fields in a fixed order. */

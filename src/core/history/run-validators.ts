@@ -34,7 +34,12 @@ import {
   type RulePresetName,
   type SimulationSettings,
 } from '../simulation/settings.js';
-import { areValidMembers, type InitialDisk, type Origin } from '../simulation/world.js';
+import {
+  areValidMembers,
+  type InitialDisk,
+  type Origin,
+  type SetupChange,
+} from '../simulation/world.js';
 import {
   numberValidator,
   booleanValidator,
@@ -143,6 +148,12 @@ export const capabilitiesValidator: Validator<readonly CapabilityName[]> = (valu
   )(value, path, ctx);
   return areCapabilitiesCompatible(names) ? names : throwUnexpectedValue(path, 'compatible');
 };
+
+export const setupChangeValidator: Validator<SetupChange> = optionalFieldsValidator({
+  preset: presetValidator,
+  capabilities: capabilitiesValidator,
+  settings: settingsValidator,
+});
 
 /** Adds the optional `members` to a cluster. */
 export const withOptionalMembersField =
@@ -287,11 +298,15 @@ type CommandValidators = {
   >;
 };
 
-/** Reads `usesSendOrder` only where it is present, so that it is never suggested for an unknown field. */
-const sendOrderFieldValidator: Validator<{ usesSendOrder?: boolean }> = (value, path, ctx) =>
-  isJsonObject(value) && 'usesSendOrder' in value
-    ? optionalFieldsValidator({ usesSendOrder: booleanValidator })(value, path, ctx)
-    : {};
+/** Reads a rare flag only where it is present, so that it is never suggested for an unknown field. */
+const rareFlagValidator =
+  <Name extends string>(name: Name): Validator<Partial<Record<Name, boolean>>> =>
+  (value, path, ctx) =>
+    isJsonObject(value) && name in value
+      ? (optionalFieldsValidator({ [name]: booleanValidator })(value, path, ctx) as object)
+      : {};
+
+const sendOrderFieldValidator = rareFlagValidator('usesSendOrder');
 
 export const nodeIdsForSize = (nodes: number): readonly NodeId[] =>
   Array.from({ length: nodes }, (_, i) => `S${i + 1}`);
@@ -413,10 +428,16 @@ export function commandsAndViewValidatorFor(nodes: number) {
     const { at, usesSendOrder, ...rest } = commandWithTime(value, path, ctx);
     return { at, command: rest, ...(usesSendOrder && { usesSendOrder }) };
   };
-  const timedWithEvent = mergeValidators(objectValidator({ after: eventNumberValidator }), timed);
+  const timedWithEvent = mergeValidators(
+    mergeValidators(
+      objectValidator({ after: eventNumberValidator }),
+      rareFlagValidator('scripted'),
+    ),
+    timed,
+  );
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
-    const { after, ...rest } = timedWithEvent(value, path, ctx);
-    return { after, timed: rest };
+    const { after, scripted, ...rest } = timedWithEvent(value, path, ctx);
+    return { after, timed: { ...rest, ...(scripted && { scripted }) } };
   };
   const branch = objectValidator<BranchData>({
     name: nullByDefault(shortTextValidator),

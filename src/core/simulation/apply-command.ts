@@ -71,7 +71,8 @@ import {
  * the last event and the next. An impossible command is refused with a fact that gives the reason.
  */
 export function applyUserCommand(world: World, timed: TimedCommand): World {
-  return applyCommand(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, 'you');
+  const by = timed.scripted ? 'script' : 'you';
+  return applyCommand(world.agenda.length === 0 ? world : { ...world, agenda: [] }, timed, by);
 }
 
 /** Applies a command from the user, the script or the random faults. */

@@ -127,6 +127,8 @@ export interface TimedCommand {
   readonly command: SimulationCommand;
   /** Set if `Origin.ignoresSendOrder` stops applying with this command. */
   readonly usesSendOrder?: true;
+  /** Set on an action that repeats a scripted command, so that it is not credited to the user. */
+  readonly scripted?: true;
 }
 
 /** The source of a command: the user, the run's script, or the random faults. */

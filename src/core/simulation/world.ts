@@ -146,6 +146,9 @@ export interface Origin {
   readonly agenda?: readonly TimedCommand[];
 }
 
+/** The parts of a cluster's setup that a comparison replaces. `capabilities` is the whole new list. */
+export type SetupChange = Pick<Origin, 'preset' | 'capabilities' | 'settings'>;
+
 /** A new cluster at time 0. Throws a RangeError for an invalid number of nodes, members or capabilities. */
 export function createWorld(origin: Origin): World {
   const { seed, nodes = 3, preset = 'figure-2', disks = [], agenda = [] } = origin;

@@ -38,6 +38,14 @@ export const enCapabilities = {
   snapshotAfter: 'Take one after',
   entries: 'entries',
   headline: (name: string) => `The same run, with and without ${name}.`,
+  compareWithMyRun: 'Compare with my run',
+  /** Why a run cannot be repeated with other settings. */
+  obstacles: {
+    live: 'A run of real servers cannot be repeated.',
+    recorded: 'A recording cannot be repeated with other settings.',
+    'other-servers': 'A comparison needs the same servers, because your actions name them.',
+    'chosen-messages': 'You chose a message by hand that does not exist with these settings.',
+  },
   twice: 'One run, played twice',
   halves: { without: 'without', with: 'with' },
   /** Prefixes a headline, to say whether it belongs to the run with or without the capability. */

@@ -1,10 +1,7 @@
 import type { CapabilityWords } from '../en/capabilities.js';
 import { zhCapabilityNames } from './capability-names.js';
 import { formatMs } from '../format-ms.js';
-
-/** Inserts spaces between Chinese and Latin characters, because a capability name can be in either script. */
-const spaced = (text: string) =>
-  text.replace(/(?<=\p{Script=Han})(?=\w)|(?<=\w)(?=\p{Script=Han})/gu, ' ');
+import { spaced } from './spaced.js';
 
 export const zhCapabilities: CapabilityWords = {
   title: 'Raft 的种类',
@@ -40,6 +37,13 @@ export const zhCapabilities: CapabilityWords = {
   snapshotAfter: '生成间隔',
   entries: '个条目',
   headline: (name) => spaced(`同一次运行，关闭和开启${name}的区别`),
+  compareWithMyRun: '与我的运行对比',
+  obstacles: {
+    live: '真实服务器的运行无法重复。',
+    recorded: '录制的运行无法换用其他设置重复。',
+    'other-servers': '对比需要同样的服务器，因为你的操作针对的是这些服务器。',
+    'chosen-messages': '你手动选择的某条消息，在这些设置下不存在。',
+  },
   twice: '同一次运行，播放两遍',
   halves: { without: '关闭', with: '开启' },
   inHalf: {

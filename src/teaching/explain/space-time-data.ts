@@ -83,7 +83,7 @@ export interface SpaceTimeData {
 }
 
 /** The maximum number of events replayed for a window. Later events are omitted. */
-const MAX_WINDOW_EVENTS = 5000;
+export const MAX_WINDOW_EVENTS = 5000;
 
 /** The last result for each branch, by its newest moment. */
 const cache = new WeakMap<Moment, { key: string; traffic: SpaceTimeData }>();
@@ -189,12 +189,8 @@ class LaneRecorder {
   }
 
   recordEvents(before: World, moment: Moment): void {
-    const { world, record } = moment;
-    for (const fact of world.event.facts) {
-      const event = toLaneEvent(fact, world);
-      if (event !== null) this.#events.push(event);
-    }
-    this.#events.push(...outcomesSince(record, world.events - 1).flatMap(toFailureEvents));
+    const { world } = moment;
+    this.#events.push(...laneEventsOf(moment));
     if (this.#axis.hasSlot(world.events)) this.#events.push(...storedEntries(before, moment));
     else if (isCatchingUp(world)) this.#events.push(...storedEntries(before, moment).slice(-1));
   }
@@ -232,6 +228,12 @@ class LaneRecorder {
     }
   }
 }
+
+/** Lists what the nodes did in a moment's event, except for storing entries. */
+export const laneEventsOf = ({ world, record }: Moment): readonly SpaceTimeNodeEvent[] => [
+  ...world.event.facts.flatMap((fact) => toLaneEvent(fact, world) ?? []),
+  ...outcomesSince(record, world.events - 1).flatMap(toFailureEvents),
+];
 
 interface RunningTimer {
   readonly node: NodeId;

@@ -26,6 +26,8 @@ import {
   throwUnexpectedValue,
   type Validator,
 } from '../../core/history/validation.js';
+import { setupChangeValidator } from '../../core/history/run-validators.js';
+import type { SetupChange } from '../../core/simulation/world.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
@@ -49,6 +51,8 @@ export interface ScenarioDocument extends RunWithSavedView {
   readonly says?: string;
   /** How the run was drawn when it was saved. It overrides the choices of its stops. */
   readonly picture?: PictureStyle;
+  /** The run opens as a comparison with its repetition under this other setup. */
+  readonly compare?: SetupChange;
   /** Earliest opening time in ms. Everything before is played first. */
   readonly from?: number;
   /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
@@ -85,6 +89,7 @@ export const scenarioValidator: Validator<ScenarioDocument> = (value, path, ctx)
     part,
     says,
     picture,
+    compare,
     ...rest
   } = fields;
   const {
@@ -138,6 +143,7 @@ export const scenarioValidator: Validator<ScenarioDocument> = (value, path, ctx)
     ...startEvent,
     ...(says !== null && { says }),
     ...(picture && { picture }),
+    ...(compare && { compare }),
     ...(hasRunDescription && { runDescription }),
   };
 };
@@ -225,6 +231,7 @@ const descriptionValidator = objectValidator({
   watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
   says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
   picture: orNull(pictureStyleValidator),
+  compare: orNull(setupChangeValidator),
   version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
   challenge: orNull(challengeValidator),
   test: validatorWithDefault(false, booleanValidator),
@@ -235,7 +242,7 @@ const descriptionValidator = objectValidator({
 
 /** The inverse of `scenarioValidator`: JSON that people can read and write. */
 export function scenarioToJson(saved: ScenarioDocument): unknown {
-  const { run, view, runDescription, says, picture } = saved;
+  const { run, view, runDescription, says = null, picture = null, compare = null } = saved;
   const {
     name: scenario = null,
     lesson,
@@ -245,7 +252,7 @@ export function scenarioToJson(saved: ScenarioDocument): unknown {
     isChangedCopy: _,
     ...rest
   } = runDescription ?? {};
-  const all = Object.entries({ scenario, ...rest, says: says ?? null, picture: picture ?? null });
+  const all = Object.entries({ scenario, ...rest, says, picture, compare });
   const presentFields = Object.fromEntries(all.filter(([, value]) => value !== null));
   // Save a start time only for custom scenarios, because built-in scenarios define their own. A run never opens before
   // `from`.

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react';
 import { findCycleCure, type CycleCure } from '../../../teaching/episodes/cycle-cure.js';
 import { headlineKindOf, headlineSourceOf } from '../../diagrams/headline/headline-source.js';
-import { loadScenarios } from '../../features/course/scenarios/lazy.js';
+import { loadComparison } from '../../features/course/comparison/lazy.js';
 import { isFreePlay } from '../../store/modes/mode-stack.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { currentEpisode } from '../../store/state/current-episode.js';
@@ -16,14 +16,11 @@ export function offeredCureOf(state: AppState): CycleCure | null {
     : null;
 }
 
-/** Opens the comparison or the scenario that shows how a cycle can be ended. */
+/** Shows how a cycle can be ended. */
 export function CycleCureButton({ cure }: { readonly cure: CycleCure }) {
   const { raftarium } = useApp();
   const { cures } = useWords().headline;
-  async function open(): Promise<void> {
-    if (cure === 'pre-vote') raftarium.setComparison(cure);
-    else (await loadScenarios()).openScenarioByName(raftarium, cure);
-  }
+  const open = async (): Promise<void> => (await loadComparison()).openCure(raftarium, cure);
   return (
     <div className="headline-actions">
       <button type="button" onClick={() => void open()}>

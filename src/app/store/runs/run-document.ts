@@ -26,7 +26,7 @@ import { pictureToSave } from '../modes/authored-picture.js';
 /** Serializes the current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const state = raftarium.store.getState();
-  const { selection, tool } = state;
+  const { selection, tool, comparison } = state;
   const says = visibleSenderNote(state);
   const position = raftarium.simulatedPosition();
   const runDescription = descriptionToSave(position.runDescription);
@@ -37,6 +37,7 @@ export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
     ...serializePosition(position, selection?.kind === 'node' ? selection.id : null),
     ...(runDescription !== null && !isOffLessonPath && { runDescription }),
     ...(says !== null && { says }),
+    ...(typeof comparison === 'object' && comparison && { compare: comparison }),
     ...pictureToSave(state),
   };
 }
@@ -141,6 +142,7 @@ function showReplayedRun(
   raftarium.setSpeed(speed);
   raftarium.setSenderNote(document.says ?? null);
   raftarium.select(selected === null ? null : { kind: 'node', id: selected, by: 'saved-run' });
+  if (document.compare !== undefined) raftarium.setComparison(document.compare);
   return [];
 }
 

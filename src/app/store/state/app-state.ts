@@ -39,6 +39,10 @@ import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { Headline } from '../../../i18n/phrases.js';
 import type { MomentId, MomentOnBranch } from './moment-id.js';
+import type { SetupChange } from '../../../core/simulation/world.js';
+
+/** What a comparison is about: a capability's prepared runs, or the open run with a change to its setup. */
+export type ComparisonSubject = CapabilityName | SetupChange;
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =
@@ -239,7 +243,7 @@ export interface ActiveClass {
   /** The current item's logs as they were planned, or null for any other kind of item. */
   readonly logSheet: LogSheet | null;
   /** The current item's comparison, or null for any other kind of item. */
-  readonly comparison: CapabilityName | null;
+  readonly comparison: ComparisonSubject | null;
   /**
    * Opens the next or previous class item if a step in this direction would leave the current item. Returns whether
    * the step was handled.
@@ -458,8 +462,8 @@ export interface AppState extends RunState {
   readonly lastStop: StoryStop | null;
   /** True while the playhead stands exactly at `lastStop`. */
   readonly isAtStop: boolean;
-  /** The capability whose comparison is shown instead of the run, or null. */
-  readonly comparison: CapabilityName | null;
+  /** The comparison that is shown instead of the run, or null. */
+  readonly comparison: ComparisonSubject | null;
   /** The last content of the sheet "Ask about any logs"; null until it is first opened. */
   readonly logSheet: LogSheet | null;
   /** The code of the assignment that the exercise sheet shows, as written in the assignment's link. */

@@ -1,5 +1,5 @@
-import { ArrowRight, Undo2 } from 'lucide-react';
-import { useState } from 'react';
+import { ArrowRight, Rows2, Undo2 } from 'lucide-react';
+import { useId, useState } from 'react';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { useBlurOnLeave } from '../../../ui/use-blur-on-leave.js';
@@ -19,6 +19,7 @@ import {
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
+import { useComparisonOffer } from './use-comparison-offer.js';
 import { isFreePlay } from '../../../store/modes/mode-stack.js';
 import { openLastVisitRun, readLastVisitRun } from '../../../store/runs/last-visit-run.js';
 import { withInitialLogs } from '../../../store/state/setup-of.js';
@@ -42,6 +43,8 @@ export function ClusterSetupForm() {
     setDraft(isSameSetup(before, changed) ? undefined : changed);
   }
   const settings = settingsToApply(before, draft);
+  const offer = useComparisonOffer(before, draft);
+  const obstacleId = useId();
   const withLogs = isOwnRun
     ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
     : null;
@@ -60,6 +63,11 @@ export function ClusterSetupForm() {
         <div aria-live="polite">
           <h1 className="section-title">{describeSetupDraft(draft, words, capabilityTexts)}</h1>
           <p className="muted">{settings === null ? words.draftNote : words.applyNote}</p>
+          {offer?.obstacle && (
+            <p className="muted" id={obstacleId}>
+              {capabilityTexts.obstacles[offer.obstacle]}
+            </p>
+          )}
         </div>
         <div className="row">
           <DiscardDraftButton draft={draft === before ? undefined : draft} onChange={setDraft} />
@@ -74,6 +82,17 @@ export function ClusterSetupForm() {
               onClick={closeAnd(() => void openLastVisitRun(raftarium, lastVisitRun))}
             >
               <Undo2 size="1.1em" aria-hidden="true" /> {words.lastVisit}
+            </button>
+          )}
+          {offer !== null && (
+            <button
+              type="button"
+              disabled={offer.obstacle !== null}
+              aria-describedby={obstacleId}
+              title={offer.obstacle ? capabilityTexts.obstacles[offer.obstacle] : undefined}
+              onClick={confirmWith(() => raftarium.setComparison(offer.change))}
+            >
+              <Rows2 size="1.1em" aria-hidden="true" /> {capabilityTexts.compareWithMyRun}
             </button>
           )}
           {settings !== null && (

@@ -24,7 +24,7 @@ import {
   type RulePresetName,
   type SimulationSettings,
 } from '../../../../core/simulation/settings.js';
-import type { Origin, World } from '../../../../core/simulation/world.js';
+import type { Origin, SetupChange, World } from '../../../../core/simulation/world.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 
 /** The choices in Setup. They have no effect until they are confirmed. */
@@ -119,7 +119,30 @@ export function settingsToApply(
   before: SetupDraft,
   draft: SetupDraft,
 ): Partial<SimulationSettings> | null {
-  if (clusterOf(before) !== clusterOf(draft)) return null;
+  return clusterOf(before) === clusterOf(draft) ? changedSettings(before, draft) : null;
+}
+
+/** Returns the changes that a comparison can try, or null if there are none. The seed always stays that of the run. */
+export function setupChangeOf(before: SetupDraft, draft: SetupDraft): SetupChange | null {
+  const { preset, capabilities } = draft;
+  const settings = changedSettings(before, draft);
+  const isSame = capabilities.toSorted().join() === before.capabilities.toSorted().join();
+  const change = {
+    ...(preset !== before.preset && { preset }),
+    ...(!isSame && { capabilities }),
+    ...(settings !== null && { settings }),
+  };
+  return Object.keys(change).length === 0 ? null : change;
+}
+
+export const hasSameServers = (one: SetupDraft, other: SetupDraft): boolean =>
+  one.nodes === other.nodes &&
+  one.outsiders.toSorted().join() === other.outsiders.toSorted().join();
+
+function changedSettings(
+  before: SetupDraft,
+  draft: SetupDraft,
+): Partial<SimulationSettings> | null {
   const old: Record<string, unknown> = {
     snapshotAfter: DEFAULT_ENTRIES_PER_SNAPSHOT,
     entriesPerRequest: DEFAULT_ENTRIES_PER_REQUEST,

@@ -5,6 +5,7 @@ import { SMALL_TEXT_EM, textWidth } from '../../../ui/text-width.js';
 import { CollisionMap } from '../../../diagrams/space-time/collision-map.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ChartClientRequest } from './comparison-chart-data.js';
+import { thinOut } from './thin-out.js';
 
 const [CALL_ROW, ROW_BELOW] = [0, 1];
 
@@ -12,11 +13,12 @@ const durationOf = ({ from, to }: ChartClientRequest) => to - from;
 
 /** The line and the label of each call. Lengths are in px, and the `y` of a label is its row. */
 export function layOutClientRequests(
-  calls: readonly ChartClientRequest[],
+  all: readonly ChartClientRequest[],
   layout: ComparisonChartLayout,
   words: CapabilityWords,
 ) {
   const { x, em, window } = layout;
+  const calls = thinOut(all, (call) => [x(call.to), stateOf(call)]);
   const onBaseline: ChartClientRequest[] = [];
   for (const call of calls.toSorted((a, b) => durationOf(a) - durationOf(b))) {
     if (!onBaseline.some(({ from, to }) => from < call.to && call.from < to)) onBaseline.push(call);
@@ -65,16 +67,18 @@ export function layOutClientRequests(
   return lines.map((call, i) => ({ ...call, label: labels[i] ?? null }));
 }
 
+function stateOf({ answer, isStale }: ChartClientRequest) {
+  if (answer === null) return 'waits';
+  if ('result' in answer) return isStale ? 'stale' : 'answered';
+  return statusOfAnswer(answer) === 'refused' ? 'refused' : 'unanswered';
+}
+
 /** A call's state, and its label in a long, a medium and a short form. */
-function describeCall(
-  { command, from, to, answer, isStale }: ChartClientRequest,
-  words: CapabilityWords,
-) {
-  const commandText = shortCommand(command);
+function describeCall(call: ChartClientRequest, words: CapabilityWords) {
+  const { command, from, to, answer, isStale } = call;
+  const [commandText, state] = [shortCommand(command), stateOf(call)];
   if (answer === null || !('result' in answer)) {
-    const isRefused = answer !== null && statusOfAnswer(answer) === 'refused';
-    const state = isRefused ? 'refused' : answer === null ? 'waits' : 'unanswered';
-    const long = words[state](commandText);
+    const long = words[state as 'waits' | 'refused' | 'unanswered'](commandText);
     return { state, long, timed: long, short: commandText };
   }
   const result = command.startsWith('SET') || answer.result === null ? '' : ` → ${answer.result}`;
@@ -82,7 +86,7 @@ function describeCall(
   const withOutcome = (text: string) =>
     isStale ? words.stale(text) : words.answered(text, to - from);
   return {
-    state: isStale ? 'stale' : 'answered',
+    state,
     long: withOutcome(commandText + result),
     timed: withOutcome(short),
     short: isStale ? withOutcome(short) : short,

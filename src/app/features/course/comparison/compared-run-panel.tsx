@@ -1,7 +1,6 @@
 import { ArrowUpRight } from 'lucide-react';
 import { useMemo } from 'react';
-import { capabilityComparisonWords } from '../../../../i18n/catalogs/capability-comparisons.js';
-import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
 import type { CapabilityName } from '../../../../core/raft/capabilities.js';
 import { createAnnouncer } from '../../../ui/screen-reader-announcer.js';
 import { AppProvider, useApp, useLocalizedCatalog } from '../../../ui/app-context.js';
@@ -12,6 +11,7 @@ import { Stage } from '../../../diagrams/stage/stage.js';
 import { ComparisonChart } from './comparison-chart.js';
 import { layOutComparisonChart } from './comparison-chart-layout.js';
 import type { PairedRuns, ComparisonSide } from './paired-runs.js';
+import type { ComparisonRowText } from './comparison-text.js';
 import { ComparisonLogs } from './comparison-logs.js';
 
 /** The diagram beside the chart: the one that shows the capability's effect best. */
@@ -32,15 +32,25 @@ const SIDE_DIAGRAM: Readonly<Record<CapabilityName, 'logs' | 'cluster'>> = {
 
 interface Props {
   readonly runs: PairedRuns;
-  readonly name: CapabilityName;
   readonly side: ComparisonSide;
+  readonly text: ComparisonRowText;
+}
+
+/** The user's own run has the logs beside it if they matter: if a request was sent, or a server has lost its log. */
+function sideDiagramOf({ compared }: PairedRuns): 'logs' | 'cluster' {
+  if ('capability' in compared) return SIDE_DIAGRAM[compared.capability];
+  const summaries = [compared.without.summary, compared.with.summary];
+  return summaries.some(({ requests, diskLoss }) => requests > 0 || diskLoss?.kind === 'log')
+    ? 'logs'
+    : 'cluster';
 }
 
 /** One of the two compared runs: its result, its chart, and its state at the playhead. */
-export function ComparedRunPanel({ runs, name, side }: Props) {
+export function ComparedRunPanel({ runs, side, text }: Props) {
   const app = useApp();
-  const words = useLocalizedCatalog(capabilityWords);
-  const { title, why } = useLocalizedCatalog(capabilityComparisonWords)[name][side];
+  const { continueHere } = useLocalizedCatalog(setupComparisonWords);
+  const { compared } = runs;
+  const diagram = sideDiagramOf(runs);
   const { raftarium, frames, chartData } = runs.sides[side];
   // This announcer has no output, because the headline already announces the result.
   const sideApp = useMemo(
@@ -49,30 +59,33 @@ export function ComparedRunPanel({ runs, name, side }: Props) {
   );
   const [box, size] = useElementSize<HTMLDivElement>();
   const em = useRootFontSizePx();
-  const layout = useMemo(
-    () => layOutComparisonChart(chartData, runs, size, em),
-    [runs, em, size, chartData],
-  );
+  const layout = useMemo(() => layOutComparisonChart(chartData, size, em), [em, size, chartData]);
   const entries = Math.max(
     runs.sides.without.chartData.maxLogLength,
     runs.sides.with.chartData.maxLogLength,
   );
 
-  function openAsScenario(): void {
-    openScenario(app.raftarium, `${side}-${name}`);
+  function open(): void {
+    if ('capability' in compared)
+      return openScenario(app.raftarium, `${side}-${compared.capability}`);
+    const { run, branch } = compared[side];
+    app.raftarium.replaceRun({ run: run.copy(), branch, playhead: raftarium.playhead() });
   }
 
   return (
-    <div className={`half beside-${SIDE_DIAGRAM[name]}`}>
-      <h2>{title}</h2>
-      <p>{why}</p>
+    <div className={`half beside-${diagram}`}>
+      <h2>
+        {text.title} {text.figures !== undefined && <small>{text.figures}</small>}
+      </h2>
+      <p>{text.why}</p>
       <button
         type="button"
         className="icon"
-        aria-label={words.open(title)}
-        title={words.open(title)}
-        onClick={openAsScenario}
+        aria-label={text.open}
+        title={text.open}
+        onClick={open}
       >
+        {'change' in compared && <span>{continueHere}</span>}
         <ArrowUpRight size="1.3em" />
       </button>
       <AppProvider value={sideApp}>
@@ -80,11 +93,7 @@ export function ComparedRunPanel({ runs, name, side }: Props) {
           {size.width > 0 && <ComparisonChart data={chartData} layout={layout} />}
         </div>
         <div className="at-playhead" aria-hidden="true" inert>
-          {SIDE_DIAGRAM[name] === 'cluster' ? (
-            <Stage />
-          ) : (
-            <ComparisonLogs layout={layout} columns={entries} />
-          )}
+          {diagram === 'cluster' ? <Stage /> : <ComparisonLogs layout={layout} columns={entries} />}
         </div>
       </AppProvider>
     </div>

@@ -1,10 +1,14 @@
+import type { ActionMark } from '../../../../teaching/comparison/action-marks.js';
+import type { ComparedBranch } from '../../../../teaching/comparison/compare-setups.js';
+import type { MessageFlight } from '../../../../teaching/explain/message-flights.js';
 import {
   collectSpaceTimeData,
-  type SpaceTimeData,
+  laneEventsOf,
+  MAX_WINDOW_EVENTS,
   type SpaceTimeNodeEvent,
 } from '../../../../teaching/explain/space-time-data.js';
 import type { Moment } from '../../../../core/history/moment.js';
-import type { Run } from '../../../../core/history/run.js';
+import { axisOf, CLOCK_AXIS } from '../../../../core/history/run-axis.js';
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findPartitionGroups } from '../../../../core/simulation/partition-groups.js';
 import type { World } from '../../../../core/simulation/world.js';
@@ -44,25 +48,39 @@ type ChartEvent = Exclude<SpaceTimeNodeEvent, { kind: (typeof OMITTED_KINDS)[num
 const isChartEvent = (event: SpaceTimeNodeEvent): event is ChartEvent =>
   !OMITTED_KINDS.some((kind) => kind === event.kind);
 
-/** Everything that the comparison draws of one run. */
+/** Everything that the comparison draws of one run. Times are the run's own, except in `marks`. */
 export interface ComparisonChartData {
+  readonly window: readonly [from: number, to: number];
+  /** How much later the run's times are than those of the comparison's clock, in ms. */
+  readonly offset: number;
   readonly lastMoment: Moment;
-  readonly traffic: Omit<SpaceTimeData, 'events'> & { readonly events: readonly ChartEvent[] };
+  readonly events: readonly ChartEvent[];
+  readonly flights: readonly MessageFlight[];
   readonly calls: readonly ChartClientRequest[];
   readonly cuts: readonly CutPeriod[];
+  readonly marks: readonly ActionMark[];
   readonly maxLogLength: number;
 }
 
-/** Plays a run, and collects what happens between two times in ms. */
-export function collectChartData(run: Run, from: number, to: number): ComparisonChartData {
-  const cutChanges: World[] = [];
-  let lastMoment = run.at(0, 0);
+/** Plays a run, and collects what happens between two times on the comparison's clock. Yields its progress from 0 to 1. */
+export function* collectChartData(
+  { run, branch, offset, marks = [] }: ComparedBranch & { readonly marks?: readonly ActionMark[] },
+  start: number,
+  end: number,
+): Generator<number, ComparisonChartData> {
+  const [from, to] = [start + offset, end + offset];
+  const first = run.atTime(branch, from - 1);
+  const cutChanges = [first.world];
+  const events: ChartEvent[] = [];
+  let lastMoment = first;
   let maxLogLength = 0;
-  while (run.nextAt(0, lastMoment) <= to) {
-    lastMoment = run.next(0, lastMoment);
+  while (run.nextAt(branch, lastMoment) <= to) {
+    lastMoment = run.next(branch, lastMoment);
     const { world } = lastMoment;
     if (world.cuts !== cutChanges.at(-1)?.cuts) cutChanges.push(world);
+    if (world.time >= from) events.push(...laneEventsOf(lastMoment).filter(isChartEvent));
     maxLogLength = Math.max(maxLogLength, ...world.servers.map(({ node }) => node.log.length));
+    yield Math.max(0, world.time - from) / (to - from);
   }
   const cuts = cutChanges
     .flatMap((world, i) =>
@@ -75,13 +93,26 @@ export function collectChartData(run: Run, from: number, to: number): Comparison
           },
     )
     .filter((cut) => cut.from < cut.to);
-  // One ms earlier, so that events at the very start are included.
-  const all = collectSpaceTimeData(run, run.branch(0), from - 1, to);
-  const traffic = { ...all, events: all.events.filter(isChartEvent) };
-  const visibleCalls = callsOf(lastMoment, to)
+  // Messages are left out if they are too many, or if some were delivered by hand and so took no time.
+  const played = run.branch(branch);
+  const hasFlights =
+    axisOf(played) === CLOCK_AXIS &&
+    lastMoment.world.events - run.atTime(branch, from - 1).world.events <= MAX_WINDOW_EVENTS;
+  const flights = hasFlights ? collectSpaceTimeData(run, played, from - 1, to).flights : [];
+  const calls = callsOf(lastMoment, to)
     .toSorted((a, b) => a.from - b.from)
     .filter((call) => call.to >= from);
-  return { lastMoment, traffic, calls: visibleCalls, cuts, maxLogLength };
+  return {
+    window: [from, to],
+    offset,
+    lastMoment,
+    events,
+    flights,
+    calls,
+    cuts,
+    marks,
+    maxLogLength,
+  };
 }
 
 /** Lists the requests. Open ones last until the time `now`. */

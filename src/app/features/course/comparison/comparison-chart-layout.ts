@@ -9,12 +9,14 @@ export interface ComparisonChartLayout extends LaneLayout, Size {
   readonly pitch: number;
   readonly window: TimeWindow;
   readonly x: (time: number) => number;
-  /** The centres of the rows for cut links and for client calls; null if the row is left out. */
+  /** The centres of the rows for actions, cut links and client calls; null if the row is left out. */
+  readonly marksY: number | null;
   readonly cutsY: number | null;
   readonly callsY: number | null;
 }
 
 const NAMES_WIDTH_EM = 3.2;
+const MARKS_HEIGHT_EM = 1.3;
 const CUTS_HEIGHT_EM = 1.15;
 const CALLS_HEIGHT_EM = 2;
 const LANE_PITCH_EM = { min: 0.95, max: 8 };
@@ -25,21 +27,22 @@ const LANE_PITCH_EM = { min: 0.95, max: 8 };
  */
 export function layOutComparisonChart(
   data: ComparisonChartData,
-  { from, to }: { readonly from: number; readonly to: number },
   { width, height }: Size,
   em: number,
 ): ComparisonChartLayout {
   const ids = data.lastMoment.world.servers.map(({ id }) => id);
-  const spareHeight = height / em - ids.length * LANE_PITCH_EM.min;
+  const [from, to] = data.window;
+  const marksHeight = data.marks.length > 0 ? MARKS_HEIGHT_EM : 0;
+  const spareHeight = height / em - marksHeight - ids.length * LANE_PITCH_EM.min;
   const callsHeight = data.calls.length > 0 && spareHeight >= CALLS_HEIGHT_EM ? CALLS_HEIGHT_EM : 0;
   const cutsHeight =
     data.cuts.length > 0 && spareHeight - callsHeight >= CUTS_HEIGHT_EM ? CUTS_HEIGHT_EM : 0;
   const pitch = Math.min(
     LANE_PITCH_EM.max * em,
-    (height - (cutsHeight + callsHeight) * em) / ids.length,
+    (height - (marksHeight + cutsHeight + callsHeight) * em) / ids.length,
   );
   const thick = Math.min(1.15 * em, 0.6 * pitch);
-  const top = cutsHeight * em + Math.min(0.75 * em, pitch / 2);
+  const top = (marksHeight + cutsHeight) * em + Math.min(0.75 * em, pitch / 2);
   const pxPerMs = (width - (NAMES_WIDTH_EM + 0.5) * em) / (to - from);
   return {
     width,
@@ -53,7 +56,8 @@ export function layOutComparisonChart(
     timerHeight: 0,
     window: [from, to],
     x: (time) => NAMES_WIDTH_EM * em + (Math.max(from, Math.min(to, time)) - from) * pxPerMs,
-    cutsY: cutsHeight === 0 ? null : (cutsHeight * em) / 2,
-    callsY: callsHeight === 0 ? null : (cutsHeight + 0.5) * em + ids.length * pitch,
+    marksY: marksHeight === 0 ? null : (marksHeight * em) / 2,
+    cutsY: cutsHeight === 0 ? null : (marksHeight + cutsHeight / 2) * em,
+    callsY: callsHeight === 0 ? null : (marksHeight + cutsHeight + 0.5) * em + ids.length * pitch,
   };
 }

@@ -12,9 +12,11 @@ import {
   useSpaceTimeWords,
 } from '../../../diagrams/space-time/diagram-words.js';
 import { hasPositiveReply } from '../../../diagrams/message-text/message-labels.js';
+import { ActionMarkRow } from './action-mark-row.js';
 import { ClientRequestLines } from './client-request-lines.js';
 import type { ComparisonChartLayout } from './comparison-chart-layout.js';
 import type { ComparisonChartData } from './comparison-chart-data.js';
+import { thinOut } from './thin-out.js';
 import '../../../diagrams/space-time/space-time-diagram.css';
 
 interface Props {
@@ -58,6 +60,7 @@ export function ComparisonChart({ data, layout }: Props) {
         />
         <TermLabels data={data} layout={layout} />
         <EventMarkers data={data} layout={layout} />
+        <ActionMarkRow data={data} layout={layout} />
         <CutPeriods data={data} layout={layout} />
         <ClientRequestLines calls={data.calls} layout={layout} />
       </svg>
@@ -72,12 +75,13 @@ export function ComparisonChart({ data, layout }: Props) {
  */
 const MAX_COMMIT_MARKERS = 5;
 
-function markedEvents({ traffic }: ComparisonChartData) {
-  const isBusy = traffic.events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKERS;
-  return traffic.events.filter(
-    ({ kind }) => !UNMARKED_KINDS.has(kind) && !(isBusy && kind === 'commit'),
-  );
+function markedEvents({ events }: ComparisonChartData) {
+  const isBusy = events.filter(({ kind }) => kind === 'commit').length > MAX_COMMIT_MARKERS;
+  return events.filter(({ kind }) => !UNMARKED_KINDS.has(kind) && !(isBusy && kind === 'commit'));
 }
+
+const shownEvents = (data: ComparisonChartData, { x }: ComparisonChartLayout) =>
+  thinOut(markedEvents(data), ({ at, node, kind }) => [x(at), `${node} ${kind}`]);
 
 /**
  * Explains the markers that occur in the given charts. The style sheet hides the items for lines that are not drawn.
@@ -123,7 +127,7 @@ export function ComparisonChartLegend({
 function EventMarkers({ data, layout }: Props) {
   const words = useSpaceTimeWords();
   const scale = Math.min(1.3 * layout.em, layout.pitch) / 26;
-  return markedEvents(data).map((event, i) => (
+  return shownEvents(data, layout).map((event, i) => (
     <g
       key={i}
       className="lane-event"
@@ -140,7 +144,7 @@ function MessageLines({ data, layout }: Props) {
   const { x, window } = layout;
   const [minLatency] = data.lastMoment.world.settings.latency;
   if (x(window[0] + minLatency) - x(window[0]) < MIN_MESSAGE_WIDTH_PX) return null;
-  return data.traffic.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
+  return data.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
     const [start, end] = [nodeLaneY(layout, from), nodeLaneY(layout, to)];
     const arrives = !lost && endsAt >= arrivesAt && exchange.reply?.failure == null;
     const isInWindow = sentAt >= window[0] && arrivesAt <= window[1];
@@ -162,9 +166,8 @@ function TermLabels({ data, layout }: Props) {
   const isBelow = pitch - thick >= 0.85 * em;
   const collisions = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
   // A term number that is drawn on its lane must avoid the event markers.
-  for (const { at, node, kind } of isBelow ? [] : data.traffic.events) {
-    if (!UNMARKED_KINDS.has(kind))
-      collisions.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
+  for (const { at, node } of isBelow ? [] : shownEvents(data, layout)) {
+    collisions.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
   }
   return data.lastMoment.timeline.lanes.map((lane, i) =>
     roleRangesInWindow(lane, window)

@@ -1,7 +1,6 @@
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Words } from '../../../../i18n/en/words.js';
-import type { CapabilityWords } from '../../../../i18n/en/capabilities.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { presentedClass } from '../../../store/modes/class-item.js';
 import type { ScreenReaderAnnouncer } from '../../../ui/screen-reader-announcer.js';
@@ -13,10 +12,17 @@ import { PlaybackButtons } from '../../controls/playback/playback-buttons.js';
 import { PlaybackBarContainer } from '../../controls/playback/playback-frame.js';
 import { interceptComparisonKeys, isScreenBlack } from './comparison-shortcuts.js';
 import { createAnimationLoop } from '../../../ui/animation-loop.js';
+import type { ComparisonText } from './comparison-text.js';
 import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
 
 /** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
-export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns }) {
+export function ComparisonPlaybackControls({
+  runs,
+  text,
+}: {
+  readonly runs: PairedRuns;
+  readonly text: ComparisonText;
+}) {
   const pageWords = useWords();
   const { playback } = pageWords;
   const words = useLocalizedCatalog(capabilityWords);
@@ -29,8 +35,8 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
   );
   const { raftarium, announcer } = useApp();
   useEffect(
-    () => announceSteps(runs, announcer, pageWords, words),
-    [runs, announcer, pageWords, words],
+    () => announceSteps(runs, announcer, pageWords, text),
+    [runs, announcer, pageWords, text],
   );
   useEffect(
     () => interceptComparisonKeys(runs, raftarium, presenterWindow),
@@ -49,7 +55,7 @@ export function ComparisonPlaybackControls({ runs }: { readonly runs: PairedRuns
       </p>
       <div className="both-runs">
         {COMPARISON_SIDES.map((side) => (
-          <LeaderBar key={side} runs={runs} side={side} />
+          <LeaderBar key={side} runs={runs} side={side} name={text[side].shortName} />
         ))}
         <input
           type="range"
@@ -75,19 +81,17 @@ function announceSteps(
   runs: PairedRuns,
   announcer: ScreenReaderAnnouncer,
   pageWords: Words,
-  words: CapabilityWords,
+  text: ComparisonText,
 ): () => void {
   return runs.clock.subscribe(({ time, playing }, before) => {
     // Cancel any pending announcement, because the comparison opens paused and then plays immediately.
     if (playing) announcer.announceNow('', 'moment');
     // At a stop, the headline announces its own text.
-    const isAtStop = COMPARISON_SIDES.some((side) =>
-      runs.stops[side].some(({ at }) => at === time),
-    );
+    const isAtStop = COMPARISON_SIDES.some((side) => runs.sides[side].stopTimes.includes(time));
     if (playing || before.playing || isAtStop) return;
     const headlines = COMPARISON_SIDES.map((side) => {
       const { moment } = runs.sides[side].raftarium.playhead();
-      return words.inHalf[side](headlineForMoment(moment, pageWords).title);
+      return text[side].inRun(headlineForMoment(moment, pageWords).title);
     });
     announcer.announceNow(pageWords.headline.at(formatMs(Math.floor(time)), headlines), 'moment');
   });
@@ -97,26 +101,29 @@ function announceSteps(
 const LeaderBar = memo(function LeaderBar({
   runs,
   side,
+  name,
 }: {
   readonly runs: PairedRuns;
   readonly side: ComparisonSide;
+  readonly name: string;
 }) {
   const percent = (ms: number) => `${(100 * ms) / (runs.to - runs.from)}%`;
-  const leaderRanges = runs.sides[side].chartData.lastMoment.timeline.lanes
-    .flatMap((lane) => roleRangesInWindow(lane, [runs.from, runs.to]))
+  const { lastMoment, window } = runs.sides[side].chartData;
+  const leaderRanges = lastMoment.timeline.lanes
+    .flatMap((lane) => roleRangesInWindow(lane, window))
     .filter(({ role }) => role === 'leader')
     .toSorted((a, b) => a.term - b.term);
   return (
     <>
       <small className="caption" aria-hidden="true">
-        {useLocalizedCatalog(capabilityWords).halves[side]}
+        {name}
       </small>
       <span>
         {leaderRanges.map(({ from, to, term }) => (
           <i
             key={`${term} ${from}`}
             className={termColorClass(term)}
-            style={{ left: percent(from - runs.from), width: percent(to - from) }}
+            style={{ left: percent(from - window[0]), width: percent(to - from) }}
           />
         ))}
       </span>

@@ -1,10 +1,23 @@
 import { createStore } from 'zustand/vanilla';
-import type { Origin } from '../../../../core/simulation/world.js';
-import type { CapabilityComparisonRuns } from '../../../../teaching/scenarios/capability-comparisons.js';
+import { Run } from '../../../../core/history/run.js';
+import type { BranchOfRun } from '../../../../core/history/repeat-branch.js';
+import type { CapabilityName } from '../../../../core/raft/capabilities.js';
+import { scaleProgress } from '../../../../core/util/progress-generators.js';
+import {
+  compareSetups,
+  type ComparedBranch,
+  type RepeatObstacle,
+  type SetupComparison,
+} from '../../../../teaching/comparison/compare-setups.js';
+import {
+  comparisonForCapability,
+  type CapabilityComparisonRuns,
+} from '../../../../teaching/scenarios/capability-comparisons.js';
+import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import type { Preferences } from '../../../store/state/preferences.js';
-import { createRaftarium } from '../../../store/store.js';
+import { createRaftarium, type Raftarium } from '../../../store/store.js';
 import type { FrameCallback, FrameLoop } from '../../../ui/frame-loop.js';
-import { collectChartData } from './comparison-chart-data.js';
+import { collectChartData, type ComparisonChartData } from './comparison-chart-data.js';
 
 export const COMPARISON_SIDES = ['without', 'with'] as const;
 export type ComparisonSide = (typeof COMPARISON_SIDES)[number];
@@ -12,18 +25,92 @@ export type ComparisonSide = (typeof COMPARISON_SIDES)[number];
 /** How long a comparison plays in real time, however long its simulated range is. */
 const PLAYBACK_DURATION_MS = 9000;
 
-export type PairedRuns = ReturnType<typeof createPairedRuns>;
+/** A comparison that comes with the page. Its texts and stops are written by hand. */
+export interface PreparedComparison
+  extends Omit<CapabilityComparisonRuns, ComparisonSide>, Record<ComparisonSide, ComparedBranch> {
+  readonly capability: CapabilityName;
+}
 
-/** Two runs with one clock. Each has its own store, so the page's views can show it and the user's run stays as it is. */
-export function createPairedRuns(origins: CapabilityComparisonRuns, preferences: Preferences) {
-  const { from, to, stops } = origins;
+/** One of the two runs. It has its own store, so the page's views can show it and the user's run stays as it is. */
+interface PairedSide {
+  readonly raftarium: Raftarium;
+  readonly frames: FrameLoop;
+  readonly chartData: ComparisonChartData;
+  /** The times on the comparison's clock at which a step stops for this run, in ms. */
+  readonly stopTimes: readonly number[];
+}
+
+export type PairedRuns = ReturnType<typeof pairRuns>;
+
+/** Plays both runs of a comparison. `own` is the user's branch. Yields its progress from 0 to 1. */
+export function* loadPairedRuns(
+  subject: ComparisonSubject,
+  own: BranchOfRun,
+  preferences: Preferences,
+): Generator<number, PairedRuns | RepeatObstacle> {
+  const compared =
+    typeof subject === 'string'
+      ? preparedComparisonOf(subject)
+      : yield* scaleProgress(compareSetups(own, subject), 0, 0.5);
+  if (typeof compared === 'string') return compared;
+  const { from, to } = compared;
+  const charts = {
+    without: yield* scaleProgress(collectChartData(compared.without, from, to), 0.5, 0.75),
+    with: yield* scaleProgress(collectChartData(compared.with, from, to), 0.75, 1),
+  };
+  return pairRuns(compared, charts, preferences);
+}
+
+function preparedComparisonOf(capability: CapabilityName): PreparedComparison {
+  const prepared = comparisonForCapability(capability);
+  const branchOf = (side: ComparisonSide) => ({
+    run: new Run(prepared[side]),
+    branch: 0,
+    offset: 0,
+  });
+  return { ...prepared, capability, without: branchOf('without'), with: branchOf('with') };
+}
+
+/** The events at which a step stops in a run that has no written stops. It also stops at each action. */
+const STOP_KINDS = new Set(['election', 'leader', 'step-down', 'delete', 'install', 'members']);
+
+function listStopTimes({
+  events,
+  marks,
+  offset,
+  lastMoment,
+}: ComparisonChartData): readonly number[] {
+  const answers = [...lastMoment.record.calls.ended].flatMap((call) =>
+    call.isAutomatic ? [] : call.end,
+  );
+  const news = [
+    ...events.filter(({ kind }) => STOP_KINDS.has(kind)),
+    ...answers,
+    ...lastMoment.safety.violations,
+  ];
+  return [...marks.map(({ at }) => at), ...news.map(({ at }) => at - offset)];
+}
+
+/** Gives two runs one clock. */
+function pairRuns(
+  compared: PreparedComparison | SetupComparison,
+  charts: Readonly<Record<ComparisonSide, ComparisonChartData>>,
+  preferences: Preferences,
+) {
+  const { from, to } = compared;
   const clock = createStore(() => ({ time: from, playing: false }));
   const { getState: get, setState: set } = clock;
 
-  function createSide(origin: Origin) {
-    const raftarium = createRaftarium(origin, preferences);
-    const chartData = collectChartData(raftarium.run(), from, to);
-    const syncToClock = () => raftarium.seekBy(get().time - raftarium.playhead().time);
+  function createSide(side: ComparisonSide): PairedSide {
+    const { run, branch, offset } = compared[side];
+    const raftarium = createRaftarium(run.origin, preferences);
+    raftarium.openRun(run, branch, { moment: run.at(branch, 0), time: 0 }, null);
+    function syncToClock(): void {
+      const time = get().time + offset;
+      // Only playback steps through the events. A jump starts from the nearest checkpoint.
+      if (!get().playing) raftarium.seekTime(time);
+      raftarium.seekBy(time - raftarium.playhead().time);
+    }
     syncToClock();
     clock.subscribe(syncToClock);
     const frames: FrameLoop = {
@@ -32,19 +119,22 @@ export function createPairedRuns(origins: CapabilityComparisonRuns, preferences:
         return clock.subscribe(() => draw(raftarium.playhead()));
       },
     };
-    return { raftarium, frames, chartData };
+    const chartData = charts[side];
+    const times =
+      'stops' in compared ? compared.stops[side].map(({ at }) => at) : listStopTimes(chartData);
+    return { raftarium, frames, chartData, stopTimes: times.filter((at) => from < at && at < to) };
   }
 
-  const sides = { without: createSide(origins.without), with: createSide(origins.with) };
-  const stopTimes = COMPARISON_SIDES.flatMap((side) => stops[side].map(({ at }) => at));
+  const sides = { without: createSide('without'), with: createSide('with') };
+  const stopTimes = [...sides.without.stopTimes, ...sides.with.stopTimes].toSorted((a, b) => a - b);
   const seek = (time: number) => set({ time: Math.max(from, Math.min(to, time)), playing: false });
 
   return {
+    compared,
     from,
     to,
     clock,
     sides,
-    stops,
     seek,
     toStart: () => seek(from),
     toEnd: () => seek(to),
@@ -55,10 +145,11 @@ export function createPairedRuns(origins: CapabilityComparisonRuns, preferences:
       set({ playing: !playing, time: time === to ? from : time });
     },
 
-    /** Seeks to the next or previous stop of either scenario, or else to the end or the start. */
+    /** Seeks to the next or previous stop of either run, or else to the end or the start. */
     step: (direction: 1 | -1): void => {
-      const ahead = stopTimes.filter((at) => Math.sign(at - get().time) === direction);
-      seek(direction === 1 ? Math.min(...ahead) : Math.max(...ahead));
+      const { time } = get();
+      if (direction === 1) seek(stopTimes.find((at) => at > time) ?? to);
+      else seek(stopTimes.findLast((at) => at < time) ?? from);
     },
 
     tick(realMs: number): void {

@@ -102,7 +102,10 @@ function setClassPosition(
     at,
     hash: hashOf(position),
     logSheet,
-    comparison: item !== undefined && 'comparison' in item ? item.comparison : null,
+    comparison:
+      item !== undefined && 'comparison' in item
+        ? item.comparison
+        : (position.document?.compare ?? null),
     openItem: (to) => void openItem(raftarium, source, to, 1),
     stepToItem(direction) {
       const state = raftarium.store.getState();
@@ -173,11 +176,11 @@ async function openItem(
 
 /**
  * Returns whether a step would leave the current item's run, either backwards from the first event or forwards past the
- * last significant event. It is always true for a lesson, because a lesson checks its own boundaries.
+ * last significant event. It is always true for a lesson or a comparison, which check their own boundaries.
  */
 function isAtItemBoundary(raftarium: Raftarium, direction: 1 | -1): boolean {
-  const { runDescription } = raftarium.store.getState();
-  if (runDescription?.lesson !== undefined) return true;
+  const { runDescription, comparison } = raftarium.store.getState();
+  if (runDescription?.lesson !== undefined || comparison !== null) return true;
   const [run, { id }] = [raftarium.run(), raftarium.branch()];
   let { moment } = raftarium.playhead();
   if (direction === -1) return moment.world.events <= scenarioStartEvent(raftarium);

@@ -55,7 +55,7 @@ export async function openClassItem(
 }
 
 /**
- * Makes the open run a scenario with the item's title, unless it is a lesson or already follows a scenario's stops.
+ * Makes the open run a scenario with the item's title, unless it is a lesson or a comparison, or already follows a scenario's stops.
  * Returns false if the user has cancelled the loading.
  */
 export async function addStopsToOwnRun(
@@ -65,6 +65,7 @@ export async function addStopsToOwnRun(
 ): Promise<boolean> {
   const own = raftarium.store.getState().runDescription;
   if (document === undefined || !('run' in item) || own?.lesson !== undefined) return true;
+  if (document.compare !== undefined) return true;
   const run = raftarium.run();
   const branch = run.branches[document.view.branch] ?? run.branch(0);
   if (!needsDraft(own, branch)) return true;

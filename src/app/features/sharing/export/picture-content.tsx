@@ -6,7 +6,7 @@ import { FastForwardNote } from '../../../ui/fast-forward-note.js';
 import { SpaceTimeDiagram } from '../../../diagrams/space-time/space-time-diagram.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
 import { textDirectionOf } from '../../../ui/text-direction.js';
-import { CapabilityComparison } from '../../course/comparison/lazy.js';
+import { Comparison } from '../../course/comparison/lazy.js';
 import { QuestionLogsFigure } from '../../course/lesson/question-logs-figure.js';
 import { useActiveStep } from '../../course/lesson/use-active-step.js';
 import { LogQuestionSheet } from '../../explore/log-questions/lazy.js';
@@ -85,7 +85,7 @@ export function PictureContent({
     return (
       <div data-picture className="composition of-comparison">
         <Suspense fallback={<div aria-busy="true" />}>
-          <CapabilityComparison name={comparison} isPicture />
+          <Comparison subject={comparison} isPicture />
         </Suspense>
       </div>
     );

@@ -9,7 +9,8 @@ export function currentRunPart(title: string): HandOutPart {
     title,
     async open(scratch) {
       const state = scratch.store.getState();
-      if (isFollowingScenarioStops(state) || scratch.run().isRecorded) return;
+      if (state.comparison !== null || isFollowingScenarioStops(state) || scratch.run().isRecorded)
+        return;
       const savedAs = toRunDocument(scratch).runDescription ?? null;
       const outline = await draftStopsFrom(scratch, 0);
       if (outline === null) return;

@@ -11,6 +11,7 @@ import {
   useIsRecorded,
   useWords,
 } from '../../../ui/app-context.js';
+import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { TabList } from '../../../ui/tab-list.js';
@@ -35,6 +36,14 @@ const LOG_SHEET_TABS: readonly ShareTab[] = ['link', 'picture', 'embed'];
 
 const CLASS_TABS: readonly ShareTab[] = ['link', 'pdf', 'embed', 'file'];
 
+const COMPARISON_TABS: readonly ShareTab[] = ['link', 'picture', 'pdf', 'embed'];
+
+/** Only a comparison of the user's own run is stored in a file. Returns null if there is no comparison. */
+function comparisonTabsOf(comparison: ComparisonSubject | null): readonly ShareTab[] | null {
+  if (comparison === null) return null;
+  return typeof comparison === 'string' ? COMPARISON_TABS : [...COMPARISON_TABS, 'file'];
+}
+
 /** The content of the Share menu. */
 export function ShareForm({ onClose }: { readonly onClose: () => void }): Markup {
   const { notShared } = useLocalizedCatalog(logSheetWords).unread;
@@ -54,7 +63,8 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
   // A picture or a note pauses the run, but only while Share is open.
   useEffect(() => (raftarium.store.getState().playing ? raftarium.resume : undefined), [raftarium]);
   const isLive = useIsLive();
-  const hasOnlyLink = useAppState((state) => (state.comparison ?? visibleQuestion(state)) !== null);
+  const hasOnlyLink = useAppState((state) => visibleQuestion(state) !== null);
+  const comparison = useAppState((state) => state.comparison);
   const isAskingAboutLogs = useAppState(({ sheet }) => sheet === 'logs');
   const [chosenTab, setTab] = useState<ShareTab>('link');
   const [senderNote] = useState(() => visibleSenderNote(raftarium.store.getState()) ?? '');
@@ -67,7 +77,12 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
   const sharedClass = useSharedClass();
   const isEditingClass = useAppState(({ sheet }) => sheet === 'class');
   const acceptsNote =
-    sharedClass === null && !isLive && !isRecorded && !hasOnlyLink && !isAskingAboutLogs;
+    sharedClass === null &&
+    !isLive &&
+    !isRecorded &&
+    !hasOnlyLink &&
+    !isAskingAboutLogs &&
+    comparison === null;
   const note = acceptsNote ? typed : '';
   const setNote = (text: string): void => setDraft(text === senderNote ? undefined : text);
   const isLesson = runDescription?.lesson !== undefined;
@@ -75,7 +90,9 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
   const runTabs = TABS.filter((name) => name !== 'embed' || !isLive).filter(
     (name) => name !== 'pdf' || !(isLive || isLesson),
   );
-  const pageTabs: readonly ShareTab[] = hasOnlyLink ? ['link'] : runTabs;
+  const pageTabs: readonly ShareTab[] = hasOnlyLink
+    ? ['link']
+    : (comparisonTabsOf(comparison) ?? runTabs);
   const tabsOfView = isAskingAboutLogs ? LOG_SHEET_TABS : pageTabs;
   // Pictures and clips show the current view, also during a class.
   const tabs = TABS.filter(
@@ -85,7 +102,9 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
   );
   const tab = tabs.includes(chosenTab) ? chosenTab : 'link';
   const offersClass =
-    (isAskingAboutLogs || (acceptsNote && !isLesson)) && sharedClass === null && !isEmbedded();
+    (isAskingAboutLogs || (comparison !== null && !hasOnlyLink) || (acceptsNote && !isLesson)) &&
+    sharedClass === null &&
+    !isEmbedded();
   function renderTab(): Markup {
     if (tab === 'picture' || tab === 'clip')
       return <PictureExportForm kind={tab} note={note.trim()} />;

@@ -6,6 +6,7 @@ import {
   type ClassItem,
 } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
+import { describeSetupChange } from '../../../../i18n/describe/setup-change.js';
 import { builtInScenarioOf } from '../../../../teaching/scenarios/built-in-scenario.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
@@ -27,7 +28,7 @@ function startOfRun(page: Raftarium): { readonly moment: Moment; readonly time: 
 }
 
 /**
- * Returns the open run as an item, or the reason why a class cannot contain it. It plays from its start, or from the
+ * Returns the open run or comparison as an item, or the reason why a class cannot contain it. It plays from its start, or from the
  * moment that `chooseStart` returns for that start.
  */
 export function itemOfCurrentRun(
@@ -35,8 +36,15 @@ export function itemOfCurrentRun(
   takenTitles: readonly string[] = [],
   chooseStart = (start: Moment): Moment => start,
 ): ClassItem | 'notSimulated' | 'runTooLong' {
-  const { liveSource, runDescription, branch, preferences } = page.store.getState();
+  const { liveSource, runDescription, branch, preferences, comparison } = page.store.getState();
+  if (typeof comparison === 'string') return { comparison };
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
+  if (comparison !== null) {
+    const { run, view } = toRunDocument(page);
+    const { label } = describeSetupChange(comparison, branch.tip.world, preferences.language);
+    const title = distinctTitle(label, takenTitles);
+    return unlessTooLong(runItemOf(title, { run, view, compare: comparison }));
+  }
   const scenario = findBuiltInItem(`scenario/${builtInScenarioOf(runDescription)}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const { says: _, ...document } = toRunDocument(page);
@@ -52,7 +60,10 @@ export function itemOfCurrentRun(
     ...document,
     view: { ...document.view, events, time: Math.max(time, start.time), speed, selected: null },
   });
-  if (contentOfItem(item).problems !== undefined) return 'runTooLong';
-  markLessonShared(page.drafts, runDescription);
-  return item;
+  const checked = unlessTooLong(item);
+  if (checked === item) markLessonShared(page.drafts, runDescription);
+  return checked;
 }
+
+const unlessTooLong = (item: ClassItem): ClassItem | 'runTooLong' =>
+  contentOfItem(item).problems === undefined ? item : 'runTooLong';

@@ -15,18 +15,29 @@ import { createRaftarium } from '../../../../../src/app/store/store.js';
 import { startRunWithNewSeed } from '../../../../../src/app/features/controls/setup/start-run-with-new-seed.js';
 import { layOutClientRequests } from '../../../../../src/app/features/course/comparison/client-request-layout.js';
 import { collectChartData } from '../../../../../src/app/features/course/comparison/comparison-chart-data.js';
-import { comparisonStopHeadline } from '../../../../../src/app/features/course/comparison/comparison-headline.js';
+import {
+  comparisonStopHeadline,
+  describeComparison,
+} from '../../../../../src/app/features/course/comparison/comparison-text.js';
+import { runGeneratorToEnd } from '../../../../../src/core/util/progress-generators.js';
+import { en } from '../../../../../src/i18n/en/words.js';
 import { layOutComparisonChart } from '../../../../../src/app/features/course/comparison/comparison-chart-layout.js';
 import {
   withCapabilityToggled,
   raftVariantOf,
 } from '../../../../../src/app/features/controls/capabilities/raft-variants.js';
 import {
-  createPairedRuns,
+  loadPairedRuns,
+  type PairedRuns,
   COMPARISON_SIDES,
   type ComparisonSide,
 } from '../../../../../src/app/features/course/comparison/paired-runs.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
+
+const pairOf = (name: CapabilityName) =>
+  runGeneratorToEnd(
+    loadPairedRuns(name, { run: new Run({ seed: 1 }), branch: 0 }, returningVisitorPreferences),
+  ) as PairedRuns;
 
 it('Learners are switched on and off with a way to make them voters', () => {
   const learners = withCapabilityToggled([], 'learners');
@@ -82,7 +93,7 @@ it.each(CAPABILITY_NAMES)(
   'Both compared runs for %s follow one clock, and end where their charts end',
   { tags: 'slow' },
   (name) => {
-    const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+    const pair = pairOf(name);
     const halves = COMPARISON_SIDES.map((side) => pair.sides[side]);
     const times = () => halves.map(({ raftarium }) => raftarium.playhead().time);
     pair.toggle();
@@ -98,15 +109,10 @@ it.each(CAPABILITY_NAMES)(
 );
 
 it('Stepping through Snapshots visits the stops of both scenarios, including the installation', () => {
-  const pair = createPairedRuns(comparisonForCapability('snapshots'), returningVisitorPreferences);
+  const pair = pairOf('snapshots');
   const titles = [];
   for (pair.step(1); pair.clock.getState().time < pair.to; pair.step(1)) {
-    const { title } = comparisonStopHeadline(
-      pair,
-      pair.clock.getState().time,
-      enCapabilities,
-      'en',
-    )!;
+    const { title } = comparisonStopHeadline(pair, describeComparison(pair, en, 'en'), en, 'en')!;
     const { snapshot } = pair.sides.with.raftarium.playhead().moment.world.servers[2]!.node.log;
     if (snapshot !== null) titles.push(title);
   }
@@ -127,7 +133,7 @@ it.each(CAPABILITY_NAMES)(
   'The first headline for %s claims only faults that have begun',
   (name) => {
     const { setup } = enCapabilityComparisons[name];
-    const { sides } = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+    const { sides } = pairOf(name);
     const { servers, cuts } = sides.with.raftarium.playhead().moment.world;
     const claims = [/is down/.test(setup), /(is|are) cut off|can’t reach|no longer/.test(setup)];
     const facts = [servers.some(({ status }) => status === 'down'), cuts.length > 0];
@@ -136,17 +142,12 @@ it.each(CAPABILITY_NAMES)(
 );
 
 it('The chart data names the nodes that are cut off', () => {
-  const { chartData } = createPairedRuns(
-    comparisonForCapability('pre-vote'),
-    returningVisitorPreferences,
-  ).sides.with;
+  const { chartData } = pairOf('pre-vote').sides.with;
   expect(chartData.cuts.map(({ isolated }) => isolated)).toEqual([['S1']]);
 });
 
 it('The chart data includes the requests that find no leader', () => {
-  const runs = comparisonForCapability('transfer');
-
-  const { calls } = createPairedRuns(runs, returningVisitorPreferences).sides.without.chartData;
+  const { calls } = pairOf('transfer').sides.without.chartData;
   const unserved = calls.filter(({ answer }) => answer === null || !('result' in answer));
   expect(enCapabilityComparisons.transfer.without.title).toContain(
     `${unserved.length} of ${calls.length}`,
@@ -155,11 +156,11 @@ it('The chart data includes the requests that find no leader', () => {
 
 /** The calls in a chart of this width in px. */
 function layOutCalls(name: CapabilityName, side: ComparisonSide, width: number) {
-  const pair = createPairedRuns(comparisonForCapability(name), returningVisitorPreferences);
+  const pair = pairOf(name);
   const { chartData } = pair.sides[side];
   return layOutClientRequests(
     chartData.calls,
-    layOutComparisonChart(chartData, pair, { width, height: 150 }, 16),
+    layOutComparisonChart(chartData, { width, height: 150 }, 16),
     enCapabilities,
   );
 }
@@ -186,10 +187,11 @@ it.each([
       { at: 180, command: { do: 'request', to: 'S3', command: 'GET x', read: 'local' } },
     ],
   });
-  expect(collectChartData(run, 50, 200).calls.map((call) => call.isStale)).toEqual([
-    false,
-    isStale,
-  ]);
+  expect(
+    runGeneratorToEnd(collectChartData({ run, branch: 0, offset: 0 }, 50, 200)).calls.map(
+      (call) => call.isStale,
+    ),
+  ).toEqual([false, isStale]);
 });
 
 it('Requests that wait at the same time have their own lines, labelled at their start', () => {

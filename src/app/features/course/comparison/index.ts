@@ -1,0 +1,2 @@
+export { Comparison } from './comparison.js';
+export { openCure } from './open-cure.js';

@@ -1,0 +1,18 @@
+import { changeForCure } from '../../../../teaching/comparison/cure-change.js';
+import type { CycleCure } from '../../../../teaching/episodes/cycle-cure.js';
+import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
+import { findRepeatObstacle } from '../../../store/runs/repeat-obstacle.js';
+import type { Raftarium } from '../../../store/store.js';
+import { openScenario } from '../scenarios/open-scenario.js';
+
+/** Compares the user's run with a cure. If that is not possible, it opens the prepared comparison or scenario. */
+export async function openCure(raftarium: Raftarium, cure: CycleCure): Promise<void> {
+  const change = changeForCure(cure, raftarium.playhead().moment.world);
+  const obstacle =
+    change && (await loadWithProgress(raftarium, findRepeatObstacle(raftarium, change)));
+  const isCancelled = change !== null && obstacle === null;
+  if (isCancelled) return;
+  if (obstacle === 'none') raftarium.setComparison(change);
+  else if (cure === 'pre-vote') raftarium.setComparison(cure);
+  else openScenario(raftarium, cure);
+}

@@ -1,0 +1,73 @@
+import { deepEqual } from 'fast-equals';
+import type { RunSummary } from './run-summary.js';
+
+/** A figure of a run for which less is better. It is null where the two runs cannot be compared by it. */
+type Measure = (run: RunSummary, other: RunSummary) => number | null;
+
+/** The measures, most important first. */
+const MEASURES = {
+  violation: ({ violation }) => Number(violation !== null),
+  confirmedLost: ({ confirmedLost }) => confirmedLost,
+  diskLoss: ({ diskLoss }) => diskLoss?.nodes.length ?? 0,
+  blockedMs: ({ blockedMs }) => blockedMs,
+  failedRequests: ({ failedRequests }) => failedRequests,
+  // An election is no cost if the other run remains without a working leader.
+  elections: (run, other) =>
+    run.elections > other.elections && other.isBlockedAtEnd && !run.isBlockedAtEnd
+      ? null
+      : run.elections,
+  cutOffLeaders: ({ cutOffLeaders }) => cutOffLeaders.length,
+  unconfirmedLost: ({ unconfirmedLost }) => unconfirmedLost,
+  // A request that fails has no time, so a run with more failures would seem faster.
+  slowestAnswerMs: (run, other) =>
+    run.failedRequests === other.failedRequests ? run.slowestAnswerMs : null,
+  longestRepairMs: ({ longestRepairMs }) => longestRepairMs,
+} satisfies Record<string, Measure>;
+
+export type MeasureName = keyof typeof MEASURES;
+
+export interface RunDifference {
+  readonly measure: MeasureName;
+  readonly before: number;
+  readonly after: number;
+}
+
+export interface ComparisonVerdict {
+  readonly result: 'better' | 'worse' | 'mixed' | 'similar' | 'same';
+  /** At most two, most important first. If the result is mixed, one is a gain and one a loss. */
+  readonly differences: readonly RunDifference[];
+}
+
+/** A smaller relative difference can come from the random timeouts and latencies. */
+const MIN_RELATIVE_DIFFERENCE = 0.25;
+/** The same holds for times that differ by no more than this many ms. */
+const MAX_JITTER_MS = 30;
+
+function isClear({ measure, before, after }: RunDifference): boolean {
+  const least = Math.max(
+    MIN_RELATIVE_DIFFERENCE * Math.max(before, after),
+    measure.endsWith('Ms') ? MAX_JITTER_MS : 0,
+  );
+  return Math.abs(after - before) > least;
+}
+
+/** Judges how a run with a changed setup went, compared with the original. */
+export function compareSummaries(original: RunSummary, changed: RunSummary): ComparisonVerdict {
+  const all = (Object.entries(MEASURES) as [MeasureName, Measure][]).flatMap(([measure, of]) => {
+    const [before, after] = [of(original, changed), of(changed, original)];
+    return before === null || after === null || before === after ? [] : { measure, before, after };
+  });
+  const [first, ...others] = all.filter(isClear);
+  if (first === undefined)
+    return {
+      result: deepEqual(original, changed) ? 'same' : 'similar',
+      differences: all.slice(0, 1),
+    };
+  const isGain = ({ before, after }: RunDifference): boolean => after < before;
+  const opposite = others.find((one) => isGain(one) !== isGain(first));
+  if (opposite !== undefined) return { result: 'mixed', differences: [first, opposite] };
+  return {
+    result: isGain(first) ? 'better' : 'worse',
+    differences: [first, ...others.slice(0, 1)],
+  };
+}
