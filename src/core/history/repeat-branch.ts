@@ -4,6 +4,7 @@ import { isInFlight } from '../simulation/exchange.js';
 import { findWinnerOf, planWinOf } from '../simulation/planned-win.js';
 import type { World } from '../simulation/world.js';
 import type { NodeId } from '../raft/node.js';
+import { scaleProgress } from '../util/progress-generators.js';
 import type { Moment } from './moment.js';
 import { outcomesSince } from './record/run-record.js';
 import type { Run } from './run.js';
@@ -16,7 +17,7 @@ export interface BranchOfRun {
 export interface RepeatPlan {
   /** The original's last moment that is not repeated. */
   readonly from: Moment;
-  /** The original's time at which the repetition ends, in ms. The original is played up to it. */
+  /** The original's time at which the repetition ends, in ms. Only the original's existing events are read. */
   readonly end: number;
   /**
    * The numbers of events in which a server wins an election in the original. The repetition gets the same leader if it
@@ -59,7 +60,8 @@ export function* repeatBranch(
   const lastAligned = Math.max(0, ...alignsAt);
   // The events of the present millisecond since the last command or win. As many come first in the repetition.
   let earlier = 0;
-  for (let moment = from; run.nextAt(branch, moment) <= end;) {
+  const { events: lastEvent } = run.branch(branch).tip.world;
+  for (let moment = from; moment.world.events < lastEvent && run.nextAt(branch, moment) <= end;) {
     const before = moment;
     moment = run.next(branch, moment);
     const { time, events, event } = moment.world;
@@ -113,7 +115,7 @@ class Repeater {
   }
 
   get progress(): number {
-    const played = this.#tip.world.time - this.#start;
+    const played = this.#tip.world.time - this.#start + 1;
     return Math.min(1, played / Math.max(1, this.#end + this.shift - this.#start));
   }
 
@@ -156,7 +158,8 @@ class Repeater {
     );
     if (earlier?.candidate === leader) this.shift = earlier.at - time;
     else {
-      const win = planWinOf(leader, world, time + this.shift);
+      const search = planWinOf(leader, world, time + this.shift);
+      const win = yield* scaleProgress(search, this.progress, 1);
       if (win?.timeout !== undefined) {
         yield* this.advanceTo(win.timeout.at - this.shift, 0);
         this.#add({ ...win.timeout, scripted: true });

@@ -25,10 +25,14 @@ export const findWinnerOf = ({ event }: World): NodeId | undefined =>
  * Plans how a server wins the next election, which is expected at a time in ms. If another server would win first, it
  * tries to make this one time out earlier, and otherwise returns the other's win. Returns null if nobody wins, or needs to.
  */
-export function planWinOf(node: NodeId, from: World, expectedAt: number): PlannedWin | null {
+export function* planWinOf(
+  node: NodeId,
+  from: World,
+  expectedAt: number,
+): Generator<number, PlannedWin | null> {
   const [, longest] = from.settings.electionTimeout;
   const start = Math.max(from.time, expectedAt);
-  const unaided = findNextWin(from, start + MAX_TIMEOUTS_LATE * longest);
+  const unaided = yield* findNextWin(from, start + MAX_TIMEOUTS_LATE * longest);
   if (unaided?.winner === node || (unaided === null && findLeader(from)?.id === node))
     return unaided;
   const latest = unaided?.at ?? start;
@@ -37,17 +41,19 @@ export function planWinOf(node: NodeId, from: World, expectedAt: number): Planne
   for (let tries = 1; tries <= TIMEOUT_TRIES; tries++) {
     const at = Math.round(latest - (tries * (latest - earliest)) / TIMEOUT_TRIES);
     const timeout: TimedCommand = { at, command: { do: 'time-out', node } };
-    const forced = findNextWin({ ...base, agenda: [timeout] }, at + longest);
+    const forced = yield* findNextWin({ ...base, agenda: [timeout] }, at + longest);
     if (forced?.winner === node) return { ...forced, timeout };
   }
   return unaided;
 }
 
-function findNextWin(from: World, until: number): PlannedWin | null {
+/** Yields 0 after each event, because it cannot know how far it has come. */
+function* findNextWin(from: World, until: number): Generator<number, PlannedWin | null> {
   for (let world = from; nextEventAt(world) <= until;) {
     world = advanceWorldOneEvent(world);
     const winner = findWinnerOf(world);
     if (winner !== undefined) return { winner, at: world.time, event: world.events };
+    yield 0;
   }
   return null;
 }

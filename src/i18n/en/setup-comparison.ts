@@ -17,6 +17,11 @@ const capitalized = (text: string): string => text.replace(/^./, (first) => firs
 
 const were = (count: number): string => (count === 1 ? 'was' : 'were');
 
+function diskLoss(kind: DiskLossKind, nodes: readonly string[]): string {
+  const own = nodes.length === 1 ? `its ${kind}` : `their ${kind}s`;
+  return `${list(nodes)} lost ${kind === 'data' ? 'saved data' : own}`;
+}
+
 const ROLES: Readonly<Record<RoleOrStatus, string>> = {
   leader: 'the leader',
   follower: 'a follower',
@@ -80,6 +85,8 @@ export const enSetupComparison = {
       `${capitalized(counted(after, 'confirmed write'))} ${were(after)} lost, ${insteadOf(before)}.`,
     diskLoss: (after: number, before: number) =>
       `${capitalized(counted(after, 'server'))} lost data in a crash, ${insteadOf(before)}.`,
+    newDiskLoss: (kind: DiskLossKind, nodes: readonly string[]) =>
+      `${diskLoss(kind, nodes)} after crashing, unlike in your run.`,
     blockedMs: (after: number, before: number): string => {
       if (after === 0) return `Writes were never blocked, instead of for ${formatMs(before)} ms.`;
       const other = before === 0 ? 'not at all' : `${formatMs(before)} ms`;
@@ -108,25 +115,31 @@ export const enSetupComparison = {
   },
   figures: {
     join: (parts: readonly string[]) => capitalized(parts.join('; ')),
-    elections: (count: number) => counted(count, 'election'),
+    elections: (count: number, won: number) =>
+      `${counted(count, 'election')}${won < count ? ` (${won === 0 ? 'none' : formatMs(won)} won)` : ''}`,
     neverBlocked: 'writes never blocked',
     blocked: (ms: number | null, isAtEnd: boolean) =>
       `writes blocked for ${ms === null ? 'a while' : `${formatMs(ms)} ms`}${isAtEnd ? ', and still at the end' : ''}`,
     nothingLost: 'nothing lost',
     confirmedLost: (count: number) => `${counted(count, 'confirmed write')} lost`,
     unconfirmedLost: (count: number) => `${counted(count, 'unconfirmed write')} lost`,
-    diskLoss: (kind: DiskLossKind, nodes: readonly string[]): string => {
-      const own = (noun: string) => (nodes.length === 1 ? `its ${noun}` : `their ${noun}s`);
-      return `${list(nodes)} lost ${kind === 'data' ? 'saved data' : own(kind)}`;
-    },
+    diskLoss,
     otherRandomFaults: 'other random faults',
   },
   details: {
     cutOffLeaders: (nodes: readonly string[]) =>
       `${list(nodes)} still ${nodes.length === 1 ? 'acts' : 'act'} as leader, but cannot reach a majority.`,
     resigned: (node: string) => `${node} stepped down, because it had lost its majority.`,
-    failed: (count: number, all: number) =>
-      `${formatMs(count)} of ${counted(all, 'request')} failed.`,
+    failed: (refused: number, unanswered: number, all: number): string => {
+      const refusal = (count: string) => `${count} ${were(refused)} refused`;
+      const silence = (count: string) => `${count} got no answer`;
+      if (all === 1) return `${(refused > 0 ? refusal : silence)('The request')}.`;
+      const parts = [
+        ...(refused > 0 ? [refusal(formatMs(refused))] : []),
+        ...(unanswered > 0 ? [silence(formatMs(unanswered))] : []),
+      ];
+      return `Of ${counted(all, 'request')}, ${list(parts)}.`;
+    },
     slowest: (ms: number) => `The slowest answer to a client took ${formatMs(ms)} ms.`,
     noWriteLost: 'No confirmed write was lost, because a server still has each of them.',
   },

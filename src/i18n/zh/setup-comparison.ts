@@ -68,6 +68,8 @@ export const zhSetupComparison: SetupComparisonWords = {
       `${some(after, '个')}已确认的写入丢失，${earlier(before, '个')}。`,
     diskLoss: (after, before) =>
       `${some(after, '台')}服务器在宕机时丢失数据，${earlier(before, '台')}。`,
+    newDiskLoss: (kind, nodes) =>
+      `${list(nodes)} 宕机时丢失了${DISK_LOSSES[kind]}，原来则全部保留。`,
     blockedMs: (after, before) =>
       `${after === 0 ? '写入没有受阻' : `写入受阻 ${formatMs(after)} ms`}，${earlier(before, 'ms')}。`,
     failedRequests: (after, before) => `${some(after, '个')}请求失败，${earlier(before, '个')}。`,
@@ -90,7 +92,10 @@ export const zhSetupComparison: SetupComparisonWords = {
   },
   figures: {
     join: (parts) => parts.join('；'),
-    elections: (count) => (count === 0 ? '没有选举' : `${formatMs(count)} 次选举`),
+    elections: (count, won) =>
+      count === 0
+        ? '没有选举'
+        : `${formatMs(count)} 次选举${won < count ? `（${formatMs(won)} 次成功）` : ''}`,
     neverBlocked: '写入没有受阻',
     blocked: (ms, isAtEnd) =>
       `写入受阻${ms === null ? '一段时间' : ` ${formatMs(ms)} ms`}${isAtEnd ? '，结束时仍未恢复' : ''}`,
@@ -103,7 +108,13 @@ export const zhSetupComparison: SetupComparisonWords = {
   details: {
     cutOffLeaders: (nodes) => `${list(nodes)} 仍以领导者自居，但无法与多数派通信。`,
     resigned: (node) => `${node} 因为失去多数派而退位。`,
-    failed: (count, all) => `${formatMs(all)} 个请求中有 ${formatMs(count)} 个失败。`,
+    failed: (refused, unanswered, all) => {
+      const parts = [
+        ...(refused > 0 ? [`${formatMs(refused)} 个被拒绝`] : []),
+        ...(unanswered > 0 ? [`${formatMs(unanswered)} 个没有应答`] : []),
+      ];
+      return `${formatMs(all)} 个请求中，${parts.join('，')}。`;
+    },
     slowest: (ms) => `给客户端的最慢应答用时 ${formatMs(ms)} ms。`,
     noWriteLost: '已确认的写入没有丢失，因为每个写入都还有服务器存有。',
   },

@@ -10,7 +10,7 @@ import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { SetupChange, World } from '../../core/simulation/world.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
 import { listActionMarks, refusalOf, type ActionMark } from './action-marks.js';
-import { haveDifferentRandomFaults } from './random-fault-difference.js';
+import { haveDifferentRandomFaults, mayHaveRandomFaults } from './random-fault-difference.js';
 import { summarizeRun, type RunSummary } from './run-summary.js';
 
 /** A branch that a comparison draws. Its times are `offset` ms later than those of the comparison's clock. */
@@ -52,68 +52,65 @@ export function* compareSetups(
   change: SetupChange,
 ): Generator<number, SetupComparison | RepeatObstacle> {
   if (own.run.isRecorded) return 'recorded';
-  const original = { run: own.run.copy(), branch: own.branch };
+  const original = { run: own.run.copy(), branch: own.branch, offset: 0 };
   const { tip, actions } = original.run.branch(own.branch);
   const begun = [...tip.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;
   const start = original.run.at(own.branch, begun);
-  const lastAt = Math.max(
-    start.world.time,
-    actions.at(-1)?.timed.at ?? own.run.origin.agenda?.reduce(laterOf, 0) ?? 0,
-  );
+  // The user's first action cancels the script, so only a run without one can have commands to come.
+  const lastAt = actions.at(-1)?.timed.at ?? own.run.at(0, 0).world.agenda.at(-1)?.at ?? 0;
   const wait = timeForResult(tip.world, change);
   const limit = lastAt + MAX_EXTENSION * wait;
-  let to = Math.min(limit, Math.max(lastAt + wait, tip.world.time));
+  const end = Math.min(limit, Math.max(lastAt + wait, tip.world.time));
+  const firstAction = actions.find(({ after, timed }) => after >= begun && !timed.scripted)?.after;
 
+  yield* scaleProgress(playTo(original, end), 0, 0.1);
   const target = startRepetition(original, start, change);
-  const firstAction = actions.find(({ after, timed }) => after >= begun && !timed.scripted);
-  const { shift, commands: all } = yield* scaleProgress(
-    repeatBranch(original, target, {
-      from: original.run.at(own.branch, Math.max(0, begun - 1)),
-      end: to,
-      alignsAt: listWinsToAlign(tip, begun, firstAction?.after, lastAt),
-      adapt: (command) => withChange(command, change),
-    }),
-    0,
-    0.9,
-  );
-  if (all.some(lacksItsMessage)) return 'chosen-messages';
-  const branches = [
-    { ...original, offset: 0 },
-    { ...target, offset: shift },
-  ] as const;
-  while (to < limit && branches.some((one) => hasOpenResult(playTo(one, to))))
-    to = Math.min(limit, to + Math.ceil(wait / TIMEOUTS_FOR_RESULT));
+  const repeating = repeatBranch(original, target, {
+    from: original.run.at(own.branch, Math.max(0, begun - 1)),
+    end,
+    alignsAt: listWinsToAlign(momentAt(original, end), begun, firstAction ?? 0, lastAt),
+    adapt: (command) => withChange(command, change),
+  });
+  const { shift, commands } = yield* scaleProgress(repeating, 0.1, 0.8);
+  if (commands.some(lacksItsMessage)) return 'chosen-messages';
+  const repetition = { ...target, offset: shift };
+  const branches = [original, repetition] as const;
+  const step = Math.ceil(wait / TIMEOUTS_FOR_RESULT);
+  const to = yield* scaleProgress(playToResults(branches, end, step, limit), 0.8, 0.9);
 
   // Scripted commands before the user's first action only prepare the cluster.
-  const commands = all.filter(
-    ({ original: { before } }) => before.world.events >= (firstAction?.after ?? begun),
+  const shown = commands.filter(
+    (one) => one.original.before.world.events >= (firstAction ?? begun),
   );
-  const first = firstAction && commands[0];
-  const repeatedStart = target.run.atTime(target.branch, start.world.time);
-  const starts = [
-    first?.original ?? { at: start.world.time, before: start },
-    first?.repetition ?? { at: start.world.time, before: repeatedStart },
-  ] as const;
-  const firstAt = Math.min(starts[0].at, starts[1].at - shift);
-  const leadIn = Math.min(Math.ceil(LEAD_IN * (to - firstAt)), firstAt - start.world.time);
-  const summarize = (side: 0 | 1): SummarizedBranch => ({
-    ...branches[side],
-    marks: listActionMarks(commands, side === 0 ? 'original' : 'repetition', branches[side].offset),
-    summary: summarizeRun(starts[side], playTo(branches[side], to), to + branches[side].offset),
+  const { time } = start.world;
+  const first = (firstAction === undefined ? undefined : shown[0]) ?? {
+    original: { at: time, before: start },
+    repetition: { at: time, before: target.run.atTime(target.branch, time) },
+  };
+  const summarize = (one: ComparedBranch, side: 'original' | 'repetition'): SummarizedBranch => ({
+    ...one,
+    marks: listActionMarks(shown, side, one.offset),
+    summary: summarizeRun(first[side], momentAt(one, to), to + one.offset),
   });
-  const [without, withChanged] = [summarize(0), summarize(1)];
-  const differ = yield* scaleProgress(haveDifferentRandomFaults(branches, firstAt, to), 0.9, 1);
+  const firstAt = Math.min(first.original.at, first.repetition.at - shift);
+  // The chart begins a little earlier, but not during an election that the summaries leave out.
+  const ledSince = first.original.before.record.leaderless.last()?.end?.at ?? time;
+  const from = Math.min(
+    firstAt,
+    Math.max(ledSince, Math.floor(firstAt - LEAD_IN * (to - firstAt))),
+  );
+  const hasOtherRandomFaults =
+    mayHaveRandomFaults(start.world, commands) &&
+    (yield* scaleProgress(haveDifferentRandomFaults(branches, firstAt, to), 0.9, 1));
   return {
     change,
-    without,
-    with: withChanged,
-    from: firstAt - Math.max(0, leadIn),
+    without: summarize(original, 'original'),
+    with: summarize(repetition, 'repetition'),
+    from,
     to,
-    hasOtherRandomFaults: differ,
+    hasOtherRandomFaults,
   };
 }
-
-const laterOf = (time: number, { at }: { readonly at: number }): number => Math.max(time, at);
 
 /** Returns how long the slower of the two setups may need for the result of an action, in ms. */
 function timeForResult({ settings }: World, change: SetupChange): number {
@@ -164,7 +161,7 @@ function withChange(
 function listWinsToAlign(
   { record }: Moment,
   begun: number,
-  firstAction = 0,
+  firstAction: number,
   lastAt: number,
 ): readonly number[] {
   const wins = [...record.outcomes].filter(
@@ -177,11 +174,31 @@ function listWinsToAlign(
 const lacksItsMessage = ({ original, repetition }: RepeatedCommand): boolean =>
   refusalOf(repetition) === 'no-such-message' && refusalOf(original) === null;
 
-/** Plays a branch up to a time on the comparison's clock, and returns the moment at that time. */
-function playTo({ run, branch, offset }: ComparedBranch, time: number): Moment {
-  let { tip } = run.branch(branch);
-  while (run.nextAt(branch, tip) <= time + offset) tip = run.next(branch, tip);
-  return run.atTime(branch, time + offset);
+const momentAt = ({ run, branch, offset }: ComparedBranch, time: number): Moment =>
+  run.atTime(branch, time + offset);
+
+/** Extends a branch to a time on the comparison's clock. Yields its progress from 0 to 1. */
+function* playTo({ run, branch, offset }: ComparedBranch, time: number): Generator<number, void> {
+  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time + offset;) {
+    tip = run.next(branch, tip);
+    yield tip.world.time / (time + offset);
+  }
+}
+
+/** Plays on in steps for as long as a result is open in either branch, and returns the time reached. Times in ms. */
+function* playToResults(
+  branches: readonly ComparedBranch[],
+  from: number,
+  step: number,
+  limit: number,
+): Generator<number, number> {
+  let to = from;
+  while (to < limit && branches.some((one) => hasOpenResult(momentAt(one, to)))) {
+    to = Math.min(limit, to + step);
+    const done = (to - from) / (limit - from);
+    for (const one of branches) yield* scaleProgress(playTo(one, to), done, done);
+  }
+  return to;
 }
 
 /** True while a client waits, a log is being repaired, or no leader works. */

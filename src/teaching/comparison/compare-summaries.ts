@@ -4,23 +4,35 @@ import type { RunSummary } from './run-summary.js';
 /** A figure of a run for which less is better. It is null where the two runs cannot be compared by it. */
 type Measure = (run: RunSummary, other: RunSummary) => number | null;
 
+const failuresOf = ({ refused, unanswered }: RunSummary): number => refused + unanswered;
+
+/**
+ * True if a run's additional elections are no cost: they ended a standstill that lasts in the other run, or they are the
+ * vain attempts of a leader that has rightly stepped down.
+ */
+function areElectionsHarmless(run: RunSummary, other: RunSummary): boolean {
+  if (other.isBlockedAtEnd && !run.isBlockedAtEnd) return true;
+  return hasResignedInstead(run, other) && run.wonElections <= other.wonElections;
+}
+
+/** True if a leader without a majority stepped down in one run, and still leads in the other. */
+export const hasResignedInstead = ({ resigned }: RunSummary, other: RunSummary): boolean =>
+  resigned !== null && other.cutOffLeaders.includes(resigned);
+
 /** The measures, most important first. */
 const MEASURES = {
   violation: ({ violation }) => Number(violation !== null),
   confirmedLost: ({ confirmedLost }) => confirmedLost,
   diskLoss: ({ diskLoss }) => diskLoss?.nodes.length ?? 0,
   blockedMs: ({ blockedMs }) => blockedMs,
-  failedRequests: ({ failedRequests }) => failedRequests,
-  // An election is no cost if the other run remains without a working leader.
+  failedRequests: failuresOf,
   elections: (run, other) =>
-    run.elections > other.elections && other.isBlockedAtEnd && !run.isBlockedAtEnd
-      ? null
-      : run.elections,
+    run.elections > other.elections && areElectionsHarmless(run, other) ? null : run.elections,
   cutOffLeaders: ({ cutOffLeaders }) => cutOffLeaders.length,
   unconfirmedLost: ({ unconfirmedLost }) => unconfirmedLost,
   // A request that fails has no time, so a run with more failures would seem faster.
   slowestAnswerMs: (run, other) =>
-    run.failedRequests === other.failedRequests ? run.slowestAnswerMs : null,
+    failuresOf(run) === failuresOf(other) ? run.slowestAnswerMs : null,
   longestRepairMs: ({ longestRepairMs }) => longestRepairMs,
 } satisfies Record<string, Measure>;
 

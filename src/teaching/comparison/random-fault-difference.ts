@@ -1,8 +1,13 @@
-import type { BranchOfRun } from '../../core/history/repeat-branch.js';
+import type { BranchOfRun, RepeatedCommand } from '../../core/history/repeat-branch.js';
 import type { World } from '../../core/simulation/world.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
 
 type ShiftedBranch = BranchOfRun & { readonly offset: number };
+
+/** False if neither the settings at the start nor any command can cause a random fault. This spares most runs a replay. */
+export const mayHaveRandomFaults = (start: World, commands: readonly RepeatedCommand[]): boolean =>
+  start.settings.loss > 0 ||
+  commands.some(({ command }) => ['weather', 'configure', 'link'].includes(command.do));
 
 /**
  * Returns whether two runs both have random faults or randomly lost messages between two times, but not the same ones.

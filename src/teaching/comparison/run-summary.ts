@@ -26,8 +26,9 @@ export type DiskLossKind = (typeof DISK_LOSS_KINDS)[number];
 export interface RunSummary {
   /** The leader at the start, if any, and then the winner of each election. */
   readonly leaders: readonly NodeId[];
-  /** The number of terms for which a server started an election. Pre-votes do not count. */
+  /** The elections that were started or won. Pre-votes do not count. */
   readonly elections: number;
+  readonly wonElections: number;
   /** The total time without a working leader. It is null if deliveries by hand have stopped the clock meanwhile. */
   readonly blockedMs: number | null;
   readonly isBlockedAtEnd: boolean;
@@ -43,8 +44,9 @@ export interface RunSummary {
   /** The first leader that stepped down because it had lost contact with the majority. */
   readonly resigned: NodeId | null;
   readonly requests: number;
-  /** The requests that were refused, or got no answer. */
-  readonly failedRequests: number;
+  /** It includes those for which there was no leader to send them to. */
+  readonly refused: number;
+  readonly unanswered: number;
   readonly slowestAnswerMs: number | null;
   readonly longestRepairMs: number | null;
 }
@@ -60,9 +62,10 @@ export function summarizeRun(
   const since = <Item extends EventTime>(list: PersistentList<Item>): readonly Item[] =>
     list.slice(countUpTo(list, from.event) + 1);
   const outcomes = since(record.outcomes);
-  const winners = outcomes.flatMap((one) => (one.kind === 'won-election' ? one.candidate : []));
-  const terms = since(record.elections).flatMap(({ fact }) =>
-    fact.kind === 'election-started' ? fact.term : [],
+  const wins = outcomes.filter((one) => one.kind === 'won-election');
+  const winners = wins.map(({ candidate }) => candidate);
+  const starts = since(record.elections).flatMap(({ fact }) =>
+    fact.kind === 'election-started' ? fact : [],
   );
   const allCalls = recentCalls(record.calls, Infinity);
   const calls = allCalls.filter(({ event }) => event > from.event);
@@ -74,7 +77,8 @@ export function summarizeRun(
     }, null);
   return {
     leaders: [findLeader(start.before.world)?.id ?? [], winners].flat(),
-    elections: new Set(terms).size,
+    elections: countElections(starts, wins),
+    wonElections: winners.length,
     blockedMs: sumBlockedTime(end, from, { at: to, event: world.events }),
     isBlockedAtEnd: record.leaderless.last()?.end === null,
     confirmedLost: allCalls.filter((call) => isLostAfterConfirmation(call, world)).length,
@@ -88,9 +92,8 @@ export function summarizeRun(
       outcomes.filter((one) => one.kind === 'step-down').find((one) => one.reason === 'no-contact')
         ?.leader ?? null,
     requests: calls.length + unsent,
-    failedRequests:
-      calls.filter((call) => call.end !== null && statusOfCall(call) !== 'answered').length +
-      unsent,
+    refused: calls.filter((call) => statusOfCall(call) === 'refused').length + unsent,
+    unanswered: calls.filter((call) => statusOfCall(call) === 'unanswered').length,
     slowestAnswerMs: longest(
       calls.flatMap((call) => (statusOfCall(call) === 'answered' ? [[call, call.end!]] : [])),
     ),
@@ -98,6 +101,17 @@ export function summarizeRun(
       outcomes.flatMap((one) => (one.kind === 'log-repair' ? [[one.start, one]] : [])),
     ),
   };
+}
+
+/** Each win is an election. So is each other term, however many candidates it had. */
+function countElections(
+  starts: readonly { readonly term: number }[],
+  wins: readonly { readonly term: number }[],
+): number {
+  const wonTerms = new Set(wins.map(({ term }) => term));
+  return (
+    wins.length + new Set(starts.map(({ term }) => term).filter((term) => !wonTerms.has(term))).size
+  );
 }
 
 function sumBlockedTime({ record, deliveries }: Moment, from: EventTime, to: EventTime) {

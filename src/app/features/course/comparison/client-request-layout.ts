@@ -18,7 +18,7 @@ export function layOutClientRequests(
   words: CapabilityWords,
 ) {
   const { x, em, window } = layout;
-  const calls = thinOut(all, (call) => [x(call.to), stateOf(call)]);
+  const calls = thinOut(all, (call) => [x(call.from), stateOf(call)]);
   const onBaseline: ChartClientRequest[] = [];
   for (const call of calls.toSorted((a, b) => durationOf(a) - durationOf(b))) {
     if (!onBaseline.some(({ from, to }) => from < call.to && call.from < to)) onBaseline.push(call);

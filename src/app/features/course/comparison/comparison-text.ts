@@ -1,7 +1,7 @@
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { capabilityComparisonWords } from '../../../../i18n/catalogs/capability-comparisons.js';
 import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
-import { describeSetupComparison } from '../../../../i18n/describe/setup-comparison.js';
+import { describeSetupComparison } from './describe-setup-comparison.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Language } from '../../../../i18n/languages.js';
 import { localizeText } from '../../../../i18n/localized-text.js';

@@ -6,7 +6,7 @@ import {
   type ClassItem,
 } from '../../../../formats/class-document.js';
 import { presenterWords } from '../../../../i18n/catalogs/presenter.js';
-import { describeSetupChange } from '../../../../i18n/describe/setup-change.js';
+import { describeSetupChange } from '../../course/comparison/describe-setup-change.js';
 import { builtInScenarioOf } from '../../../../teaching/scenarios/built-in-scenario.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';

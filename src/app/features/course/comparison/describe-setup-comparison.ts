@@ -1,17 +1,18 @@
-import type { ActionMark } from '../../teaching/comparison/action-marks.js';
-import type { SetupComparison } from '../../teaching/comparison/compare-setups.js';
+import type { ActionMark } from '../../../../teaching/comparison/action-marks.js';
+import type { SetupComparison } from '../../../../teaching/comparison/compare-setups.js';
 import {
   compareSummaries,
+  hasResignedInstead,
   type RunDifference,
-} from '../../teaching/comparison/compare-summaries.js';
-import type { RunSummary } from '../../teaching/comparison/run-summary.js';
-import { setupComparisonWords } from '../catalogs/setup-comparison.js';
-import { commandLabel } from '../command-labels.js';
-import type { SetupComparisonWords } from '../en/setup-comparison.js';
-import type { Words } from '../en/words.js';
-import type { Language } from '../languages.js';
-import type { Headline } from '../phrases.js';
-import { describeSetupChange } from './setup-change.js';
+} from '../../../../teaching/comparison/compare-summaries.js';
+import type { RunSummary } from '../../../../teaching/comparison/run-summary.js';
+import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
+import { commandLabel } from '../../../../i18n/command-labels.js';
+import type { SetupComparisonWords } from '../../../../i18n/en/setup-comparison.js';
+import type { Words } from '../../../../i18n/en/words.js';
+import type { Language } from '../../../../i18n/languages.js';
+import type { Headline } from '../../../../i18n/phrases.js';
+import { describeSetupChange } from './describe-setup-change.js';
 
 /** The texts of one of two compared runs. */
 export interface ComparedRunText extends Headline {
@@ -94,11 +95,11 @@ function describeDifference(
     const property = safety.properties[(changed.violation ?? original.violation)!];
     return after > before ? differences.violated(property) : differences.notViolated(property);
   }
-  const { resigned } = changed;
-  const hasResigned = after === 0 && resigned !== null && original.cutOffLeaders.includes(resigned);
-  return measure === 'cutOffLeaders' && hasResigned
-    ? differences.resigned(resigned)
-    : differences[measure](after, before);
+  if (measure === 'diskLoss' && before === 0)
+    return differences.newDiskLoss(changed.diskLoss!.kind, changed.diskLoss!.nodes);
+  if (measure === 'cutOffLeaders' && after === 0 && hasResignedInstead(changed, original))
+    return differences.resigned(changed.resigned!);
+  return differences[measure](after, before);
 }
 
 function describeLeaders(summary: RunSummary, { leaders: words }: SetupComparisonWords): string {
@@ -121,7 +122,7 @@ function listFigures(summary: RunSummary, { figures }: SetupComparisonWords): re
     unconfirmedLost > 0 && figures.unconfirmedLost(unconfirmedLost),
   ].filter((text) => text !== false);
   return [
-    figures.elections(elections),
+    figures.elections(elections, summary.wonElections),
     blockedMs === 0 && !isBlockedAtEnd
       ? figures.neverBlocked
       : figures.blocked(blockedMs, isBlockedAtEnd),
@@ -134,13 +135,13 @@ function listDetails(
   { details, differences }: SetupComparisonWords,
   { safety }: Words,
 ): readonly string[] {
-  const { violation, cutOffLeaders, resigned, failedRequests, slowestAnswerMs } = summary;
+  const { violation, cutOffLeaders, resigned, refused, unanswered, slowestAnswerMs } = summary;
   return [
     violation !== null && differences.violated(safety.properties[violation]),
     summary.diskLoss?.kind === 'log' && summary.confirmedLost === 0 && details.noWriteLost,
     cutOffLeaders.length > 0 && details.cutOffLeaders(cutOffLeaders),
     resigned !== null && details.resigned(resigned),
-    failedRequests > 0 && details.failed(failedRequests, summary.requests),
+    refused + unanswered > 0 && details.failed(refused, unanswered, summary.requests),
     slowestAnswerMs !== null && details.slowest(slowestAnswerMs),
   ].filter((text) => text !== false);
 }

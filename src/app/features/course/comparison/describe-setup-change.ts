@@ -2,11 +2,11 @@ import {
   ETCD_CAPABILITIES,
   withRequiredCapabilities,
   type CapabilityName,
-} from '../../core/raft/capabilities.js';
-import type { SetupChange, World } from '../../core/simulation/world.js';
-import { capabilityWords } from '../catalogs/capabilities.js';
-import { setupComparisonWords } from '../catalogs/setup-comparison.js';
-import type { Language } from '../languages.js';
+} from '../../../../core/raft/capabilities.js';
+import type { SetupChange, World } from '../../../../core/simulation/world.js';
+import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
+import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
+import type { Language } from '../../../../i18n/languages.js';
 
 /** A label names at most this many changes. */
 const MAX_NAMED_CHANGES = 2;
