@@ -76,7 +76,11 @@ export const enSetupComparison = {
   noDifference: 'The change made no difference to who led, to the elections or to the requests.',
   noClearDifference: 'The change neither helped nor harmed, but some details differ.',
   otherRandomFaults: 'The random faults differ too, so chance may be the cause.',
-  otherActions: 'Not every action had the same effect in both runs.',
+  otherAction: {
+    role: (action: string, node: string, role: RoleOrStatus) =>
+      `Unlike in your run, ${node} was ${ROLES[role]} at “${action}”.`,
+    impossible: (action: string) => `Unlike in your run, “${action}” was not possible.`,
+  },
   sentences: (texts: readonly string[]) => texts.join(' '),
   differences: {
     violated: (property: string) => `${property} was violated.`,
@@ -86,7 +90,7 @@ export const enSetupComparison = {
     diskLoss: (after: number, before: number) =>
       `${capitalized(counted(after, 'server'))} lost data in a crash, ${insteadOf(before)}.`,
     newDiskLoss: (kind: DiskLossKind, nodes: readonly string[]) =>
-      `${diskLoss(kind, nodes)} after crashing, unlike in your run.`,
+      `${diskLoss(kind, nodes)} after crashing, which no server did in your run.`,
     blockedMs: (after: number, before: number): string => {
       if (after === 0) return `Writes were never blocked, instead of for ${formatMs(before)} ms.`;
       const other = before === 0 ? 'not at all' : `${formatMs(before)} ms`;

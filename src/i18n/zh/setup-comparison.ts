@@ -59,7 +59,10 @@ export const zhSetupComparison: SetupComparisonWords = {
   noDifference: '这项改动没有影响领导者、选举和客户端的请求。',
   noClearDifference: '这项改动没有明显的好处或坏处，只有一些细节不同。',
   otherRandomFaults: '两次运行的随机故障也不同，所以差别可能出于偶然。',
-  otherActions: '有些操作在两次运行中的效果不同。',
+  otherAction: {
+    role: (action, node, role) => `与你的运行不同，执行“${action}”时 ${node} ${ROLES[role]}。`,
+    impossible: (action) => `与你的运行不同，“${action}”无法执行。`,
+  },
   sentences: (texts) => texts.join(''),
   differences: {
     violated: (property) => spaced(`违反了${property}。`),

@@ -37,12 +37,15 @@ export interface SetupComparison {
 /** Why a run cannot be repeated. */
 export type RepeatObstacle = 'live' | 'recorded' | 'other-servers' | 'chosen-messages';
 
-/** The time for an action's result is this many election timeouts, which allows for a split vote. */
-const TIMEOUTS_FOR_RESULT = 3;
+/** The time for an action's result is this many election timeouts: one until a fault is noticed, and one to react. */
+const TIMEOUTS_FOR_RESULT = 2;
 /** It also includes four round trips: a pre-vote, a vote, a rejection and a commit. */
 const TRIPS_FOR_RESULT = 8;
+/** With short timeouts, it is still long enough for a client to give up, and for a cycle to show. */
+const MIN_MS_FOR_RESULT = 1100;
 /** The comparison lasts at most this many times as long, if the user has watched on or a result is still open. */
 const MAX_EXTENSION = 3;
+const STEPS_PER_WAIT = 4;
 /** The share of the chart that lies before the first action. */
 const LEAD_IN = 0.04;
 
@@ -75,7 +78,7 @@ export function* compareSetups(
   if (commands.some(lacksItsMessage)) return 'chosen-messages';
   const repetition = { ...target, offset: shift };
   const branches = [original, repetition] as const;
-  const step = Math.ceil(wait / TIMEOUTS_FOR_RESULT);
+  const step = Math.ceil(wait / STEPS_PER_WAIT);
   const to = yield* scaleProgress(playToResults(branches, end, step, limit), 0.8, 0.9);
 
   // Scripted commands before the user's first action only prepare the cluster.
@@ -118,7 +121,7 @@ function timeForResult({ settings }: World, change: SetupChange): number {
     ({ electionTimeout, latency }) =>
       TIMEOUTS_FOR_RESULT * electionTimeout[1] + TRIPS_FOR_RESULT * latency[1],
   );
-  return Math.max(...times);
+  return Math.max(MIN_MS_FOR_RESULT, ...times);
 }
 
 /** Returns a branch in which the changed cluster is about to start, at the same time as the original's `start`. */

@@ -1,4 +1,4 @@
-import { ArrowRight, Rows2, Undo2 } from 'lucide-react';
+import { ArrowRight, Undo2 } from 'lucide-react';
 import { useId, useState } from 'react';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
@@ -92,7 +92,7 @@ export function ClusterSetupForm() {
               title={offer.obstacle ? capabilityTexts.obstacles[offer.obstacle] : undefined}
               onClick={confirmWith(() => raftarium.setComparison(offer.change))}
             >
-              <Rows2 size="1.1em" aria-hidden="true" /> {capabilityTexts.compareWithMyRun}
+              {capabilityTexts.compareWithMyRun}
             </button>
           )}
           {settings !== null && (

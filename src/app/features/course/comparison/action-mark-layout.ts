@@ -11,35 +11,34 @@ export interface PlacedActionMark {
   readonly text: string;
   /** The left end of the label in px, or null if there is no room for it. */
   readonly labelX: number | null;
+  /** True if the label is beside the mark. A label with a note can also lie across it. */
+  readonly hasStem: boolean;
 }
 
-const LABEL_GAP_EM = 0.45;
+const LABEL_GAP_EM = 0.3;
 
-/**
- * Places the marks of the actions and their labels. Labels with a note are placed first, and may cover the marks of
- * other actions.
- */
+/** If room is short, a mark with a note keeps its label longest, and a client's request loses it first. */
+const priorityOf = ({ note, command }: ActionMark): number =>
+  note === null ? Number(command.do !== 'request') : 2;
+
+/** Places the marks of the actions, and above them as many labels as fit. */
 export function layOutActionMarks(
   { marks, offset }: ComparisonChartData,
   layout: ComparisonChartLayout,
   describe: (mark: ActionMark) => string,
 ): readonly PlacedActionMark[] {
   const { x, em, window } = layout;
-  const shown = thinOut(marks, ({ at, note }) => [x(at + offset), `${note === null}`]);
   const collisions = new CollisionMap({ ...layout, x: 0, y: 0 });
-  collisions.addBox({ x: 0, y: 0, width: x(window[0]), height: 1 });
+  collisions.addBox({ x: 0, y: 0, width: x(window[0]) - em, height: 1 });
   const gap = LABEL_GAP_EM * em;
-  function place(mark: ActionMark): PlacedActionMark {
+  const byPriority = marks.toSorted((a, b) => priorityOf(b) - priorityOf(a));
+  return thinOut(byPriority, ({ at }) => [x(at + offset), '']).map((mark) => {
     const [at, text, isNoted] = [x(mark.at + offset), describe(mark), mark.note !== null];
-    const width = textWidth(text, SMALL_TEXT_EM * em, isNoted ? 'bold' : undefined) + gap / 2;
-    const starts = [at + gap, at - gap - width, ...(isNoted ? [layout.width - width] : [])];
-    const box = collisions.claimFirstFree(
-      starts.map((left) => ({ x: left, y: 0, width, height: 1 })),
-    );
-    return { x: at, isNoted, text, labelX: box?.x ?? null };
-  }
-  const noted = shown.filter(({ note }) => note !== null).map(place);
-  for (const { at } of shown)
-    collisions.addBox({ x: x(at + offset) - gap / 2, y: 0, width: gap, height: 1 });
-  return [...shown.filter(({ note }) => note === null).map(place), ...noted];
+    const width = textWidth(text, SMALL_TEXT_EM * em, isNoted ? 'bold' : undefined) + 2 * gap;
+    const starts = [at, at - width, ...(isNoted ? [layout.width - width] : [])];
+    const boxes = starts.map((left) => ({ x: left, y: 0, width, height: 1 }));
+    const box = collisions.claimFirstFree(boxes);
+    const hasStem = box?.x === at || box?.x === at - width;
+    return { x: at, isNoted, text, labelX: box ? box.x + gap : null, hasStem };
+  });
 }

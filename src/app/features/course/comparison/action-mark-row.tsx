@@ -21,13 +21,14 @@ export function ActionMarkRow({
   const marks = layOutActionMarks(data, layout, (mark) => describeActionMark(mark, words, page));
   return (
     <>
-      <text y={y}>{words.marks.row}</text>
-      {marks.map(({ x, isNoted, text, labelX }, i) => (
+      <text y={y - 0.2 * em}>{words.marks.row}</text>
+      {marks.map(({ x, isNoted, text, labelX, hasStem }, i) => (
         <g key={i} className={isNoted ? 'action-mark noted' : 'action-mark'}>
           <title>{text}</title>
-          <path d={`M${x},${y + 0.65 * em}l${-0.25 * em},${-0.45 * em}h${0.5 * em}Z`} />
+          <path d={`M${x},${y + 0.75 * em}l${-0.25 * em},${-0.4 * em}h${0.5 * em}Z`} />
+          {hasStem && <rect x={x - 0.5} y={y - 0.6 * em} width={1} height={em} />}
           {labelX !== null && (
-            <text x={labelX} y={y - 0.15 * em}>
+            <text x={labelX} y={y - 0.2 * em}>
               {text}
             </text>
           )}

@@ -16,7 +16,7 @@ export interface ComparisonChartLayout extends LaneLayout, Size {
 }
 
 const NAMES_WIDTH_EM = 3.2;
-const MARKS_HEIGHT_EM = 1.3;
+const MARKS_HEIGHT_EM = 1.45;
 const CUTS_HEIGHT_EM = 1.15;
 const CALLS_HEIGHT_EM = 2;
 const LANE_PITCH_EM = { min: 0.95, max: 8 };

@@ -46,7 +46,12 @@ export function ComparisonChart({ data, layout }: Props) {
     <>
       <svg width={width} height={height}>
         {ids.map((id, i) => (
-          <text key={id} className="lane-name" y={middles[i]}>
+          <text
+            key={id}
+            className="lane-name"
+            y={middles[i]}
+            style={{ '--pitch': `${layout.pitch}px` }}
+          >
             {id}
           </text>
         ))}

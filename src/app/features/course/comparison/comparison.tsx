@@ -104,8 +104,9 @@ function LoadedComparison({
     runs.seek(runs.to);
     if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) runs.toggle();
   }, [runs, raftarium, results, isPicture]);
+  const { servers } = runs.sides.with.chartData.lastMoment.world;
   return (
-    <div className="comparison" role="main">
+    <div className="comparison" role="main" style={{ '--lanes': servers.length }}>
       <div className="headline-bar">
         <HeadlineText title={title} why={why} isAnnounced />
       </div>

@@ -72,17 +72,30 @@ function describeVerdict(
   const { result, differences } = compareSummaries(without.summary, changed.summary);
   const [first = result === 'same' ? words.noDifference : words.noClearDifference, second] =
     differences.map((one) => describeDifference(one, comparison, words, page));
-  const hasOtherActions = changed.marks.some(
-    ({ note }, i) => note?.kind !== 'left-out' && note?.kind !== without.marks[i]?.note?.kind,
-  );
-  const otherActions = hasOtherActions ? words.otherActions : undefined;
-  const caveat = hasOtherRandomFaults ? words.otherRandomFaults : otherActions;
-  // A mixed result needs both of its differences. The second row then has the caveat.
-  const next = result === 'mixed' ? second : (caveat ?? second);
+  // Anything else that differs between the runs matters more than a second result, which the rows also show.
+  const next = hasOtherRandomFaults
+    ? words.otherRandomFaults
+    : (describeOtherAction(comparison, words, page) ?? second);
   return {
     title: words.verdict(label, result),
     why: words.sentences(next === undefined ? [first] : [first, next]),
   };
+}
+
+/** Describes the first fault or repair that differs from the user's. A request that fares differently is a result instead. */
+function describeOtherAction(
+  { without, with: changed }: SetupComparison,
+  { otherAction }: SetupComparisonWords,
+  { commandLabels }: Words,
+): string | undefined {
+  for (const [i, { command, note }] of changed.marks.entries()) {
+    if (command.do === 'request') continue;
+    const action = commandLabel(commandLabels, command);
+    if (note?.kind === 'other-role') return otherAction.role(action, note.node, note.role);
+    if (note?.kind === 'impossible' && without.marks[i]?.note === null)
+      return otherAction.impossible(action);
+  }
+  return undefined;
 }
 
 function describeDifference(
