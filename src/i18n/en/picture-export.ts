@@ -15,12 +15,15 @@ export const enPictureExport = {
   png: 'Save as PNG',
   copy: 'Copy picture',
   note: 'Shows this moment at 1920 × 1080. You can edit an SVG, including its text, in Inkscape or PowerPoint.',
+  comparisonNote: 'Shows both runs to their end, at 1920 × 1080.',
   saved: (name: string) => `Saved as ${name}.`,
   copied: 'Copied. Paste it into a slide.',
   failed: 'The export failed in this browser.',
   handOut: {
     print: 'Print or save as PDF',
     note: 'Each stop gets its own 16:9 page. To get a file, choose PDF in the print dialog.',
+    comparisonNote:
+      'The comparison gets one 16:9 page. To get a file, choose PDF in the print dialog.',
     progress: 'Preparing the pages',
     cancel: 'Cancel',
     failed: (title: string) =>

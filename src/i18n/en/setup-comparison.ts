@@ -45,8 +45,8 @@ export const enSetupComparison = {
   notRepeatable: 'This run cannot be repeated',
   yourRun: 'Your run',
   rows: { without: 'your run', with: 'changed' },
-  continueHere: 'Continue',
-  continueIn: (label: string) => `Continue from here: ${label}`,
+  continueHere: 'Continue here',
+  continueIn: (label: string) => `Continue here: ${label}`,
   /** Says which run a text is about. */
   inRun: (label: string, text: string) => `${label}: ${text}`,
   change: {

@@ -34,7 +34,7 @@ export const zhSetupComparison: SetupComparisonWords = {
   notRepeatable: '这次运行无法重复',
   yourRun: '你的运行',
   rows: { without: '你的运行', with: '改动后' },
-  continueHere: '继续',
+  continueHere: '从这里继续',
   continueIn: (label) => `从这里继续：${label}`,
   inRun: (label, text) => `${label}：${text}`,
   change: {

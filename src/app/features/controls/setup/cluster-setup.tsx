@@ -49,7 +49,8 @@ export function ClusterSetupForm() {
     ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
     : null;
   const closeAnd = (act: () => void) => () => {
-    raftarium.toggleSheet(null);
+    // This closes Setup, and any comparison behind it.
+    raftarium.setComparison(null);
     act();
   };
   const confirmWith = (act: () => void) =>

@@ -63,6 +63,9 @@ function PictureActions({
   const words = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
   const [status, setStatus] = useState('');
+  const isComparison = useAppState(
+    ({ sheet, comparison }) => sheet !== 'logs' && comparison !== null,
+  );
 
   async function savePicture(format: 'svg' | 'png'): Promise<void> {
     const name = exportFileName(options, raftarium.playhead().time, format);
@@ -94,7 +97,7 @@ function PictureActions({
         )}
       </div>
       <p className="note" role="status">
-        {status || words.note}
+        {status || (isComparison ? words.comparisonNote : words.note)}
       </p>
     </section>
   );
@@ -118,7 +121,7 @@ function PictureOptionFields({
 }) {
   const words = useLocalizedCatalog(pictureExportWords);
   const { themes, language } = useWords().top;
-  const showsRun = useAppState(({ sheet }) => sheet !== 'logs');
+  const showsRun = useAppState(({ sheet, comparison }) => sheet !== 'logs' && comparison === null);
   return (
     <>
       {showsRun && (

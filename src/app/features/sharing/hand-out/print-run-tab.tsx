@@ -9,9 +9,10 @@ import { PrintButton } from './print-button.js';
 export function PrintRunTab(): Markup {
   const words = useLocalizedCatalog(pictureExportWords).handOut;
   const title = useRunTitle(useAppState((state) => state.runDescription)) || words.ownRun;
+  const isComparison = useAppState((state) => state.comparison !== null);
   return (
     <>
-      <p className="note">{words.note}</p>
+      <p className="note">{isComparison ? words.comparisonNote : words.note}</p>
       <div className="row">
         <PrintButton title={title} parts={[currentRunPart(title)]} />
       </div>
