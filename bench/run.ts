@@ -4,6 +4,7 @@ import { buildCommit, findCommit } from '../scripts/build-commit.mjs';
 import { withBenchBrowser, type BenchBrowser } from './bench-browser.js';
 import { measureEngine } from './engine.js';
 import { formatMeasurements, reportProgress, type Measurement } from './measurements.js';
+import { measureComparedRuns } from './compared-runs.js';
 import { measureHandOut } from './hand-out.js';
 import { measureHistory } from './history.js';
 import { measureHttp } from './http.js';
@@ -54,6 +55,7 @@ const groups: Readonly<
     ]),
   marking: () => withBenchBrowser(measureMarking),
   'hand-out': () => withBenchBrowser(measureHandOut),
+  'what-if': () => withBenchBrowser(measureComparedRuns),
   strangers: () => withBenchBrowser(measureDamagedInputs),
   http: measureHttp,
 };

@@ -1,6 +1,7 @@
 import { expect, test as base } from '@playwright/test';
 import type { BenchBrowser } from '../../bench/bench-browser.js';
 import { measureDamagedInputs } from '../../bench/damaged-inputs.js';
+import { measureComparedRuns } from '../../bench/compared-runs.js';
 import { measureHandOut } from '../../bench/hand-out.js';
 import { measureLongRuns } from '../../bench/long-run.js';
 import { measureLinkStartup } from '../../bench/link-startup.js';
@@ -46,6 +47,10 @@ test('Each kind of link is shown after at most 20 files', async ({ bench }) => {
 
 test('The "marking" benchmark reports a finite value for each metric', async ({ bench }) => {
   expectFinite(await measureMarking(bench, { students: 2, rounds: 1 }));
+});
+
+test('The "what-if" benchmark reports a finite value for each metric', async ({ bench }) => {
+  expectFinite(await measureComparedRuns(bench, { ordinary: 1, long: 1, longer: 1, rounds: 1 }));
 });
 
 test('The "hand-out" benchmark reports a finite value for each metric', async ({ bench }) => {

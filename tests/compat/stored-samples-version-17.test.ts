@@ -7,6 +7,7 @@ import { parseClassFile } from '../../src/formats/class-file.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { SavedRunReplayer } from '../../src/core/history/saved-run-replayer.js';
 import type { ScenarioDocument } from '../../src/teaching/scenarios/scenario-document.js';
+import { compareOrThrow } from '../support/compared-runs.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { openSampleLink, visitStops } from './sample-pages.js';
 import { documentOf } from './stored-samples.js';
@@ -36,6 +37,16 @@ it.each([
 it('keeps the earlier rule in a file’s old branch, and not in the branch of a later action', () => {
   const document = documentOf(parseRunFile(readSample('run-version-17.json'), 0));
   expect(nextIndexPerBranch(document)).toEqual([2, 5]);
+});
+
+it('repeats a compared run with the same forced timeout, gap and result', () => {
+  const { run, compare } = documentOf(parseRunFile(readSample('comparison-version-17.json'), 0));
+  const repeated = compareOrThrow({ run: SavedRunReplayer.of(run).run, branch: 0 }, compare!).with;
+  expect(repeated.run.branch(0).actions.map(({ timed }) => timed)).toEqual([
+    { at: 146, command: { do: 'time-out', node: 'S5' }, scripted: true },
+    { at: 814, command: { do: 'kill', node: 'S5' } },
+  ]);
+  expect(repeated.summary).toMatchObject({ leaders: ['S5', 'S3'], blockedMs: 1158 });
 });
 
 it('keeps the rule of each run in a class', () => {

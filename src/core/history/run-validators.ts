@@ -420,24 +420,24 @@ export function commandValidatorFor(nodes: number): Validator<SimulationCommand>
 export function commandsAndViewValidatorFor(nodes: number) {
   const command = commandValidatorFor(nodes);
   const node = enumValidator(nodeIdsForSize(nodes), 'node');
+  const flags = mergeValidators(sendOrderFieldValidator, rareFlagValidator('scripted'));
   const commandWithTime = mergeValidators(
-    mergeValidators(objectValidator({ at: timeValidator }), sendOrderFieldValidator),
+    mergeValidators(objectValidator({ at: timeValidator }), flags),
     command,
   );
   const timed: Validator<TimedCommand> = (value, path, ctx) => {
-    const { at, usesSendOrder, ...rest } = commandWithTime(value, path, ctx);
-    return { at, command: rest, ...(usesSendOrder && { usesSendOrder }) };
+    const { at, usesSendOrder, scripted, ...rest } = commandWithTime(value, path, ctx);
+    return {
+      at,
+      command: rest,
+      ...(usesSendOrder && { usesSendOrder }),
+      ...(scripted && { scripted }),
+    };
   };
-  const timedWithEvent = mergeValidators(
-    mergeValidators(
-      objectValidator({ after: eventNumberValidator }),
-      rareFlagValidator('scripted'),
-    ),
-    timed,
-  );
+  const timedWithEvent = mergeValidators(objectValidator({ after: eventNumberValidator }), timed);
   const action: Validator<UserCommandAtEvent> = (value, path, ctx) => {
-    const { after, scripted, ...rest } = timedWithEvent(value, path, ctx);
-    return { after, timed: { ...rest, ...(scripted && { scripted }) } };
+    const { after, ...rest } = timedWithEvent(value, path, ctx);
+    return { after, timed: rest };
   };
   const branch = objectValidator<BranchData>({
     name: nullByDefault(shortTextValidator),

@@ -20,6 +20,10 @@ import type { BugName } from '../../../src/core/edits/bugs.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Exchange } from '../../../src/core/simulation/exchange.js';
 import type { Origin } from '../../../src/core/simulation/world.js';
+import { RUN_FILE_DEFAULTS } from '../../../src/core/history/run-validators.js';
+import { SavedRunReplayer } from '../../../src/core/history/saved-run-replayer.js';
+import { formatRunFile, parseRunFile } from '../../../src/formats/run-file.js';
+import { documentOf } from '../../compat/stored-samples.js';
 import { playBugRepro } from '../../support/bug-repros.js';
 
 const allBugs = Object.keys(BUG_REPROS) as BugName[];
@@ -84,6 +88,26 @@ describe('a rerun with correct Raft', () => {
     expect(corrected.tip.safety.violations).toEqual([]);
     expect(corrected.tip.world.edits).toEqual({});
     expect(findOriginalOfRerun(run, corrected.id)).toBe(0);
+  });
+
+  it('credits the user with their own actions only, also after saving', () => {
+    const run = new Run({
+      seed: 1,
+      agenda: [
+        { at: 0, command: { do: 'mistake', mistake: 'votes-for-anyone', node: null } },
+        { at: 50, command: { do: 'kill', node: 'S1' } },
+      ],
+    });
+    while (run.nextAt(0, run.branch(0).tip) <= 60) run.next(0, run.branch(0).tip);
+    const restart = { at: 60, command: { do: 'restart', node: 'S1' } } as const;
+    const { id } = rerunToEnd(run, 0, run.addAction(0, run.branch(0).tip, restart).tip)!;
+    const file = formatRunFile({ run: run.toData(), view: RUN_FILE_DEFAULTS.view });
+    const reopened = SavedRunReplayer.of(documentOf(parseRunFile(file, 0)).run).run;
+    for (const one of [run, reopened])
+      expect([...one.branch(id).tip.feed].slice(-2).map(({ fact }) => fact)).toMatchObject([
+        { kind: 'killed', by: 'script' },
+        { kind: 'restarted', by: 'you' },
+      ]);
   });
 
   it('leaves no branch when it is cancelled', () => {

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { LANGUAGE_NAMES, type Language } from '../../../../i18n/languages.js';
 import { pictureExportWords } from '../../../../i18n/catalogs/picture-export.js';
 import type { Theme } from '../../../store/state/preferences.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { useApp, useWords, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -29,6 +30,9 @@ const PICTURE_DRAFT: DraftKey<PictureChoices> = {
     language: enumValidator(Object.keys(LANGUAGE_NAMES) as Language[], 'text'),
   }),
 };
+
+const showsComparison = ({ sheet, comparison }: AppState): boolean =>
+  sheet !== 'logs' && comparison !== null;
 
 /** Exports a picture of the current moment with the user's note, or a clip. Both have the same options. */
 export function PictureExportForm({
@@ -63,9 +67,7 @@ function PictureActions({
   const words = useLocalizedCatalog(pictureExportWords);
   const { raftarium } = useApp();
   const [status, setStatus] = useState('');
-  const isComparison = useAppState(
-    ({ sheet, comparison }) => sheet !== 'logs' && comparison !== null,
-  );
+  const isComparison = useAppState(showsComparison);
 
   async function savePicture(format: 'svg' | 'png'): Promise<void> {
     const name = exportFileName(options, raftarium.playhead().time, format);
@@ -106,8 +108,9 @@ function PictureActions({
 /** Returns the picture options and their setter. The defaults match the page. */
 function usePictureOptions(): readonly [PictureOptions, (changes: PictureChoices) => void] {
   const [overrides, setOverrides] = usePersistedDraft(PICTURE_DRAFT);
+  const isComparison = useAppState(showsComparison);
   return [
-    { ...useSlideOptions(), ...overrides },
+    { ...useSlideOptions(), ...overrides, ...(isComparison && { subject: 'all' }) },
     (changes) => setOverrides({ ...overrides, ...changes }),
   ];
 }

@@ -1,0 +1,68 @@
+import type { Page } from '@playwright/test';
+import type { ConsoleApi } from '../src/app/store/console-api.js';
+import { enCapabilities } from '../src/i18n/en/capabilities.js';
+import { en } from '../src/i18n/en/words.js';
+import { waitForConsole, type BenchBrowser } from './bench-browser.js';
+import { median, type Measurement } from './measurements.js';
+
+/** How many times the user crashes the leader, in an ordinary run and in two long ones. */
+const FULL_SIZE = { ordinary: 2, long: 20, longer: 200, rounds: 5 };
+
+/** Runs in the page: among five servers, it sends a write, crashes the leader and restarts it, once a second. */
+async function crashLeaders(raftarium: ConsoleApi, count: number): Promise<void> {
+  raftarium.dispatch({ do: 'cluster', nodes: 5, preset: 'figure-2' });
+  for (let i = 0; i < count; i++) {
+    await raftarium.advance(500);
+    const node = raftarium.world().servers.find((one) => one.node.leadership !== null)?.id ?? 'S1';
+    raftarium.dispatch({ do: 'request', to: 'leader', command: `SET x = ${i}` });
+    await raftarium.advance(100);
+    raftarium.dispatch({ do: 'kill', node });
+    await raftarium.advance(400);
+    raftarium.dispatch({ do: 'restart', node });
+  }
+  raftarium.pause();
+}
+
+/** Runs in the page: clicks a button, and returns the ms until both charts have been painted. */
+async function timeUntilCharts(button: HTMLElement): Promise<number> {
+  const start = performance.now();
+  button.click();
+  const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+  while (document.querySelectorAll('.half .chart > svg').length < 2) await nextFrame();
+  await nextFrame();
+  return performance.now() - start;
+}
+
+/** Times the first comparison of a visit, which includes loading its code. */
+async function timeComparison({ browser, url }: BenchBrowser, crashes: number): Promise<number> {
+  const page: Page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
+  await page.goto(`${url}?play=no`);
+  await waitForConsole(page);
+  await (await page.evaluateHandle<ConsoleApi>('raftarium')).evaluate(crashLeaders, crashes);
+  await page.getByRole('button', { name: en.sheets.setup }).click();
+  await page.getByRole('switch', { name: enCapabilities.names['pre-vote'] }).click();
+  const button = page.getByRole('button', { name: enCapabilities.compareWithMyRun });
+  const ms = await button.evaluate(timeUntilCharts);
+  await page.close();
+  return ms;
+}
+
+/** Measures the time from a click on "Compare with my run" to the comparison. */
+export async function measureComparedRuns(
+  bench: BenchBrowser,
+  size = FULL_SIZE,
+): Promise<readonly Measurement[]> {
+  async function medianTime(crashes: number): Promise<number> {
+    const times: number[] = [];
+    for (let round = 0; round < size.rounds; round++)
+      times.push(await timeComparison(bench, crashes));
+    return median(times);
+  }
+  const ordinary = await medianTime(size.ordinary);
+  const [long, longer] = [await medianTime(size.long), await medianTime(size.longer)];
+  return [
+    { name: 'what_if.ordinary_ms', value: ordinary, unit: 'ms', atMost: 500 },
+    { name: 'what_if.longer_ms', value: longer, unit: 'ms' },
+    { name: 'what_if.longer_vs_long', value: longer / long, unit: '×', atMost: 12 },
+  ];
+}

@@ -1,0 +1,154 @@
+import type { Page } from '@playwright/test';
+import { enCapabilities } from '../../src/i18n/en/capabilities.js';
+import { enClusterSetup } from '../../src/i18n/en/cluster-setup.js';
+import { enPictureExport } from '../../src/i18n/en/picture-export.js';
+import { enSetupComparison } from '../../src/i18n/en/setup-comparison.js';
+import { words } from '../support/words.js';
+import { expectNoAxeViolations } from './support/axe.js';
+import { expect, test } from './support/fixtures.js';
+import type { RaftariumPage } from './support/raftarium-page.js';
+
+const VERDICT = enSetupComparison.verdict('With pre-vote', 'better');
+
+/** Starts a cluster, cuts one link of its leader, and plays on for a time in ms. */
+async function cutOneLink(app: RaftariumPage, nodes = 5, ms = 1500): Promise<void> {
+  await app.openEmptyRun();
+  await app.page.evaluate(`(async () => {
+    raftarium.dispatch({ do: 'cluster', nodes: ${nodes}, preset: 'figure-2' });
+    await raftarium.advance(700);
+    const { servers } = raftarium.world();
+    const [from, to] = [true, false].map((leads) => servers.find(({ node }) => (node.leadership !== null) === leads).id);
+    raftarium.dispatch({ do: 'cut', from, to, both: true });
+    await raftarium.advance(${ms});
+    raftarium.pause();
+  })()`);
+}
+
+const compareButton = (page: Page) =>
+  page.getByRole('button', { name: enCapabilities.compareWithMyRun });
+
+async function switchOnPreVote(app: RaftariumPage): Promise<void> {
+  const sheet = await app.openSetup();
+  await sheet.getByRole('switch', { name: enCapabilities.names['pre-vote'] }).click();
+}
+
+async function compareWithPreVote(app: RaftariumPage): Promise<void> {
+  await switchOnPreVote(app);
+  await compareButton(app.page).click();
+  await expect(app.headline).toHaveText(VERDICT);
+}
+
+const stateOf = (page: Page) =>
+  page.evaluate('[raftarium.world().events, raftarium.world().capabilities]');
+
+test('Exit leaves the user’s run unchanged, and Undo returns after continuing in the other', async ({
+  app,
+  page,
+}) => {
+  await cutOneLink(app);
+  const before = await stateOf(page);
+  await compareWithPreVote(app);
+  await expectNoAxeViolations(page, 'a comparison of the user’s run', '.comparison');
+  await app.exitButton.click();
+  expect(await stateOf(page)).toEqual(before);
+
+  await compareWithPreVote(app);
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: enSetupComparison.continueIn('With pre-vote') }).click();
+  expect(await page.evaluate('raftarium.world()')).toMatchObject({
+    capabilities: ['pre-vote'],
+    cuts: [expect.any(String), expect.any(String)],
+  });
+  await page.keyboard.press('Control+z');
+  expect(await stateOf(page)).toEqual(before);
+});
+
+test('The headline’s cure compares the user’s own run', async ({ app, page }) => {
+  await cutOneLink(app);
+  await page.evaluate('raftarium.play()');
+  await page.getByRole('button', { name: words.page.headline.cures['pre-vote'] }).click();
+  await expect(app.headline).toHaveText(VERDICT);
+  await expect(page.locator('.half').last().locator('.lane-name')).toHaveCount(5);
+});
+
+test('Setup offers a comparison only after an action, and says why one is not possible', async ({
+  app,
+  page,
+}) => {
+  await app.openEmptyRun();
+  await switchOnPreVote(app);
+  await expect(compareButton(page)).toHaveCount(0);
+  await page.evaluate(`raftarium.dispatch({ do: 'time-out', node: 'S1' });
+    raftarium.dispatch({ do: 'drop', exchange: raftarium.world().exchanges[0].id })`);
+  await app.exitButton.click();
+  const sheet = await app.openSetup();
+  await expect(compareButton(page)).toBeDisabled();
+  await expect(sheet).toContainText(enCapabilities.obstacles['chosen-messages']);
+  await sheet.getByRole('radio', { name: '5', exact: true }).click();
+  await expect(compareButton(page)).toHaveAccessibleDescription(
+    enCapabilities.obstacles['other-servers'],
+  );
+});
+
+test('The comparison survives a reload, and is shared, printed and presented', async ({
+  app,
+  page,
+}) => {
+  await page.addInitScript('window.print = () => {}');
+  await cutOneLink(app);
+  await compareWithPreVote(app);
+  const titles = await page.locator('.half h2').allTextContents();
+  await page.reload();
+  await expect(page.locator('.half h2')).toHaveText(titles);
+
+  const link = await (await app.openShare()).getByRole('textbox').inputValue();
+  const menu = await app.openShare('pdf');
+  await menu.getByRole('button', { name: enPictureExport.handOut.print }).click();
+  await expect(page.locator('.hand-out > section')).toHaveCount(1);
+  await expect(page.locator('.hand-out')).toContainText('led throughout');
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(page.locator('.half h2')).toHaveText(titles);
+  await (await app.openShare()).locator('.share-to-class button').click();
+  await page.getByRole('button', { name: 'Present from the start' }).click();
+  await expect(page.locator('.half h2')).toHaveText(titles);
+  await page.keyboard.press('PageDown');
+  await expect(app.headline).toContainText(enSetupComparison.yourRun);
+});
+
+test('A long run shows its progress, and can be cancelled', async ({ app, page }) => {
+  await cutOneLink(app, 9, 0);
+  const sheet = await app.openSetup();
+  // With these settings, the second run has millions of events.
+  for (const [name, value] of [
+    [enClusterSetup.highest(enClusterSetup.electionTimeout), '60000'],
+    [enClusterSetup.heartbeat, '10'],
+  ] as const)
+    await sheet.getByRole('spinbutton', { name }).fill(value);
+  await page.keyboard.press('Tab');
+  await compareButton(page).click();
+  await expect(page.getByRole('progressbar', { name: enSetupComparison.repeating })).toBeVisible();
+  await page.getByRole('button', { name: enSetupComparison.cancel }).click();
+  await expect(app.cluster).toBeVisible();
+});
+
+for (const [width, height, nodes] of [
+  [1366, 625, 9],
+  [390, 664, 5],
+] as const)
+  test(`Both runs of ${nodes} servers fit ${width}×${height}, with no lanes overlapping`, async ({
+    app,
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await cutOneLink(app, nodes);
+    await compareWithPreVote(app);
+    const names = page.locator('.half .lane-name');
+    await expect(names).toHaveCount(2 * nodes);
+    await expect(names.last()).toBeInViewport({ ratio: 1 });
+    const tops = await names.evaluateAll((all) =>
+      all.map((one) => one.getBoundingClientRect().top),
+    );
+    expect(Math.min(...tops.slice(1).map((top, i) => top - tops[i]!))).toBeGreaterThanOrEqual(13);
+  });
