@@ -27,9 +27,9 @@ async function crashLeaders(raftarium: ConsoleApi, count: number): Promise<void>
 async function timeUntilCharts(button: HTMLElement): Promise<number> {
   const start = performance.now();
   button.click();
-  const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
-  while (document.querySelectorAll('.half .chart > svg').length < 2) await nextFrame();
-  await nextFrame();
+  while (document.querySelectorAll('.half .chart > svg').length < 2)
+    await new Promise(requestAnimationFrame);
+  await new Promise(requestAnimationFrame);
   return performance.now() - start;
 }
 

@@ -164,12 +164,11 @@ class Repeater {
         yield* this.advanceTo(win.timeout.at - this.shift, 0);
         this.#add({ ...win.timeout, scripted: true });
       }
-      const { run, branch } = this.#target;
-      while (win !== null && this.#tip.world.events < win.event) {
-        run.next(branch, this.#tip);
-        yield this.progress;
+      if (win !== null) {
+        this.shift = win.at - time;
+        yield* this.advanceTo(time, 0);
+        yield* this.advanceTo(time, win.event - this.#tip.world.events);
       }
-      if (win !== null) this.shift = win.at - time;
     }
     this.#eventsAtWin = this.#tip.world.events;
   }

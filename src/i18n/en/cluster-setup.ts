@@ -34,6 +34,7 @@ export const enClusterSetup = {
       `${servers(count)} with no disk. Restarts can lose committed entries.`,
   },
   draftNote: 'Nothing changes until you start. Starting replaces your logs.',
+  compareNote: 'You can compare a change with your run. Starting replaces your logs.',
   startWithLogs: 'Start with the initial logs',
   applyNote:
     'These changes need no restart. Running timers and messages in flight are not affected.',

@@ -1,4 +1,8 @@
+import type { NetworkLink } from '../../core/simulation/command.js';
 import type { CommandLabels, RunEditLabels } from '../command-labels.js';
+
+const endsOf = ({ from, to, both }: NetworkLink): string =>
+  both ? `between ${from} and ${to}` : `from ${from} to ${to}`;
 
 export const enCommandLabels: CommandLabels = {
   request: ({ command }) => `Send ${command}`,
@@ -19,8 +23,8 @@ export const enCommandLabels: CommandLabels = {
   clock: ({ node }) => `Change ${node}’s clock speed`,
   meet: () => 'Let all election timers expire at once',
   spread: () => 'Let the election timers expire one at a time',
-  cut: ({ from, to }) => `Cut the link from ${from} to ${to}`,
-  heal: ({ from, to }) => `Heal the link from ${from} to ${to}`,
+  cut: (link) => `Cut the link ${endsOf(link)}`,
+  heal: (link) => `Heal the link ${endsOf(link)}`,
   partition: () => 'Partition the network',
   'heal-all': () => 'Heal',
   isolate: ({ node }) => `Cut off ${node}`,

@@ -22,6 +22,8 @@ function diskLoss(kind: DiskLossKind, nodes: readonly string[]): string {
   return `${list(nodes)} lost ${kind === 'data' ? 'saved data' : own}`;
 }
 
+const silence = (subject: string): string => `${subject} got no answer`;
+
 const ROLES: Readonly<Record<RoleOrStatus, string>> = {
   leader: 'the leader',
   follower: 'a follower',
@@ -90,12 +92,14 @@ export const enSetupComparison = {
     diskLoss: (after: number, before: number) =>
       `${capitalized(counted(after, 'server'))} lost data in a crash, ${insteadOf(before)}.`,
     newDiskLoss: (kind: DiskLossKind, nodes: readonly string[]) =>
-      `${diskLoss(kind, nodes)} after crashing, which no server did in your run.`,
+      `${diskLoss(kind, nodes)} after crashing.`,
     blockedMs: (after: number, before: number): string => {
       if (after === 0) return `Writes were never blocked, instead of for ${formatMs(before)} ms.`;
       const other = before === 0 ? 'not at all' : `${formatMs(before)} ms`;
       return `Writes were blocked for ${formatMs(after)} ms, instead of ${other}.`;
     },
+    stillBlocked: (after: number, before: number) =>
+      `Writes were still blocked at the end, after ${formatMs(after)} ms in all instead of ${formatMs(before)} ms.`,
     failedRequests: (after: number, before: number) =>
       `${capitalized(counted(after, 'request'))} failed, ${insteadOf(before)}.`,
     elections: (after: number, before: number) =>
@@ -118,7 +122,7 @@ export const enSetupComparison = {
     inTurns: (nodes: readonly string[]) => `${list(nodes)} took turns as leader`,
   },
   figures: {
-    join: (parts: readonly string[]) => capitalized(parts.join('; ')),
+    join: (ms: number, parts: readonly string[]) => `In ${formatMs(ms)} ms: ${parts.join('; ')}`,
     elections: (count: number, won: number) =>
       `${counted(count, 'election')}${won < count ? ` (${won === 0 ? 'none' : formatMs(won)} won)` : ''}`,
     neverBlocked: 'writes never blocked',
@@ -136,7 +140,6 @@ export const enSetupComparison = {
     resigned: (node: string) => `${node} stepped down, because it had lost its majority.`,
     failed: (refused: number, unanswered: number, all: number): string => {
       const refusal = (count: string) => `${count} ${were(refused)} refused`;
-      const silence = (count: string) => `${count} got no answer`;
       if (all === 1) return `${(refused > 0 ? refusal : silence)('The request')}.`;
       const parts = [
         ...(refused > 0 ? [refusal(formatMs(refused))] : []),
@@ -145,7 +148,7 @@ export const enSetupComparison = {
       return `Of ${counted(all, 'request')}, ${list(parts)}.`;
     },
     slowest: (ms: number) => `The slowest answer to a client took ${formatMs(ms)} ms.`,
-    noWriteLost: 'No confirmed write was lost, because a server still has each of them.',
+    noWriteLost: 'No confirmed write was lost this time, because a server still has each of them.',
   },
   marks: {
     row: 'you',

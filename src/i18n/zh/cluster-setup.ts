@@ -19,6 +19,7 @@ export const zhClusterSetup: ClusterSetupWords = {
     minimal: (count) => `${count} 台没有磁盘的服务器，重启可能丢失已提交的条目`,
   },
   draftNote: '启动之前，这里的修改不会生效。启动会替换现有日志。',
+  compareNote: '修改设置后，可以与你的运行对比。启动会替换现有日志。',
   startWithLogs: '用初始日志启动',
   applyNote: '这些修改无需重启。已在运行的计时器和在途消息不受影响。',
   start: '启动新集群',

@@ -1,4 +1,8 @@
+import type { NetworkLink } from '../../core/simulation/command.js';
 import type { CommandLabels, RunEditLabels } from '../command-labels.js';
+
+const endsOf = ({ from, to, both }: NetworkLink): string =>
+  both ? `${from} 与 ${to} 之间` : `${from} 到 ${to} `;
 
 export const zhCommandLabels: CommandLabels = {
   request: ({ command }) => `发送 ${command}`,
@@ -18,8 +22,8 @@ export const zhCommandLabels: CommandLabels = {
   clock: ({ node }) => `改变 ${node} 的时钟速度`,
   meet: () => '让所有选举计时器同时到期',
   spread: () => '让选举计时器依次到期',
-  cut: ({ from, to }) => `切断 ${from} 到 ${to} 的链路`,
-  heal: ({ from, to }) => `恢复 ${from} 到 ${to} 的链路`,
+  cut: (link) => `切断 ${endsOf(link)}的链路`,
+  heal: (link) => `恢复 ${endsOf(link)}的链路`,
   partition: () => '把网络分区',
   'heal-all': () => '恢复所有链路',
   isolate: ({ node }) => `隔离 ${node}`,

@@ -71,10 +71,11 @@ export const zhSetupComparison: SetupComparisonWords = {
       `${some(after, '个')}已确认的写入丢失，${earlier(before, '个')}。`,
     diskLoss: (after, before) =>
       `${some(after, '台')}服务器在宕机时丢失数据，${earlier(before, '台')}。`,
-    newDiskLoss: (kind, nodes) =>
-      `${list(nodes)} 宕机时丢失了${DISK_LOSSES[kind]}，原来则全部保留。`,
+    newDiskLoss: (kind, nodes) => `${list(nodes)} 宕机时丢失了${DISK_LOSSES[kind]}。`,
     blockedMs: (after, before) =>
       `${after === 0 ? '写入没有受阻' : `写入受阻 ${formatMs(after)} ms`}，${earlier(before, 'ms')}。`,
+    stillBlocked: (after, before) =>
+      `写入到结束时仍未恢复，共受阻 ${formatMs(after)} ms，${earlier(before, 'ms')}。`,
     failedRequests: (after, before) => `${some(after, '个')}请求失败，${earlier(before, '个')}。`,
     elections: (after, before) => `${some(after, '次')}选举，${earlier(before, '次')}。`,
     cutOffLeaders: (after, before) =>
@@ -94,7 +95,7 @@ export const zhSetupComparison: SetupComparisonWords = {
     inTurns: (nodes) => `${list(nodes)} 轮流担任领导者`,
   },
   figures: {
-    join: (parts) => parts.join('；'),
+    join: (ms, parts) => `${formatMs(ms)} ms 内：${parts.join('；')}`,
     elections: (count, won) =>
       count === 0
         ? '没有选举'
@@ -119,7 +120,7 @@ export const zhSetupComparison: SetupComparisonWords = {
       return `${formatMs(all)} 个请求中，${parts.join('，')}。`;
     },
     slowest: (ms) => `给客户端的最慢应答用时 ${formatMs(ms)} ms。`,
-    noWriteLost: '已确认的写入没有丢失，因为每个写入都还有服务器存有。',
+    noWriteLost: '这一次已确认的写入没有丢失，因为每个写入都还有服务器存有。',
   },
   marks: {
     row: '操作',

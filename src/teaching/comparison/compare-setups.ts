@@ -21,6 +21,8 @@ export interface ComparedBranch extends BranchOfRun {
 export interface SummarizedBranch extends ComparedBranch {
   readonly marks: readonly ActionMark[];
   readonly summary: RunSummary;
+  /** The time that the summary covers, in ms. */
+  readonly duration: number;
 }
 
 /** A run and its repetition. The clock is that of the original, and both are shown from `from` to `to`, in ms. */
@@ -94,6 +96,7 @@ export function* compareSetups(
     ...one,
     marks: listActionMarks(shown, side, one.offset),
     summary: summarizeRun(first[side], momentAt(one, to), to + one.offset),
+    duration: to + one.offset - first[side].at,
   });
   const firstAt = Math.min(first.original.at, first.repetition.at - shift);
   // The chart begins a little earlier, but not during an election that the summaries leave out.

@@ -49,10 +49,10 @@ const userCommand = fc.oneof(
   ),
 );
 
-it('Repeating a script and actions with unchanged settings gives the same events', () => {
+it('Repeating a script and actions with unchanged settings gives the same events', async () => {
   const actions = fc.array(fc.tuple(fc.nat(60), fc.nat(9), userCommand), { maxLength: 8 });
   const capabilities = fc.oneof(fc.constant([]), arbitraryCapabilities);
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryFaultyOrigin, capabilities, actions, (origin, names, steps) => {
       const run = new Run({ ...origin, capabilities: names });
       for (const [events, wait, command] of steps) {
@@ -66,8 +66,8 @@ it('Repeating a script and actions with unchanged settings gives the same events
   );
 });
 
-it('Repeating a run by hand, with branches and Undo, with unchanged settings gives the same events', () => {
-  fc.assert(
+it('Repeating a run by hand, with branches and Undo, with unchanged settings gives the same events', async () => {
+  await fc.assert(
     fc.property(arbitraryMixedScript, (script) => {
       const page = playMixedScript(script);
       expectSameEvents({ run: page.run(), branch: page.branch().id });

@@ -29,7 +29,7 @@ import type { ScenarioOutline, StoryStop } from '../../../teaching/scenarios/sto
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
-import type { World } from '../../../core/simulation/world.js';
+import type { SetupChange, World } from '../../../core/simulation/world.js';
 import type { LogSheet } from '../../../teaching/log-questions/log-sheet.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
@@ -39,7 +39,6 @@ import type { SavedBranches } from '../../../core/history/mutable-branch.js';
 import type { QuietSummary } from '../../../teaching/spans/quiet-summary.js';
 import type { Headline } from '../../../i18n/phrases.js';
 import type { MomentId, MomentOnBranch } from './moment-id.js';
-import type { SetupChange } from '../../../core/simulation/world.js';
 
 /** What a comparison is about: a capability's prepared runs, or the open run with a change to its setup. */
 export type ComparisonSubject = CapabilityName | SetupChange;

@@ -16,10 +16,11 @@ import {
   setupDraftOf,
   runOriginOfDraft,
   settingsToApply,
+  withChange,
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
-import { useComparisonOffer } from './use-comparison-offer.js';
+import { hasActionsToRepeat, useComparisonOffer } from './use-comparison-offer.js';
 import { isFreePlay } from '../../../store/modes/mode-stack.js';
 import { openLastVisitRun, readLastVisitRun } from '../../../store/runs/last-visit-run.js';
 import { withInitialLogs } from '../../../store/state/setup-of.js';
@@ -36,14 +37,18 @@ export function ClusterSetupForm() {
   const isOwnRun = useAppState(isFreePlay);
   const [world] = useState(() => raftarium.playhead().moment.world);
   const [before] = useState(() => setupDraftOf(world));
-  const [draft = before, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
+  // Over a comparison, Setup starts from the compared setup, so that the user can adjust it.
+  const [initial] = useState(() => withChange(before, raftarium.store.getState().comparison));
+  const [draft = initial, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
   useBlurOnLeave();
   function onChange(changes: Partial<SetupDraft>): void {
     const changed = { ...draft, ...changes };
-    setDraft(isSameSetup(before, changed) ? undefined : changed);
+    setDraft(isSameSetup(initial, changed) ? undefined : changed);
   }
   const settings = settingsToApply(before, draft);
+  const hasActed = useAppState(hasActionsToRepeat);
   const offer = useComparisonOffer(before, draft);
+  const draftNote = hasActed ? words.compareNote : words.draftNote;
   const obstacleId = useId();
   const withLogs = isOwnRun
     ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
@@ -63,7 +68,7 @@ export function ClusterSetupForm() {
       <header className="row spread">
         <div aria-live="polite">
           <h1 className="section-title">{describeSetupDraft(draft, words, capabilityTexts)}</h1>
-          <p className="muted">{settings === null ? words.draftNote : words.applyNote}</p>
+          <p className="muted">{settings === null ? draftNote : words.applyNote}</p>
           {offer?.obstacle && (
             <p className="muted" id={obstacleId}>
               {capabilityTexts.obstacles[offer.obstacle]}
@@ -71,7 +76,7 @@ export function ClusterSetupForm() {
           )}
         </div>
         <div className="row">
-          <DiscardDraftButton draft={draft === before ? undefined : draft} onChange={setDraft} />
+          <DiscardDraftButton draft={draft === initial ? undefined : draft} onChange={setDraft} />
           {hasPreviousRun && settings === null && (
             <button type="button" onClick={closeAnd(() => raftarium.returnToPreviousRun())}>
               <Undo2 size="1.1em" aria-hidden="true" /> {words.previous}

@@ -25,6 +25,7 @@ import {
   type SimulationSettings,
 } from '../../../../core/simulation/settings.js';
 import type { Origin, SetupChange, World } from '../../../../core/simulation/world.js';
+import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 
 /** The choices in Setup. They have no effect until they are confirmed. */
@@ -133,6 +134,12 @@ export function setupChangeOf(before: SetupDraft, draft: SetupDraft): SetupChang
     ...(settings !== null && { settings }),
   };
   return Object.keys(change).length === 0 ? null : change;
+}
+
+/** Returns a draft with the change that a comparison of the user's run shows, if one is open. */
+export function withChange(draft: SetupDraft, comparison: ComparisonSubject | null): SetupDraft {
+  if (comparison === null || typeof comparison === 'string') return draft;
+  return { ...draft, ...comparison, settings: { ...draft.settings, ...comparison.settings } };
 }
 
 export const hasSameServers = (one: SetupDraft, other: SetupDraft): boolean =>

@@ -45,6 +45,8 @@ export function TimingFields({ draft, onChange, children }: PropsWithChildren<Se
             name={words.electionTimeout}
             value={electionTimeout}
             limit={SETTING_LIMITS.electionTimeout}
+            // Equal timeouts would split every vote, so only typing both ends makes them equal.
+            ratio={2}
             onChange={(range) => configure({ electionTimeout: range })}
           />
         </Setting>
@@ -136,6 +138,8 @@ interface RangeProps {
   readonly name: string;
   readonly value: NumberRange;
   readonly limit: NumberRange;
+  /** The ratio of the ends after one has pushed the other along. */
+  readonly ratio?: number;
   readonly onChange: (range: NumberRange) => void;
 }
 
@@ -143,7 +147,7 @@ interface RangeProps {
  * Two inputs for a range. Raising the minimum above the maximum also raises the maximum, and vice versa. That
  * adjustment waits until the user has finished typing.
  */
-function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
+function RangeInputs({ name, value: [min, max], limit, ratio = 1, onChange }: RangeProps) {
   const words = useClusterSetupWords();
   return (
     <>
@@ -152,7 +156,9 @@ function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
         value={min}
         limit={limit}
         typingLimit={[limit[0], max]}
-        onChange={(value) => onChange([value, Math.max(value, max)])}
+        onChange={(value) =>
+          onChange([value, value > max ? Math.min(limit[1], ratio * value) : max])
+        }
       />
       {words.to}
       <NumberInput
@@ -160,7 +166,9 @@ function RangeInputs({ name, value: [min, max], limit, onChange }: RangeProps) {
         value={max}
         limit={limit}
         typingLimit={[min, limit[1]]}
-        onChange={(value) => onChange([Math.min(value, min), value])}
+        onChange={(value) =>
+          onChange([value < min ? Math.max(limit[0], Math.ceil(value / ratio)) : min, value])
+        }
       />
       {words.ms}
     </>

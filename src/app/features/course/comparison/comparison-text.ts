@@ -61,7 +61,7 @@ export function comparisonStopHeadline(
   text: ComparisonText,
   page: Words,
   language: Language,
-): Headline | null {
+): (Headline & { readonly side: ComparisonSide }) | null {
   const { time } = clock.getState();
   function headlinesOf(side: ComparisonSide): readonly Headline[] {
     if ('stops' in compared)
@@ -75,7 +75,7 @@ export function comparisonStopHeadline(
     return stopTimes.includes(time) ? [headlineForMoment(raftarium.playhead().moment, page)] : [];
   }
   const [first, second] = COMPARISON_SIDES.flatMap((side) =>
-    headlinesOf(side).map((one) => ({ ...one, title: text[side].inRun(one.title) })),
+    headlinesOf(side).map((one) => ({ ...one, side, title: text[side].inRun(one.title) })),
   );
   return first === undefined ? null : { ...first, ...(second && { why: second.title }) };
 }

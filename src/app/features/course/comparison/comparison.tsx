@@ -6,7 +6,13 @@ import type { RepeatObstacle } from '../../../../teaching/comparison/compare-set
 import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import { runInTimeSlices } from '../../../store/util/time-slicing.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
-import { useApp, useAppState, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
+import {
+  AppProvider,
+  useApp,
+  useAppState,
+  useLocalizedCatalog,
+  useWords,
+} from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
@@ -86,14 +92,22 @@ function LoadedComparison({
   readonly runs: PairedRuns;
   readonly isPicture: boolean;
 }): Markup {
-  const { raftarium } = useApp();
+  const app = useApp();
+  const { raftarium } = app;
   const { twice } = useLocalizedCatalog(capabilityWords);
   const page = useWords();
-  const language = useAppState((state) => state.preferences.language);
+  const preferences = useAppState((state) => state.preferences);
+  const { language } = preferences;
+  useEffect(() => {
+    for (const side of COMPARISON_SIDES) runs.sides[side].raftarium.store.setState({ preferences });
+  }, [runs, preferences]);
   const text = useMemo(() => describeComparison(runs, page, language), [runs, page, language]);
   const pausedAt = useStore(runs.clock, ({ time, playing }) => (playing ? null : time));
   const stop = pausedAt === null ? null : comparisonStopHeadline(runs, text, page, language);
   const { title, why } = stop ?? text.headline;
+  // A server's name has the colour of its term in the run that the headline is about.
+  const { raftarium: described } = runs.sides[stop?.side ?? 'with'];
+  const headlineApp = useMemo(() => ({ ...app, raftarium: described }), [app, described]);
   const results = useAnnouncedRef<HTMLElement>();
   useEffect(() => {
     if (isPicture) return runs.toEnd();
@@ -108,7 +122,9 @@ function LoadedComparison({
   return (
     <div className="comparison" role="main" style={{ '--lanes': servers.length }}>
       <div className="headline-bar">
-        <HeadlineText title={title} why={why} isAnnounced />
+        <AppProvider value={headlineApp}>
+          <HeadlineText title={title} why={why} isAnnounced />
+        </AppProvider>
       </div>
       <section className="difference" aria-label={twice} ref={results} tabIndex={-1}>
         {COMPARISON_SIDES.map((side) => (

@@ -1,5 +1,8 @@
 import type { ActionMark } from '../../../../teaching/comparison/action-marks.js';
-import type { SetupComparison } from '../../../../teaching/comparison/compare-setups.js';
+import type {
+  SetupComparison,
+  SummarizedBranch,
+} from '../../../../teaching/comparison/compare-setups.js';
 import {
   compareSummaries,
   hasResignedInstead,
@@ -41,10 +44,14 @@ export function describeSetupComparison(
   const { without, with: changed, hasOtherRandomFaults } = comparison;
   const { world } = without.run.branch(without.branch).tip;
   const { label, inFull } = describeSetupChange(comparison.change, world, language);
-  const describeRun = (name: string, summary: RunSummary, isChanged: boolean): ComparedRunText => ({
+  const describeRun = (
+    name: string,
+    { summary, duration }: SummarizedBranch,
+    isChanged: boolean,
+  ): ComparedRunText => ({
     label: name,
     title: words.inRun(name, describeLeaders(summary, words)),
-    figures: words.figures.join([
+    figures: words.figures.join(duration, [
       ...listFigures(summary, words),
       ...(isChanged && hasOtherRandomFaults ? [words.figures.otherRandomFaults] : []),
     ]),
@@ -57,8 +64,8 @@ export function describeSetupComparison(
   });
   return {
     headline: describeVerdict(comparison, label, words, page),
-    without: describeRun(words.yourRun, without.summary, false),
-    with: describeRun(label, changed.summary, true),
+    without: describeRun(words.yourRun, without, false),
+    with: describeRun(label, changed, true),
   };
 }
 
@@ -108,6 +115,13 @@ function describeDifference(
     const property = safety.properties[(changed.violation ?? original.violation)!];
     return after > before ? differences.violated(property) : differences.notViolated(property);
   }
+  if (
+    measure === 'blockedMs' &&
+    after > before &&
+    changed.isBlockedAtEnd &&
+    !original.isBlockedAtEnd
+  )
+    return differences.stillBlocked(after, before);
   if (measure === 'diskLoss' && before === 0)
     return differences.newDiskLoss(changed.diskLoss!.kind, changed.diskLoss!.nodes);
   if (measure === 'cutOffLeaders' && after === 0 && hasResignedInstead(changed, original))

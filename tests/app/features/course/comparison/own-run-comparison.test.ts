@@ -62,9 +62,9 @@ const CURED = [
   'With pre-vote, this run went better',
   'Writes were never blocked, instead of for 68 ms. There were no elections, instead of 4.',
   'Your run: S2 and S3 took turns as leader',
-  '4 elections; writes blocked for 68 ms; nothing lost',
+  'In 1,296 ms: 4 elections; writes blocked for 68 ms; nothing lost',
   'With pre-vote: S3 led throughout',
-  'No elections; writes never blocked; nothing lost',
+  'In 1,296 ms: no elections; writes never blocked; nothing lost',
 ];
 
 it('A cure compares the user’s own run, which stays unchanged', async () => {

@@ -315,15 +315,17 @@ describe('The log questions screen', () => {
     expect(raftarium.run()).toBe(freePlay);
   });
 
-  it('reveals one answer per clicker press, and stays open in presenter mode', () => {
+  it('reveals one answer per clicker press, and stays open in presenter mode', async () => {
     const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
     raftarium.setPresenting(true);
     vi.stubGlobal('document', { querySelector: () => null });
     onTestFinished(() => void vi.unstubAllGlobals());
-    const hiddenAfter = ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp'].map((key) => {
+    const hiddenAfter = [];
+    for (const key of ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp']) {
       shortcutActionFor(raftarium, { key, shiftKey: false })?.();
-      return sheetOf(raftarium)?.hidden;
-    });
+      await vi.dynamicImportSettled();
+      hiddenAfter.push(sheetOf(raftarium)?.hidden);
+    }
     expect(hiddenAfter).toEqual([['elect', 'safe'], ['safe'], [], [], ['safe']]);
   });
 });
