@@ -63,6 +63,8 @@ function isClear({ measure, before, after }: RunDifference): boolean {
   return Math.abs(after - before) > least;
 }
 
+const isGain = ({ before, after }: RunDifference): boolean => after < before;
+
 /** Judges how a run with a changed setup went, compared with the original. */
 export function compareSummaries(original: RunSummary, changed: RunSummary): ComparisonVerdict {
   const all = (Object.entries(MEASURES) as [MeasureName, Measure][]).flatMap(([measure, of]) => {
@@ -75,7 +77,6 @@ export function compareSummaries(original: RunSummary, changed: RunSummary): Com
       result: deepEqual(original, changed) ? 'same' : 'similar',
       differences: all.slice(0, 1),
     };
-  const isGain = ({ before, after }: RunDifference): boolean => after < before;
   const opposite = others.find((one) => isGain(one) !== isGain(first));
   if (opposite !== undefined) return { result: 'mixed', differences: [first, opposite] };
   return {

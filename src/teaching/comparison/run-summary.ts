@@ -10,17 +10,16 @@ import {
 import { countUpTo } from '../../core/history/record/latest-items.js';
 import { resultOfEntry } from '../../core/history/record/write-outcomes.js';
 import type { CommandInRun } from '../../core/history/repeat-branch.js';
+import type { Log } from '../../core/raft/log.js';
 import type { NodeId } from '../../core/raft/node.js';
 import type { SafetyProperty } from '../../core/safety/safety-state.js';
 import type { Fact } from '../../core/simulation/facts.js';
-import { isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
-import { findAllLeaders, findLeader, type World } from '../../core/simulation/world.js';
+import { canKeepLeading, isConnectedToMajority } from '../../core/simulation/reachable-nodes.js';
+import { findAllLeaders, findLeader } from '../../core/simulation/world.js';
 import type { PersistentList } from '../../core/util/persistent-list.js';
 
-/** What a crash has cost a server, most serious first: its whole log, its term, or other data of its disk. */
-const DISK_LOSS_KINDS = ['log', 'term', 'data'] as const;
-
-export type DiskLossKind = (typeof DISK_LOSS_KINDS)[number];
+/** What a crash has cost a server: its whole log, its term, or any data of its disk. */
+export type DiskLossKind = 'log' | 'term' | 'data';
 
 /** What happened in a part of a run, according to its record. Times in ms. */
 export interface RunSummary {
@@ -34,9 +33,9 @@ export interface RunSummary {
   readonly isBlockedAtEnd: boolean;
   /** The writes that a client saw confirmed, and that no server has at the end. */
   readonly confirmedLost: number;
-  /** The writes that a leader stored, and that another entry has replaced for good. */
+  /** The other writes that a leader stored, and that no server has at the end or that a commit has ruled out. */
   readonly unconfirmedLost: number;
-  /** The most serious loss in a crash, and the servers that had it. */
+  /** All servers that lost something in a crash. The kind is `data` if their losses differ. */
   readonly diskLoss: { readonly kind: DiskLossKind; readonly nodes: readonly NodeId[] } | null;
   readonly violation: SafetyProperty | null;
   /** The running servers that still lead at the end, although they cannot reach a majority. */
@@ -70,20 +69,24 @@ export function summarizeRun(
   const allCalls = recentCalls(record.calls, Infinity);
   const calls = allCalls.filter(({ event }) => event > from.event);
   const unsent = since(record.calls.unsent).length;
-  const longest = (spans: readonly (readonly [EventTime, EventTime])[]): number | null =>
-    spans.reduce<number | null>((most, span) => {
-      const ms = durationBetween(...span, deliveries);
-      return ms === null ? most : Math.max(most ?? 0, ms);
-    }, null);
+  // A span with a delivery by hand has no duration, so it is unknown which span is the longest.
+  const longest = (spans: readonly (readonly [EventTime, EventTime])[]): number | null => {
+    const times = spans.flatMap((span) => durationBetween(...span, deliveries) ?? []);
+    const isKnown = times.length > 0 && times.length === spans.length;
+    return isKnown ? times.reduce((most, ms) => Math.max(most, ms)) : null;
+  };
   return {
     leaders: [findLeader(start.before.world)?.id ?? [], winners].flat(),
     elections: countElections(starts, wins),
     wonElections: winners.length,
     blockedMs: sumBlockedTime(end, from, { at: to, event: world.events }),
     isBlockedAtEnd: record.leaderless.last()?.end === null,
-    confirmedLost: allCalls.filter((call) => isLostAfterConfirmation(call, world)).length,
-    unconfirmedLost: countReplacedWrites(allCalls, end),
-    diskLoss: findDiskLoss(since(record.actions).map(({ fact }) => fact)),
+    ...countLostWrites(allCalls, end),
+    diskLoss: findDiskLoss(
+      end,
+      from.event,
+      since(record.actions).map(({ fact }) => fact),
+    ),
     violation: safety.violations[0]?.property ?? null,
     cutOffLeaders: findAllLeaders(world)
       .filter(({ id, status }) => status === 'up' && !isConnectedToMajority(world, id))
@@ -126,38 +129,75 @@ function sumBlockedTime({ record, deliveries }: Moment, from: EventTime, to: Eve
   return sum;
 }
 
-function isLostAfterConfirmation(call: ClientCall, { servers }: World): boolean {
-  const { entry } = call;
-  if (entry === null || statusOfCall(call) !== 'answered' || !isWriteCall(call)) return false;
-  const { index, term } = entry;
-  // A server without a disk can lead the same term twice, so the term alone does not identify the entry.
-  return !servers.some(
-    ({ node: { log } }) =>
-      index <= log.start ||
-      (log.has(index) &&
-        log.at(index).term === term &&
-        log.at(index).command === call.request.command),
-  );
+/** A write that a leader has stored. */
+interface StoredWrite extends EntryPlace {
+  readonly command: string;
 }
 
-function countReplacedWrites(calls: readonly ClientCall[], { record, safety }: Moment): number {
-  const unconfirmed = calls.filter((one) => isWriteCall(one) && statusOfCall(one) !== 'answered');
-  const entries: readonly EntryPlace[] = [...unconfirmed, ...record.unanswered.stored].flatMap(
-    ({ entry }) => entry ?? [],
-  );
-  const lost = entries.filter((entry) => resultOfEntry(entry, safety) === 'lost-write');
-  return new Set(lost.map(({ index, term }) => `${index} ${term}`)).size;
+const storedWriteOf = (call: ClientCall, entry: EntryPlace | null): readonly StoredWrite[] =>
+  entry !== null && isWriteCall(call) ? [{ ...entry, command: call.request.command }] : [];
+
+/** A server without a disk can lead the same term twice, so the term alone does not identify the entry. */
+const hasEntry = (log: Log, { index, term, command }: StoredWrite): boolean =>
+  log.has(index) && log.at(index).term === term && log.at(index).command === command;
+
+function countLostWrites(
+  calls: readonly ClientCall[],
+  { record, safety, world }: Moment,
+): Pick<RunSummary, 'confirmedLost' | 'unconfirmedLost'> {
+  const answered = calls.filter((call) => statusOfCall(call) === 'answered');
+  const confirmed = answered.flatMap((call) => storedWriteOf(call, call.entry));
+  const unconfirmed = [
+    ...calls.flatMap((call) =>
+      statusOfCall(call) === 'answered' ? [] : storedWriteOf(call, call.entry),
+    ),
+    ...[...record.unanswered.stored].flatMap(({ call, entry }) => storedWriteOf(call, entry)),
+  ];
+  // A snapshot does not list its entries. If several were confirmed at one index, it is taken to have the last.
+  const lastConfirmed = new Map(answered.map((call) => [call.entry?.index, call]));
+  function isInSnapshot({ start, snapshot }: Log, { index, term, command }: StoredWrite): boolean {
+    if (snapshot === null || index > start || snapshot.lastIncludedTerm < term) return false;
+    const last = lastConfirmed.get(index);
+    return last === undefined || (last.entry?.term === term && last.request.command === command);
+  }
+  const isGone = (write: StoredWrite): boolean =>
+    !world.servers.some(({ node: { log } }) => hasEntry(log, write) || isInSnapshot(log, write));
+  // After servers have lost their disks, a leader can still commit an entry that earlier commits had ruled out.
+  const leader = findAllLeaders(world).find(({ node }) => canKeepLeading(world, node));
+  const isRuledOut = (write: StoredWrite): boolean =>
+    resultOfEntry(write, safety) === 'lost-write' &&
+    !(leader !== undefined && hasEntry(leader.node.log, write));
+  const lost = unconfirmed.filter((write) => isGone(write) || isRuledOut(write));
+  return {
+    confirmedLost: confirmed.filter(isGone).length,
+    unconfirmedLost: new Set(lost.map(({ index, term, command }) => `${index} ${term} ${command}`))
+      .size,
+  };
 }
 
-function findDiskLoss(actions: readonly Fact[]): RunSummary['diskLoss'] {
-  const losses = actions.flatMap((fact): readonly { kind: DiskLossKind; node: NodeId }[] => {
-    if (fact.kind === 'wiped') return [{ kind: 'data', node: fact.node }];
-    if (fact.kind !== 'killed' || fact.loses.length === 0) return [];
-    if (fact.loses.includes('log')) return [{ kind: 'log', node: fact.node }];
-    return [{ kind: fact.loses.includes('currentTerm') ? 'term' : 'data', node: fact.node }];
+/** Finds the servers whose disks lost something after an event. `actions` are those since that event. */
+function findDiskLoss(
+  { world, timeline }: Moment,
+  event: number,
+  actions: readonly Fact[],
+): RunSummary['diskLoss'] {
+  const losses = world.servers.flatMap(({ id }, i): readonly [NodeId, DiskLossKind][] => {
+    const lost = actions.flatMap((fact) =>
+      fact.kind === 'killed' && fact.node === id ? fact.loses : [],
+    );
+    if (lost.includes('log')) return [[id, 'log']];
+    if (lost.includes('currentTerm')) return [[id, 'term']];
+    // The facts of a wipe or a panic do not say what was lost. Unless the disk was empty, the server's term falls.
+    const periods = [...timeline.lanes[i]!];
+    const hasLostTerm = periods.some(
+      (period, n) => period.event > event && period.term < (periods[n - 1]?.term ?? 0),
+    );
+    return hasLostTerm || lost.length > 0 ? [[id, 'data']] : [];
   });
-  const kind = DISK_LOSS_KINDS.find((one) => losses.some((loss) => loss.kind === one));
+  const [, kind] = losses[0] ?? [];
   if (kind === undefined) return null;
-  const nodes = new Set(losses.flatMap((loss) => (loss.kind === kind ? loss.node : [])));
-  return { kind, nodes: [...nodes].toSorted() };
+  return {
+    kind: losses.every(([, other]) => other === kind) ? kind : 'data',
+    nodes: losses.map(([id]) => id),
+  };
 }
