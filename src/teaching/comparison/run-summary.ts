@@ -190,7 +190,8 @@ function findDiskLoss(
     // The facts of a wipe or a panic do not say what was lost. Unless the disk was empty, the server's term falls.
     const periods = [...timeline.lanes[i]!];
     const hasLostTerm = periods.some(
-      (period, n) => period.event > event && period.term < (periods[n - 1]?.term ?? 0),
+      (period, n) =>
+        period.event > event && period.role === 'down' && period.term < (periods[n - 1]?.term ?? 0),
     );
     return hasLostTerm || lost.length > 0 ? [[id, 'data']] : [];
   });
