@@ -74,7 +74,7 @@ const hasRequests = (run: Account, all: string, refused: string, unanswered: str
 
 const DETAILS: Claims<Account> = {
   '(.+) was violated': (run, property) => run.violated.includes(property),
-  'No confirmed write was lost, because a server still has each of them': (run) =>
+  'No confirmed write was lost this time, because a server still has each of them': (run) =>
     run.confirmed === 0,
   '@ still acts? as leader, but cannot reach a majority': (run, ids) =>
     areSame(idsIn(ids), run.cutOff),
@@ -90,8 +90,8 @@ const DETAILS: Claims<Account> = {
 interface Pair {
   readonly before: Account;
   readonly after: Account;
-  /** True if an action was refused in only one run, or named a server in another role. */
-  readonly hasOtherActions: boolean;
+  /** Each action in the user's run and in the other. */
+  readonly actions: readonly (readonly [Action, Action])[];
   /** Collects 1 for each stated difference that is a gain, and -1 for each that is a loss. */
   readonly directions: number[];
 }
@@ -173,11 +173,7 @@ const REASONS: Claims<Pair> = {
   '# confirmed writes? (?:was|were) lost, instead of #': differs((run) => run.confirmed),
   '# unconfirmed writes? (?:was|were) lost, instead of #': differs((run) => run.unconfirmed),
   '# servers? lost data in a crash, instead of #': differs(diskLosers),
-  '@ lost (?:its|their|saved) (log|term|data)s? after crashing, unlike in your run': (
-    pair,
-    ids,
-    kind,
-  ) => {
+  '@ lost (?:its|their|saved) (log|term|data)s? after crashing': (pair, ids, kind) => {
     pair.directions.push(-1);
     return hasLost(pair.after, ids, kind) && pair.before.diskLosses.size === 0;
   },
@@ -186,6 +182,8 @@ const REASONS: Claims<Pair> = {
   'Writes were blocked for # ms, instead of not at all': (pair, ms) =>
     differs(blockedMs)(pair, ms, '0') && !pair.before.isBlockedAtEnd,
   'Writes were blocked for # ms, instead of # ms': differs(blockedMs),
+  'Writes were still blocked at the end, after # ms in all instead of # ms': (pair, now, earlier) =>
+    differs(blockedMs)(pair, now, earlier) && pair.after.isBlockedAtEnd,
   '# requests? failed, instead of #': differs(failures),
   'There (?:was|were) # elections?, instead of #': differs((run) => run.elections),
   'At the end, there (?:was|were) # leaders? without a majority, instead of #': differs(
@@ -202,10 +200,23 @@ const REASONS: Claims<Pair> = {
     return hasRepairOf(pair.after, count(now)) && hasRepairOf(pair.before, count(earlier));
   },
   'The change made no difference to who led, to the elections or to the requests': wentTheSameWay,
-  'The change neither helped nor harmed, but some details differ': (pair) =>
+  'Some details differ, but no figure below is clearly better or worse': (pair) =>
     haveEqual(pair, ...HARMS),
   'The random faults differ too, so chance may be the cause': haveOtherRandomFaults,
-  'Not every action had the same effect in both runs': (pair) => pair.hasOtherActions,
+  'Unlike in your run, @ was (.+) at “(.+)”': ({ actions }, id, role, name) =>
+    actions.some(
+      ([, action]) =>
+        nameOf(action) === name &&
+        serversInOtherRole(action).includes(id) &&
+        roleIn(action.before!, id) === role,
+    ),
+  'Unlike in your run, “(.+)” was not possible': ({ actions }, name) =>
+    actions.some(
+      ([own, action]) =>
+        nameOf(action) === name &&
+        refusalIn(own.after) === undefined &&
+        refusalIn(action.after) !== undefined,
+    ),
 };
 
 /** True if a harm is half as large again in one run as in the other. No verdict may overlook that. */
@@ -220,7 +231,9 @@ const statesOnly = ({ directions }: Pair, ...expected: number[]): boolean =>
 const VERDICTS: Claims<Pair> = {
   'this run went better': (pair) => statesOnly(pair, 1) && !isFarWorse(pair.after, pair.before),
   'this run went worse': (pair) => statesOnly(pair, -1) && !isFarWorse(pair.before, pair.after),
-  'one result is better and another is worse': (pair) => statesOnly(pair, 1, -1),
+  'one result is better and another is worse': (pair) =>
+    // A caveat can take the place of the second difference. The rows then show it.
+    pair.directions.length === 1 ? !wentTheSameWay(pair) : statesOnly(pair, 1, -1),
   'this run went almost the same way': ({ before, after }) =>
     !isFarWorse(before, after) && !isFarWorse(after, before),
   'this run went the same way': wentTheSameWay,
@@ -241,6 +254,8 @@ function roleIn(world: World, id: string): string | undefined {
   if (server.node.leadership !== null) return 'the leader';
   return server.node.candidacy === null ? 'a follower' : 'a candidate';
 }
+
+const nameOf = ({ command }: Action): string => commandLabel(en.commandLabels, command);
 
 const refusalIn = (world: World | undefined): string | undefined =>
   world && factsOf([world], 'command-refused')[0]?.reason;
@@ -314,7 +329,9 @@ const sentencesOf = (text: string | null | undefined): readonly string[] =>
 function checkRow(findings: Findings, pair: Pair, run: Account, text: ComparedRunText): void {
   const { label, title, figures, why } = text;
   check(findings, TITLES, run, title.replace(`${label}: `, ''), label);
-  for (const figure of figures.split('; ')) {
+  const [, duration = '', list = ''] = /^In ([\d,]+) ms: (.+)$/.exec(figures) ?? [];
+  if (count(duration) !== run.durationMs) findings.problems.push(`${label}: false: "${figures}"`);
+  for (const figure of list.split('; ')) {
     if (figure in EXTRA_FIGURES) check(findings, EXTRA_FIGURES, pair, figure, label);
     else check(findings, FIGURES, run, figure, label);
   }
@@ -432,12 +449,7 @@ export function checkComparison(comparison: SetupComparison): CheckedComparison 
   const pair: Pair = {
     before: accountFor(original, without, ownIndexes),
     after: accountFor(repeated, changed, otherIndexes),
-    hasOtherActions: otherActions.some(
-      (action, n) =>
-        action.after !== undefined &&
-        (refusalIn(action.after) !== refusalIn(ownActions[n]!.after) ||
-          serversInOtherRole(action).length > 0),
-    ),
+    actions: ownActions.map((action, n) => [action, otherActions[n]!]),
     directions: [],
   };
 
@@ -455,9 +467,8 @@ export function checkComparison(comparison: SetupComparison): CheckedComparison 
   const times = otherActions.flatMap(({ after }, n) =>
     after === undefined ? [] : { own: ownActions[n]!.after!, time: after.time },
   );
-  // An action that came before the first leader keeps its time. A later action cannot overtake it, and has to wait.
-  const lastEarly = times.findLast(({ own }) => own.events <= ledFrom)?.time ?? -1;
-  const delays = times.flatMap(({ own, time }) => (time > lastEarly ? time - own.time : []));
+  // An action that came before the first leader keeps its time instead.
+  const delays = times.flatMap(({ own, time }) => (own.events > ledFrom ? time - own.time : []));
   if (new Set(delays).size > 1) findings.problems.push(`the gaps differ: ${delays.join()}`);
 
   const [leader, other] = [pair.before, pair.after].map((run) => newestLeaderIn(run.worlds[0]!));

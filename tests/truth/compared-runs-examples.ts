@@ -45,6 +45,22 @@ const TOTAL_LOSS: readonly TimedAction[] = [
 ];
 
 export const STAGED_COMPARISONS: readonly StagedComparison[] = [
+  staged(
+    'still blocked at the end',
+    THREE,
+    { settings: { electionTimeout: [400, 400] } },
+    [700, kill('S1')],
+    [700, kill('S2')],
+    [700, kill('S3')],
+    ...['S1', 'S2', 'S3'].map((node): TimedAction => [710, { do: 'restart', node }]),
+  ),
+  staged(
+    '“Take a snapshot on S1” was not possible',
+    { seed: 5, capabilities: ['snapshots'] },
+    { capabilities: [] },
+    [600, write('leader')],
+    [900, { do: 'compact', node: 'S1' }],
+  ),
   staged('The change made no difference', THREE, PRE_VOTE, [600, kill('F2')]),
   staged('Writes were never blocked, instead of', FIVE, PRE_VOTE, CUT),
   staged(
@@ -151,15 +167,12 @@ export const STAGED_COMPARISONS: readonly StagedComparison[] = [
     write('L'),
   ]),
   staged(
-    'neither helped nor harmed',
+    'no figure below is clearly',
     { seed: 3813 },
     { capabilities: ['lease-reads', 'sessions'] },
     [600, { do: 'weather', strength: 0.3 }],
   ),
-  staged('Not every action had the same effect', { seed: 45_905, nodes: 9 }, LOSS, [
-    615,
-    write('L'),
-  ]),
+  staged('here S2 is a follower', { seed: 45_905, nodes: 9 }, LOSS, [615, write('L')]),
 
   // A write is lost when its only copy is, even if nothing is committed afterwards.
   staged(

@@ -180,6 +180,7 @@ export interface Account {
   readonly leaders: readonly string[];
   /** The server that was a working leader all the time, if there is one. */
   readonly steadyLeader: string | undefined;
+  readonly durationMs: number;
   readonly elections: number;
   readonly won: number;
   readonly blocked: readonly BlockedPeriod[];
@@ -223,6 +224,7 @@ export function accountOf(replay: Replay, start: number, from: number, offset: n
           worlds[i + 1]?.time === Math.max(from, world.time),
       ),
     ),
+    durationMs: replay.end - from,
     elections: wins.length + termsWithoutWinner.size,
     won: wins.length,
     blocked,

@@ -66,12 +66,10 @@ describe('The texts of two compared runs', () => {
 
   it('are true of a scripted run in which the user has not acted', async () => {
     await fc.assert(
-      fc.property(arbitraryFaultyOrigin, arbitraryChange, ({ agenda = [], ...origin }, change) => {
-        // A comparison is about one cluster, so the script must not replace it later.
-        const kept = agenda.filter(({ at, command }) => at < 599 || command.do !== 'cluster');
+      fc.property(arbitraryFaultyOrigin, arbitraryChange, (origin, change) => {
         expect(
           findProblems(
-            playOwnRun({ ...origin, agenda: kept }, () => []),
+            playOwnRun(origin, () => []),
             change,
           ),
         ).toEqual([]);

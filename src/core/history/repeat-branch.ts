@@ -114,6 +114,10 @@ class Repeater {
     return this.#target.run.branch(this.#target.branch).tip;
   }
 
+  get #lastCommandAt(): number {
+    return this.#target.run.branch(this.#target.branch).actions.at(-1)?.timed.at ?? 0;
+  }
+
   get progress(): number {
     const played = this.#tip.world.time - this.#start + 1;
     return Math.min(1, played / Math.max(1, this.#end + this.shift - this.#start));
@@ -156,7 +160,9 @@ class Repeater {
     const earlier = outcomesSince(record, this.#eventsAtWin).find(
       (outcome) => outcome.kind === 'won-election',
     );
-    if (earlier?.candidate === leader) this.shift = earlier.at - time;
+    // It can have won before a command that was carried out since. The next command must not come before that one.
+    if (earlier?.candidate === leader)
+      this.shift = Math.max(earlier.at, this.#lastCommandAt) - time;
     else {
       const search = planWinOf(leader, world, time + this.shift);
       const win = yield* scaleProgress(search, this.progress, 1);

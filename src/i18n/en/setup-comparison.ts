@@ -76,7 +76,7 @@ export const enSetupComparison = {
   },
   verdict: (label: string, result: ComparisonVerdict['result']) => `${label}, ${RESULTS[result]}`,
   noDifference: 'The change made no difference to who led, to the elections or to the requests.',
-  noClearDifference: 'The change neither helped nor harmed, but some details differ.',
+  noClearDifference: 'Some details differ, but no figure below is clearly better or worse.',
   otherRandomFaults: 'The random faults differ too, so chance may be the cause.',
   otherAction: {
     role: (action: string, node: string, role: RoleOrStatus) =>

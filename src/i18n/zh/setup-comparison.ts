@@ -57,7 +57,7 @@ export const zhSetupComparison: SetupComparisonWords = {
   },
   verdict: (label, result) => `${label}，${RESULTS[result]}`,
   noDifference: '这项改动没有影响领导者、选举和客户端的请求。',
-  noClearDifference: '这项改动没有明显的好处或坏处，只有一些细节不同。',
+  noClearDifference: '一些细节不同，但下面的数字没有明显变好或变差。',
   otherRandomFaults: '两次运行的随机故障也不同，所以差别可能出于偶然。',
   otherAction: {
     role: (action, node, role) => `与你的运行不同，执行“${action}”时 ${node} ${ROLES[role]}。`,

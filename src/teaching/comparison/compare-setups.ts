@@ -58,11 +58,13 @@ export function* compareSetups(
 ): Generator<number, SetupComparison | RepeatObstacle> {
   if (own.run.isRecorded) return 'recorded';
   const original = { run: own.run.copy(), branch: own.branch, offset: 0 };
-  const { tip, actions } = original.run.branch(own.branch);
-  const begun = [...tip.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;
-  const start = original.run.at(own.branch, begun);
+  const { actions } = own.run.branch(own.branch);
   // The user's first action cancels the script, so only a run without one can have commands to come.
   const lastAt = actions.at(-1)?.timed.at ?? own.run.at(0, 0).world.agenda.at(-1)?.at ?? 0;
+  yield* scaleProgress(playTo(original, lastAt), 0, 0);
+  const { tip } = original.run.branch(own.branch);
+  const begun = [...tip.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;
+  const start = original.run.at(own.branch, begun);
   const wait = timeForResult(tip.world, change);
   const limit = lastAt + MAX_EXTENSION * wait;
   const end = Math.min(limit, Math.max(lastAt + wait, tip.world.time));
@@ -187,7 +189,7 @@ const momentAt = ({ run, branch, offset }: ComparedBranch, time: number): Moment
 function* playTo({ run, branch, offset }: ComparedBranch, time: number): Generator<number, void> {
   for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time + offset;) {
     tip = run.next(branch, tip);
-    yield tip.world.time / (time + offset);
+    yield tip.world.time / Math.max(1, time + offset);
   }
 }
 

@@ -31,7 +31,9 @@ export interface RunSummary {
   /** The total time without a working leader. It is null if deliveries by hand have stopped the clock meanwhile. */
   readonly blockedMs: number | null;
   readonly isBlockedAtEnd: boolean;
-  /** The writes that a client saw confirmed, and that no server has at the end. */
+  /** The writes that a client saw confirmed. */
+  readonly confirmed: number;
+  /** The confirmed writes that no server has at the end. */
   readonly confirmedLost: number;
   /** The other writes that a leader stored, and that no server has at the end or that a commit has ruled out. */
   readonly unconfirmedLost: number;
@@ -117,7 +119,11 @@ function countElections(
   );
 }
 
-function sumBlockedTime({ record, deliveries }: Moment, from: EventTime, to: EventTime) {
+function sumBlockedTime(
+  { record, deliveries }: Moment,
+  from: EventTime,
+  to: EventTime,
+): number | null {
   let sum = 0;
   for (const { start, end } of record.leaderless) {
     if (end !== null && end.event <= from.event) continue;
@@ -144,7 +150,7 @@ const hasEntry = (log: Log, { index, term, command }: StoredWrite): boolean =>
 function countLostWrites(
   calls: readonly ClientCall[],
   { record, safety, world }: Moment,
-): Pick<RunSummary, 'confirmedLost' | 'unconfirmedLost'> {
+): Pick<RunSummary, 'confirmed' | 'confirmedLost' | 'unconfirmedLost'> {
   const answered = calls.filter((call) => statusOfCall(call) === 'answered');
   const confirmed = answered.flatMap((call) => storedWriteOf(call, call.entry));
   const unconfirmed = [
@@ -169,6 +175,7 @@ function countLostWrites(
     !(leader !== undefined && hasEntry(leader.node.log, write));
   const lost = unconfirmed.filter((write) => isGone(write) || isRuledOut(write));
   return {
+    confirmed: confirmed.length,
     confirmedLost: confirmed.filter(isGone).length,
     unconfirmedLost: new Set(lost.map(({ index, term, command }) => `${index} ${term} ${command}`))
       .size,

@@ -23,15 +23,30 @@ function eventsOf({ run, branch }: BranchOfRun, to: number): readonly string[] {
   return events;
 }
 
-function expectSameEvents(own: BranchOfRun): void {
-  const before = own.run.toData();
+/** Repeats a run with no change, and returns what the repetition and the original must have in common. */
+function repeatUnchanged(own: BranchOfRun): readonly [repetition: object, original: object] {
+  const data = own.run.toData();
   const { without, with: repeated, to, hasOtherRandomFaults } = compareOrThrow(own, {});
-  expect(own.run.toData()).toEqual(before);
-  expect(repeated.run).not.toBe(without.run);
-  expect(eventsOf(repeated, to)).toEqual(eventsOf(own, to));
-  expect([repeated.offset, hasOtherRandomFaults]).toEqual([0, false]);
-  expect(repeated.marks).toEqual(without.marks);
-  expect(compareSummaries(without.summary, repeated.summary).result).toBe('same');
+  const { marks, offset } = repeated;
+  const { result } = compareSummaries(without.summary, repeated.summary);
+  return [
+    {
+      data: own.run.toData(),
+      events: eventsOf(repeated, to),
+      marks,
+      offset,
+      result,
+      hasOtherRandomFaults,
+    },
+    {
+      data,
+      events: eventsOf(own, to),
+      marks: without.marks,
+      offset: 0,
+      result: 'same',
+      hasOtherRandomFaults: false,
+    },
+  ];
 }
 
 const node = fc.constantFrom('S1', 'S2', 'S3');
@@ -60,7 +75,8 @@ it('Repeating a script and actions with unchanged settings gives the same events
         const { tip } = run.branch(0);
         run.addAction(0, tip, { at: tip.world.time + (wait > 5 ? wait : 0), command });
       }
-      expectSameEvents({ run, branch: 0 });
+      const [repetition, original] = repeatUnchanged({ run, branch: 0 });
+      expect(repetition).toEqual(original);
     }),
     { numRuns: runCount(15, 1000) },
   );
@@ -70,7 +86,8 @@ it('Repeating a run by hand, with branches and Undo, with unchanged settings giv
   await fc.assert(
     fc.property(arbitraryMixedScript, (script) => {
       const page = playMixedScript(script);
-      expectSameEvents({ run: page.run(), branch: page.branch().id });
+      const [repetition, original] = repeatUnchanged({ run: page.run(), branch: page.branch().id });
+      expect(repetition).toEqual(original);
     }),
     { numRuns: runCount(10, 1000) },
   );

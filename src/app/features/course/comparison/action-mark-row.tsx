@@ -23,7 +23,7 @@ export function ActionMarkRow({
     <>
       <text y={y - 0.2 * em}>{words.marks.row}</text>
       {marks.map(({ x, isNoted, text, labelX, hasStem }, i) => (
-        <g key={i} className={isNoted ? 'action-mark differs' : 'action-mark'}>
+        <g key={i} className={isNoted ? 'action-mark has-note' : 'action-mark'}>
           <title>{text}</title>
           <path d={`M${x},${y + 0.75 * em}l${-0.25 * em},${-0.4 * em}h${0.5 * em}Z`} />
           {hasStem && <rect x={x - 0.5} y={y - 0.6 * em} width={1} height={em} />}

@@ -36,11 +36,11 @@ interface Props {
   readonly text: ComparisonRowText;
 }
 
-/** The user's own run has the logs beside it if they matter: if a request was sent, or a server has lost its log. */
+/** The user's own run has the logs beside it if they matter: if a request was sent, or a server has lost data. */
 function sideDiagramOf({ compared }: PairedRuns): 'logs' | 'cluster' {
   if ('capability' in compared) return SIDE_DIAGRAM[compared.capability];
   const summaries = [compared.without.summary, compared.with.summary];
-  return summaries.some(({ requests, diskLoss }) => requests > 0 || diskLoss?.kind === 'log')
+  return summaries.some(({ requests, diskLoss }) => requests > 0 || diskLoss !== null)
     ? 'logs'
     : 'cluster';
 }

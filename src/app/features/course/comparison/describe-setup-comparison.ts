@@ -163,9 +163,10 @@ function listDetails(
   { safety }: Words,
 ): readonly string[] {
   const { violation, cutOffLeaders, resigned, refused, unanswered, slowestAnswerMs } = summary;
+  const { diskLoss, confirmed, confirmedLost } = summary;
   return [
     violation !== null && differences.violated(safety.properties[violation]),
-    summary.diskLoss?.kind === 'log' && summary.confirmedLost === 0 && details.noWriteLost,
+    diskLoss !== null && confirmed > 0 && confirmedLost === 0 && details.noWriteLost,
     cutOffLeaders.length > 0 && details.cutOffLeaders(cutOffLeaders),
     resigned !== null && details.resigned(resigned),
     refused + unanswered > 0 && details.failed(refused, unanswered, summary.requests),
