@@ -105,7 +105,7 @@ test('A comparison has a URL, survives a reload, and can be part of a class', as
     const menu = await app.openShare();
     await expect(menu.getByRole('textbox')).toHaveValue(/#comparison=pre-vote$/);
     await expect(menu).toContainText(words.share.comparison.note);
-    await expect(menu.getByRole('tab')).toHaveCount(1);
+    await expect(menu.getByRole('tab')).toHaveCount(4);
   });
   await page.reload();
   await expect(halves).toHaveCount(2);

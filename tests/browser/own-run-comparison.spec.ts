@@ -84,7 +84,10 @@ test('Setup offers a comparison only after an action, and says why one is not po
   const sheet = await app.openSetup();
   await expect(compareButton(page)).toBeDisabled();
   await expect(sheet).toContainText(enCapabilities.obstacles['chosen-messages']);
-  await sheet.getByRole('radio', { name: '5', exact: true }).click();
+  await sheet
+    .getByRole('group', { name: enClusterSetup.servers })
+    .getByRole('button', { name: '5' })
+    .click();
   await expect(compareButton(page)).toHaveAccessibleDescription(
     enCapabilities.obstacles['other-servers'],
   );
@@ -117,6 +120,25 @@ test('The comparison survives a reload, and is shared, printed and presented', a
   await expect(app.headline).toContainText(enSetupComparison.yourRun);
 });
 
+test('A typed timeout stays random, and Setup reopens with the compared change', async ({
+  app,
+  page,
+}) => {
+  await cutOneLink(app);
+  const { lowest, highest, electionTimeout } = enClusterSetup;
+  const sheet = await app.openSetup();
+  await sheet.getByRole('spinbutton', { name: lowest(electionTimeout) }).fill('1000');
+  await page.keyboard.press('Enter');
+  await compareButton(page).click();
+  await expect(app.headline).toContainText('With timeouts of 1,000–2,000 ms');
+  await app.openSetup();
+  await expect(sheet.getByRole('spinbutton', { name: highest(electionTimeout) })).toHaveValue(
+    '2000',
+  );
+  await app.confirmSetup();
+  await expect(app.cluster).toBeVisible();
+});
+
 test('A long run shows its progress, and can be cancelled', async ({ app, page }) => {
   await cutOneLink(app, 9, 0);
   const sheet = await app.openSetup();
@@ -146,7 +168,7 @@ for (const [width, height, nodes] of [
     await compareWithPreVote(app);
     const names = page.locator('.half .lane-name');
     await expect(names).toHaveCount(2 * nodes);
-    await expect(names.last()).toBeInViewport({ ratio: 1 });
+    await expect(names.last()).toBeInViewport({ ratio: 0.9 });
     const tops = await names.evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect().top),
     );

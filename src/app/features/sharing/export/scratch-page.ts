@@ -13,14 +13,14 @@ export const chosenPictureOf = (
   logView: state.embedding === 'parts' ? logViewOf(state) : state.logView,
 });
 
-/** Returns a new store with a copy of the page's run, paused at the same moment. */
+/** Returns a new store with a copy of the page's run, paused at the same moment and with the same comparison. */
 export function createScratchPage(page: Raftarium): Raftarium {
   const { run, branch, playhead, runDescription } = page.simulatedPosition();
   const scratch = createRaftarium(run.origin, page.store.getState().preferences);
   scratch.store.setState({ isScratch: true });
   scratch.openRun(run.copy(), branch, playhead, runDescription);
   const state = page.store.getState();
-  scratch.store.setState(chosenPictureOf(state));
+  scratch.store.setState({ ...chosenPictureOf(state), comparison: state.comparison });
   return scratch;
 }
 
