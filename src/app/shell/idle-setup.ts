@@ -11,6 +11,7 @@ import { installFocusRecovery } from './focus-recovery.js';
 import { enablePrintAtScreenSize } from './printing.js';
 import { loadShare } from '../features/sharing/share/lazy.js';
 import { loadEmbed } from '../features/sharing/embed/lazy.js';
+import { loadComparison } from '../features/course/comparison/lazy.js';
 import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { syncRunWithBrowser } from '../navigation/index.js';
 import { startScreenReaderNarration } from './screen-reader-narration.js';
@@ -29,6 +30,7 @@ export async function finishSetupWhenIdle(
   installFocusRecovery();
   enableAutoScrollIntoView();
   watchChallenges(raftarium);
+  prefetchComparisonInSetup(raftarium);
   if (!isEmbedded()) {
     enablePrintAtScreenSize();
     reconnectPresenterWindow(raftarium);
@@ -52,6 +54,14 @@ async function installConsoleApi(raftarium: Raftarium): Promise<ConsoleApi> {
   const api = (await import('../store/console-api.js')).createConsoleApi(raftarium);
   Object.assign(window, { raftarium: api });
   return api;
+}
+
+/** Setup offers a comparison once the user has acted. If the prefetch fails, the comparison itself reports that. */
+function prefetchComparisonInSetup({ store }: Raftarium): void {
+  store.subscribe(({ sheet, branch }, before) => {
+    if (sheet === 'setup' && before.sheet !== sheet && branch.actions.length > 0)
+      loadComparison().catch(() => {});
+  });
 }
 
 function watchChallenges(raftarium: Raftarium): void {

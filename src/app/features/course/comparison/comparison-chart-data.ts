@@ -62,6 +62,9 @@ export interface ComparisonChartData {
   readonly maxLogLength: number;
 }
 
+/** In a chart that lasts longer than this many latencies, no screen is wide enough for the lines of messages. */
+const MAX_LATENCIES_WITH_MESSAGES = 600;
+
 /** Plays a run, and collects what happens between two times on the comparison's clock. Yields its progress from 0 to 1. */
 export function* collectChartData(
   { run, branch, offset, marks = [] }: ComparedBranch & { readonly marks?: readonly ActionMark[] },
@@ -93,11 +96,12 @@ export function* collectChartData(
           },
     )
     .filter((cut) => cut.from < cut.to);
-  // Messages are left out if they are too many, or if some were delivered by hand and so took no time.
+  // Messages are left out if they are too many or too steep to draw, or if some were delivered by hand and so took no time.
   const played = run.branch(branch);
   const hasFlights =
+    to - from <= MAX_LATENCIES_WITH_MESSAGES * lastMoment.world.settings.latency[0] &&
     axisOf(played) === CLOCK_AXIS &&
-    lastMoment.world.events - run.atTime(branch, from - 1).world.events <= MAX_WINDOW_EVENTS;
+    lastMoment.world.events - first.world.events <= MAX_WINDOW_EVENTS;
   const flights = hasFlights ? collectSpaceTimeData(run, played, from - 1, to).flights : [];
   const calls = callsOf(lastMoment, to)
     .toSorted((a, b) => a.from - b.from)

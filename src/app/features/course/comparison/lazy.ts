@@ -1,10 +1,12 @@
-import { lazyComponent } from '../../../ui/lazy-component.js';
+import { lazyModule } from '../../../ui/lazy-component.js';
 import { loadCapabilities } from '../../controls/capabilities/lazy.js';
 
-export const loadComparison = () => import('./index.js');
-
-export const Comparison = lazyComponent(async () => {
+const comparison = lazyModule(async () => {
   // Load the stage too. A comparison's stages are inert, so Try again would not work inside them.
-  const [comparison] = await Promise.all([loadComparison(), loadCapabilities()]);
-  return comparison.Comparison;
+  const [module] = await Promise.all([import('./index.js'), loadCapabilities()]);
+  return module;
 });
+
+export const loadComparison = comparison.load;
+
+export const Comparison = comparison.component((module) => module.Comparison);
