@@ -1,4 +1,3 @@
-import type { Page } from '@playwright/test';
 import type { ConsoleApi } from '../src/app/store/console-api.js';
 import { enCapabilities } from '../src/i18n/en/capabilities.js';
 import { en } from '../src/i18n/en/words.js';
@@ -33,9 +32,13 @@ async function timeUntilCharts(button: HTMLElement): Promise<number> {
   return performance.now() - start;
 }
 
-/** Times the first comparison of a visit, which includes loading its code. */
+/** Times the first comparison of a visit. */
 async function timeComparison({ browser, url }: BenchBrowser, crashes: number): Promise<number> {
-  const page: Page = await browser.newPage({ viewport: { width: 1366, height: 625 } });
+  // The service worker would still be storing the site, which it has long finished when a person has made a run.
+  const page = await browser.newPage({
+    viewport: { width: 1366, height: 625 },
+    serviceWorkers: 'block',
+  });
   await page.goto(`${url}?play=no`);
   await waitForConsole(page);
   await (await page.evaluateHandle<ConsoleApi>('raftarium')).evaluate(crashLeaders, crashes);
