@@ -44,6 +44,7 @@ export const enCapabilities = {
     live: 'A run of real servers cannot be repeated.',
     recorded: 'A recording cannot be repeated with other settings.',
     'other-servers': 'A comparison needs the same servers, because your actions name them.',
+    'too-long': 'Its script lasts longer than ten minutes.',
     'chosen-messages': 'You chose a message by hand that does not exist with these settings.',
   },
   twice: 'One run, played twice',

@@ -42,6 +42,7 @@ export const zhCapabilities: CapabilityWords = {
     live: '真实服务器的运行无法重复。',
     recorded: '录制的运行无法换用其他设置重复。',
     'other-servers': '对比需要同样的服务器，因为你的操作针对的是这些服务器。',
+    'too-long': '它的脚本超过十分钟。',
     'chosen-messages': '你手动选择的某条消息，在这些设置下不存在。',
   },
   twice: '同一次运行，播放两遍',

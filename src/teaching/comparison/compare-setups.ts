@@ -9,6 +9,7 @@ import { Run } from '../../core/history/run.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { SetupChange, World } from '../../core/simulation/world.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
+import { SCENARIO_LIMITS } from '../scenarios/expectation-validators.js';
 import { listActionMarks, refusalOf, type ActionMark } from './action-marks.js';
 import { haveDifferentRandomFaults, mayHaveRandomFaults } from './random-fault-difference.js';
 import { summarizeRun, type RunSummary } from './run-summary.js';
@@ -28,7 +29,7 @@ export interface SummarizedBranch extends ComparedBranch {
 /** A run and its repetition. The clock is that of the original, and both are shown from `from` to `to`, in ms. */
 export interface SetupComparison {
   readonly change: SetupChange;
-  /** A copy, so the user's run does not grow. */
+  /** The user's run. It is a copy, so that playing it on changes nothing for the user. */
   readonly without: SummarizedBranch;
   readonly with: SummarizedBranch;
   readonly from: number;
@@ -37,7 +38,7 @@ export interface SetupComparison {
 }
 
 /** Why a run cannot be repeated. */
-export type RepeatObstacle = 'live' | 'recorded' | 'other-servers' | 'chosen-messages';
+export type RepeatObstacle = 'live' | 'recorded' | 'other-servers' | 'chosen-messages' | 'too-long';
 
 /** The time for an action's result is this many election timeouts: one until a fault is noticed, and one to react. */
 const TIMEOUTS_FOR_RESULT = 2;
@@ -61,6 +62,7 @@ export function* compareSetups(
   const { actions } = own.run.branch(own.branch);
   // The user's first action cancels the script, so only a run without one can have commands to come.
   const lastAt = actions.at(-1)?.timed.at ?? own.run.at(0, 0).world.agenda.at(-1)?.at ?? 0;
+  if (actions.length === 0 && lastAt > SCENARIO_LIMITS.time) return 'too-long';
   yield* scaleProgress(playTo(original, lastAt), 0, 0);
   const { tip } = original.run.branch(own.branch);
   const begun = [...tip.feed].findLast(({ fact }) => fact.kind === 'cluster-begun')?.event ?? 0;

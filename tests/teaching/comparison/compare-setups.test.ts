@@ -120,6 +120,11 @@ describe('a run that is repeated with another setup', () => {
     expect(compareOrThrow({ run, branch: 0 }, LONG_TIMEOUTS).with.summary.leaders).toEqual(['S1']);
   });
 
+  it('is refused at once if its script would play for days', () => {
+    const run = new Run({ seed: 1, agenda: [{ at: 1e10, command: WRITE }] });
+    expect(compareSetups({ run, branch: 0 }, PRE_VOTE).next().value).toBe('too-long');
+  });
+
   it('says whether the random faults differ', () => {
     const own = playOwnRun({ seed: 1 }, () => [[700, { do: 'weather', strength: 0.2 }]]);
     expect(compareOrThrow(own, PRE_VOTE).hasOtherRandomFaults).toBe(true);
