@@ -73,6 +73,7 @@ export const enShare = {
   },
   comparison: {
     link: 'Link to this comparison',
+    frameNote: 'Use this code to embed the comparison in a course page or in slides.',
     note: 'The link opens this comparison at its start.',
     copied: 'Copied. The link opens this comparison at its start.',
   },

@@ -60,6 +60,7 @@ export const zhShare: ShareWords = {
   },
   comparison: {
     link: '这个对比的链接',
+    frameNote: '用这段代码把对比嵌入课程页面或幻灯片。',
     note: '链接会从头打开这个对比。',
     copied: '已复制。链接会从头打开这个对比。',
   },

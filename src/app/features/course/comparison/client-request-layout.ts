@@ -75,7 +75,7 @@ function stateOf({ answer, isStale }: ChartClientRequest) {
 
 /** A call's state, and its label in a long, a medium and a short form. */
 function describeCall(call: ChartClientRequest, words: CapabilityWords) {
-  const { command, from, to, answer, isStale } = call;
+  const { command, from, to, answer, isStale, isByHand } = call;
   const [commandText, state] = [shortCommand(command), stateOf(call)];
   if (answer === null || !('result' in answer)) {
     const long = words[state as 'waits' | 'refused' | 'unanswered'](commandText);
@@ -83,8 +83,9 @@ function describeCall(call: ChartClientRequest, words: CapabilityWords) {
   }
   const result = command.startsWith('SET') || answer.result === null ? '' : ` → ${answer.result}`;
   const short = result.trim() || commandText;
-  const withOutcome = (text: string) =>
-    isStale ? words.stale(text) : words.answered(text, to - from);
+  const withDuration = (text: string): string =>
+    isByHand ? text : words.answered(text, to - from);
+  const withOutcome = isStale ? words.stale : withDuration;
   return {
     state,
     long: withOutcome(commandText + result),

@@ -7,6 +7,7 @@ import {
   MAX_WINDOW_EVENTS,
   type SpaceTimeNodeEvent,
 } from '../../../../teaching/explain/space-time-data.js';
+import { durationBetween } from '../../../../core/history/event-age.js';
 import type { Moment } from '../../../../core/history/moment.js';
 import { axisOf, CLOCK_AXIS } from '../../../../core/history/run-axis.js';
 import type { NodeId } from '../../../../core/raft/node.js';
@@ -23,6 +24,8 @@ export interface ChartClientRequest {
   readonly answer: ClientAnswer | null;
   /** True if this read is stale: it does not reflect a write that was acknowledged before the read began. */
   readonly isStale?: boolean;
+  /** True if a delivery by hand skipped a delay meanwhile, so that the call has no duration. */
+  readonly isByHand?: boolean;
 }
 
 /** A time range, in ms, during which the set of cut links does not change. */
@@ -120,14 +123,18 @@ export function* collectChartData(
 }
 
 /** Lists the requests. Open ones last until the time `now`. */
-function callsOf({ record: { calls } }: Moment, now: number): readonly ChartClientRequest[] {
+function callsOf(
+  { record: { calls }, deliveries }: Moment,
+  now: number,
+): readonly ChartClientRequest[] {
   return [
-    ...recentCalls(calls, Infinity).map(({ request: { command }, at, end }) => ({
+    ...recentCalls(calls, Infinity).map(({ request: { command }, at, event, end }) => ({
       command,
       from: at,
       to: end?.at ?? now,
       answer: end?.answer ?? null,
       isStale: end?.isStale ?? false,
+      isByHand: end !== null && durationBetween({ at, event }, end, deliveries) === null,
     })),
     ...Array.from(calls.unsent, ({ command, at }) => ({
       command,

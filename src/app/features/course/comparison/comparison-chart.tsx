@@ -32,6 +32,9 @@ const UNMARKED_KINDS = new Set(['election', 'leader', 'request']);
  */
 const MIN_MESSAGE_WIDTH_PX = 5;
 
+/** Messages are also omitted if the heartbeats are closer together than this. */
+const MIN_HEARTBEAT_DISTANCE_PX = 8;
+
 /** A small space-time diagram of a whole run. The part after the playhead is pale. */
 export function ComparisonChart({ data, layout }: Props) {
   const { frames } = useApp();
@@ -147,8 +150,10 @@ function EventMarkers({ data, layout }: Props) {
 /** Messages that arrive. Rejections are red and dashed. */
 function MessageLines({ data, layout }: Props) {
   const { x, window } = layout;
-  const [minLatency] = data.lastMoment.world.settings.latency;
-  if (x(window[0] + minLatency) - x(window[0]) < MIN_MESSAGE_WIDTH_PX) return null;
+  const { latency, heartbeatInterval } = data.lastMoment.world.settings;
+  const widthOf = (ms: number): number => x(window[0] + ms) - x(window[0]);
+  if (widthOf(latency[0]) < MIN_MESSAGE_WIDTH_PX) return null;
+  if (widthOf(heartbeatInterval) < MIN_HEARTBEAT_DISTANCE_PX) return null;
   return data.flights.map(({ exchange, from, to, sentAt, arrivesAt, endsAt, lost }, i) => {
     const [start, end] = [nodeLaneY(layout, from), nodeLaneY(layout, to)];
     const arrives = !lost && endsAt >= arrivesAt && exchange.reply?.failure == null;

@@ -114,7 +114,11 @@ function NoteField({
 
 export function EmbedTab({ note }: { readonly note: string }) {
   const words = useLocalizedCatalog(shareWords);
-  const { frameNote } = useExplanations();
+  const ofRun = useExplanations();
+  const isComparison = useAppState(
+    ({ sheet, comparison }) => sheet === null && comparison !== null,
+  );
+  const { frameNote } = isComparison ? words.comparison : ofRun;
   const { title } = useWords();
   const preferences = useAppState((state) => state.preferences);
   const [isForSlide = false, setForSlide] = usePersistedDraft(checkboxDraftKey('share.slide'));

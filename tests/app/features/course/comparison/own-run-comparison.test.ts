@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
 import { layOutActionMarks } from '../../../../../src/app/features/course/comparison/action-mark-layout.js';
+import { layOutClientRequests } from '../../../../../src/app/features/course/comparison/client-request-layout.js';
+import { isInFlight } from '../../../../../src/core/simulation/exchange.js';
+import { enCapabilities } from '../../../../../src/i18n/en/capabilities.js';
 import { layOutComparisonChart } from '../../../../../src/app/features/course/comparison/comparison-chart-layout.js';
 import {
   comparisonStopHeadline,
@@ -130,6 +133,17 @@ it('A mark with a note keeps its label in a narrow chart', () => {
     [true, true],
     [false, false],
   ]);
+});
+
+it('A request that was delivered by hand is labelled without a duration', () => {
+  const page = newPage();
+  page.seekBy(700);
+  page.dispatch({ do: 'request', to: 'leader', command: 'SET x = 5' });
+  for (let next; (next = page.playhead().moment.world.exchanges.find(isInFlight));)
+    page.dispatch({ do: 'deliver', exchange: next.id });
+  const { chartData } = pairOf(page, { preset: 'memory-only' }).sides.with;
+  const layout = layOutComparisonChart(chartData, { width: 900, height: 200 }, 16);
+  expect(layOutClientRequests(chartData.calls, layout, enCapabilities)[0]?.label?.text).toBe('x=5');
 });
 
 it('Setup compares only what has changed, and never the seed', () => {
