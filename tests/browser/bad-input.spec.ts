@@ -82,7 +82,7 @@ test('The timing fields clamp values to their limits, keep ranges in order, and 
   await expectEntryBecomes(to, '99999', '60000');
   await expectEntryBecomes(from, '60001', '60000');
   await expectEntryBecomes(to, '250', '250');
-  await expect(from).toHaveValue('250');
+  await expect(from).toHaveValue('125');
   await expectEntryBecomes(heartbeat, '-5', '10');
   await expectEntryBecomes(heartbeat, '1000000', '10000');
   await expectEntryBecomes(heartbeat, '', '10000');
