@@ -74,8 +74,7 @@ const hasRequests = (run: Account, all: string, refused: string, unanswered: str
 
 const DETAILS: Claims<Account> = {
   '(.+) was violated': (run, property) => run.violated.includes(property),
-  'No confirmed write was lost this time, because a server still has each of them': (run) =>
-    run.confirmed === 0,
+  'No confirmed write was lost this time': (run) => run.confirmed === 0,
   '@ still acts? as leader, but cannot reach a majority': (run, ids) =>
     areSame(idsIn(ids), run.cutOff),
   '@ stepped down, because it had lost its majority': (run, id) => run.resigned.includes(id),

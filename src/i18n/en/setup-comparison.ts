@@ -148,7 +148,7 @@ export const enSetupComparison = {
       return `Of ${counted(all, 'request')}, ${list(parts)}.`;
     },
     slowest: (ms: number) => `The slowest answer to a client took ${formatMs(ms)} ms.`,
-    noWriteLost: 'No confirmed write was lost this time, because a server still has each of them.',
+    noWriteLost: 'No confirmed write was lost this time.',
   },
   marks: {
     row: 'you',

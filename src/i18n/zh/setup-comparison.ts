@@ -120,7 +120,7 @@ export const zhSetupComparison: SetupComparisonWords = {
       return `${formatMs(all)} 个请求中，${parts.join('，')}。`;
     },
     slowest: (ms) => `给客户端的最慢应答用时 ${formatMs(ms)} ms。`,
-    noWriteLost: '这一次已确认的写入没有丢失，因为每个写入都还有服务器存有。',
+    noWriteLost: '这一次，已确认的写入没有丢失。',
   },
   marks: {
     row: '操作',
