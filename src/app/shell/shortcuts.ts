@@ -3,7 +3,7 @@ import { isRunPausedBySheet } from '../store/modes/page-modes.js';
 import { currentStop } from '../store/playback/scenario-stops.js';
 import type { Raftarium } from '../store/store.js';
 import { toggleLinkCut } from '../features/controls/actions/toggle-link.js';
-import { loadLogQuestions } from '../features/explore/log-questions/lazy.js';
+import { findLoadedLogQuestions } from '../features/explore/log-questions/lazy.js';
 import {
   playbackActionForKey,
   type PlaybackTarget,
@@ -18,7 +18,7 @@ import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadCauses } from '../features/controls/why/lazy.js';
 import { loadFaults } from '../features/controls/faults/lazy.js';
 import { loadPredict } from '../features/controls/predict/lazy.js';
-import { isInClass } from '../store/modes/class-item.js';
+import { isInClass, showsLogsOfClass } from '../store/modes/class-item.js';
 import { mainViewOf } from '../store/modes/authored-picture.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
@@ -144,8 +144,13 @@ export function shortcutActionFor(
 function logAnswerActionFor(raftarium: Raftarium, key: string): (() => void) | null {
   const { presenting, logSheet } = raftarium.store.getState();
   if (!presenting && logSheet?.hidden.length === 0) return null;
-  const step = (direction: 1 | -1): void =>
-    void loadLogQuestions().then(({ stepLogSheet }) => stepLogSheet(raftarium, direction));
+  const step = (direction: 1 | -1) => {
+    const state = raftarium.store.getState();
+    const isAtEnd = state.activeClass?.slideAt(state) === 'end';
+    if (!isAtEnd && findLoadedLogQuestions()?.pageThroughAnswers(direction)) return;
+    if (showsLogsOfClass(state)) state.activeClass?.stepToItem(direction);
+    else raftarium.stepLogAnswers(direction);
+  };
   const player = { step, toggle: () => step(1), toStart() {}, toEnd() {} };
   return playbackActionForKey(player, key, presenting);
 }

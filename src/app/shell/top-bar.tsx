@@ -3,7 +3,7 @@ import { Suspense, type ReactNode } from 'react';
 import { ClassEditorButton } from '../features/teacher-tools/class-editor/class-editor-button.js';
 import { OpenFullPageLink } from '../features/sharing/embed/lazy.js';
 import { LogSheetButton } from '../features/explore/log-questions/log-sheet-button.js';
-import { openPresenterWindow } from '../features/presenting/presenter/presenter-window-lifecycle.js';
+import { openPresenterWindow } from '../features/presenting/presenter/open-presenter-window.js';
 import { ShareMenu } from '../features/sharing/share/share-menu.js';
 import { isInClass } from '../store/modes/class-item.js';
 import { useApp, useAppState, useWords } from '../ui/app-context.js';

@@ -43,7 +43,7 @@ export function lazyModule<Module>(importModule: () => Promise<Module>) {
       Fallback,
       () => (loaded === undefined ? undefined : select(loaded)),
     );
-  return { load, component };
+  return { load, component, findLoaded: (): Module | undefined => loaded };
 }
 
 /** Props are only passed on, so any type will do. */

@@ -1,6 +1,3 @@
-import { showsLogsOfClass } from '../../../store/modes/class-item.js';
-import type { Raftarium } from '../../../store/store.js';
-
 /**
  * The fraction of the viewport that a key press scrolls. It is below 1, so that a line that was cut off is fully
  * visible afterwards.
@@ -33,7 +30,7 @@ export function scrollToAnswer(section: Element): void {
  * Scrolls by a page through the revealed answers, and then to the next question. Returns false if there is nothing
  * more to show in that direction, so that the press can reveal or hide an answer.
  */
-function pageThroughAnswers(direction: 1 | -1): boolean {
+export function pageThroughAnswers(direction: 1 | -1): boolean {
   const sheet = document.querySelector('.sheet:has(.log-sheet, .log-slide)');
   if (sheet === null) return false;
   const view = viewOf(sheet);
@@ -55,12 +52,4 @@ function pageThroughAnswers(direction: 1 | -1): boolean {
     if (scroll(Math.min(page, section.getBoundingClientRect().bottom - view.bottom))) return true;
   }
   return false;
-}
-
-/** Handles a clicker's key. It pages through the answers, or else reveals or hides one, or goes to a class's next item. */
-export function stepLogSheet(raftarium: Raftarium, direction: 1 | -1): void {
-  const state = raftarium.store.getState();
-  if (state.activeClass?.slideAt(state) !== 'end' && pageThroughAnswers(direction)) return;
-  if (showsLogsOfClass(state)) state.activeClass?.stepToItem(direction);
-  else raftarium.stepLogAnswers(direction);
 }

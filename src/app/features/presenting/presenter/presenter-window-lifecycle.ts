@@ -1,17 +1,5 @@
 import type { Raftarium } from '../../../store/store.js';
-
-const WINDOW_NAME = 'raftarium-desk';
-
-/**
- * Opens the lecturer's popup. Browsers only allow a popup right after a click, so nothing may be fetched before this
- * call.
- */
-export function openPresenterWindow(raftarium: Raftarium): void {
-  const popup = window.open('', WINDOW_NAME, 'popup,width=1100,height=700');
-  if (popup === null) return;
-  raftarium.setPresenting(true);
-  raftarium.setPresenterWindow(popup);
-}
+import { openPresenterWindow, WINDOW_NAME } from './open-presenter-window.js';
 
 /** Leaves the popup open while the page reloads, because the new page could not open it without a click. */
 export function keepPresenterWindowForReload({ document: page }: Window, note: string): void {

@@ -315,17 +315,15 @@ describe('The log questions screen', () => {
     expect(raftarium.run()).toBe(freePlay);
   });
 
-  it('reveals one answer per clicker press, and stays open in presenter mode', async () => {
+  it('reveals one answer per clicker press, and stays open in presenter mode', () => {
     const raftarium = openPage({ question: FIGURE_8, hidden: LOG_ANSWER_NAMES });
     raftarium.setPresenting(true);
     vi.stubGlobal('document', { querySelector: () => null });
     onTestFinished(() => void vi.unstubAllGlobals());
-    const hiddenAfter = [];
-    for (const key of ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp']) {
+    const hiddenAfter = ['PageDown', 'ArrowRight', 'ArrowDown', 'PageDown', 'PageUp'].map((key) => {
       shortcutActionFor(raftarium, { key, shiftKey: false })?.();
-      await vi.dynamicImportSettled();
-      hiddenAfter.push(sheetOf(raftarium)?.hidden);
-    }
+      return sheetOf(raftarium)?.hidden;
+    });
     expect(hiddenAfter).toEqual([['elect', 'safe'], ['safe'], [], [], ['safe']]);
   });
 });
