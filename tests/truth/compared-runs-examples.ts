@@ -183,7 +183,7 @@ export const STAGED_COMPARISONS: readonly StagedComparison[] = [
     [600, write('L')],
     [700, kill('L')],
   ),
-  // The snapshot of a log that was begun anew does not contain the earlier write.
+  // The servers lose their logs, so a later snapshot does not contain the earlier write.
   staged(
     '1 confirmed write lost',
     { ...THREE, capabilities: ['snapshots'], settings: { snapshotAfter: 1 } },

@@ -4,8 +4,7 @@ import type { ComparisonVerdict } from '../../teaching/comparison/compare-summar
 import type { DiskLossKind } from '../../teaching/comparison/run-summary.js';
 import { formatMs, formatMsRange } from '../format-ms.js';
 
-const list = (items: readonly string[]): string =>
-  items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 const counted = (count: number, noun: string): string =>
   `${count === 0 ? 'no' : formatMs(count)} ${noun}${count === 1 ? '' : 's'}`;

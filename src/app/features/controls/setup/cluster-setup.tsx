@@ -16,7 +16,7 @@ import {
   setupDraftOf,
   runOriginOfDraft,
   settingsToApply,
-  withChange,
+  draftOverComparison,
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
@@ -38,7 +38,9 @@ export function ClusterSetupForm() {
   const [world] = useState(() => raftarium.playhead().moment.world);
   const [before] = useState(() => setupDraftOf(world));
   // Over a comparison, Setup starts from the compared setup, so that the user can adjust it.
-  const [initial] = useState(() => withChange(before, raftarium.store.getState().comparison));
+  const [initial] = useState(() =>
+    draftOverComparison(before, raftarium.store.getState().comparison),
+  );
   const [draft = initial, setDraft] = usePersistedDraft(SETUP_DRAFT_KEY);
   useBlurOnLeave();
   function onChange(changes: Partial<SetupDraft>): void {

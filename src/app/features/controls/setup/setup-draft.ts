@@ -137,7 +137,10 @@ export function setupChangeOf(before: SetupDraft, draft: SetupDraft): SetupChang
 }
 
 /** Returns a draft with the change that a comparison of the user's run shows, if one is open. */
-export function withChange(draft: SetupDraft, comparison: ComparisonSubject | null): SetupDraft {
+export function draftOverComparison(
+  draft: SetupDraft,
+  comparison: ComparisonSubject | null,
+): SetupDraft {
   if (comparison === null || typeof comparison === 'string') return draft;
   return { ...draft, ...comparison, settings: { ...draft.settings, ...comparison.settings } };
 }

@@ -85,7 +85,7 @@ export function ComparedRunPanel({ runs, side, text }: Props) {
         title={text.open}
         onClick={open}
       >
-        {'change' in compared && <span>{continueHere}</span>}
+        {!('capability' in compared) && <span>{continueHere}</span>}
         <ArrowUpRight size="1.3em" />
       </button>
       <AppProvider value={sideApp}>

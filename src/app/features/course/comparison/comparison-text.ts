@@ -64,7 +64,7 @@ export function comparisonStopHeadline(
 ): (Headline & { readonly side: ComparisonSide }) | null {
   const { time } = clock.getState();
   function headlinesOf(side: ComparisonSide): readonly Headline[] {
-    if ('stops' in compared)
+    if ('capability' in compared)
       return compared.stops[side]
         .filter(({ at }) => at === time)
         .map(({ title, why }) => ({

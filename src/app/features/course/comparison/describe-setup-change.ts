@@ -1,5 +1,4 @@
 import {
-  ETCD_CAPABILITIES,
   withRequiredCapabilities,
   type CapabilityName,
 } from '../../../../core/raft/capabilities.js';
@@ -7,6 +6,7 @@ import type { SetupChange, World } from '../../../../core/simulation/world.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
 import type { Language } from '../../../../i18n/languages.js';
+import { raftVariantOf } from '../../controls/capabilities/raft-variants.js';
 
 /** A label names at most this many changes. */
 const MAX_NAMED_CHANGES = 2;
@@ -33,7 +33,7 @@ export function describeSetupChange(
   const { preset = world.preset, settings = {} } = change;
   const capabilities = withRequiredCapabilities(change.capabilities ?? world.capabilities);
   const gained = mainAdditions(capabilities, world.capabilities);
-  const isEtcd = capabilities.join() === withRequiredCapabilities(ETCD_CAPABILITIES).join();
+  const isEtcd = raftVariantOf({ preset: 'figure-2', capabilities }) === 'etcd';
   const isMinimal = preset === 'memory-only';
   const { electionTimeout, heartbeatInterval, latency, loss, snapshotAfter } = settings;
   const added = [

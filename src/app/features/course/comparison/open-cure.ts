@@ -8,11 +8,12 @@ import { openScenario } from '../scenarios/open-scenario.js';
 /** Compares the user's run with a cure. If that is not possible, it opens the prepared comparison or scenario. */
 export async function openCure(raftarium: Raftarium, cure: CycleCure): Promise<void> {
   const change = changeForCure(cure, raftarium.playhead().moment.world);
-  const obstacle =
-    change && (await loadWithProgress(raftarium, findRepeatObstacle(raftarium, change)));
-  const isCancelled = change !== null && obstacle === null;
-  if (isCancelled) return;
-  if (obstacle === 'none') raftarium.setComparison(change);
-  else if (cure === 'pre-vote') raftarium.setComparison(cure);
+  if (change !== null) {
+    const obstacle = await loadWithProgress(raftarium, findRepeatObstacle(raftarium, change));
+    // The user has cancelled the check.
+    if (obstacle === null) return;
+    if (obstacle === 'none') return raftarium.setComparison(change);
+  }
+  if (cure === 'pre-vote') raftarium.setComparison(cure);
   else openScenario(raftarium, cure);
 }

@@ -121,7 +121,9 @@ function pairRuns(
     };
     const chartData = charts[side];
     const times =
-      'stops' in compared ? compared.stops[side].map(({ at }) => at) : listStopTimes(chartData);
+      'capability' in compared
+        ? compared.stops[side].map(({ at }) => at)
+        : listStopTimes(chartData);
     return { raftarium, frames, chartData, stopTimes: times.filter((at) => from < at && at < to) };
   }
 

@@ -55,8 +55,8 @@ export async function openClassItem(
 }
 
 /**
- * Makes the open run a scenario with the item's title, unless it is a lesson or a comparison, or already follows a scenario's stops.
- * Returns false if the user has cancelled the loading.
+ * Makes the open run a scenario with the item's title, unless it is a lesson or a comparison, or already follows a
+ * scenario's stops. Returns false if the user has cancelled the loading.
  */
 export async function addStopsToOwnRun(
   raftarium: Raftarium,

@@ -28,8 +28,8 @@ function startOfRun(page: Raftarium): { readonly moment: Moment; readonly time: 
 }
 
 /**
- * Returns the open run or comparison as an item, or the reason why a class cannot contain it. It plays from its start, or from the
- * moment that `chooseStart` returns for that start.
+ * Returns the open run or comparison as an item, or the reason why a class cannot contain it. A run plays from its
+ * start, or from the moment that `chooseStart` returns for that start.
  */
 export function itemOfCurrentRun(
   page: Raftarium,
