@@ -219,20 +219,21 @@ export class RpcMatcher {
     { exchange: name, to, path, body, arrives }: NodeStepEventRequest,
     input: NodeStepEventInput,
   ): readonly ObservedRequest[] {
-    if (this.#calls.has(name) || this.#lookahead.isFinished(name)) return [];
     const clientCall =
       path === '/request' && input.kind === 'command' ? this.#calls.get(input.exchange) : undefined;
+    if (clientCall !== undefined && path === '/request') {
+      const { command } = body;
+      const forwarded = { call: clientCall.id, node: from, leader: to, command };
+      this.#facts.push({ kind: 'client-forwarded', ...forwarded });
+    }
+    // If the receiver's report came first, there is no flight left to show.
+    if (this.#calls.has(name) || this.#lookahead.isFinished(name)) return [];
     const onBehalfOf = clientCall?.id ?? null;
     const call = this.#openCall(name, { path, request: body, from, to }, onBehalfOf);
     const arrival = this.#lookahead.arrivalOf(name);
     const outcome = this.#lookahead.outcomeOf(name);
     const loss = this.#lossOn(from, to, outcome);
     const end = outcome?.answered === false ? outcome.at : this.#expectedArrival(arrives);
-    if (clientCall !== undefined && path === '/request') {
-      const { command } = body;
-      const forwarded = { call: clientCall.id, node: from, leader: to, command };
-      this.#facts.push({ kind: 'client-forwarded', ...forwarded });
-    }
     if (arrival !== null) return [{ call, arrivesAt: arrival, lost: null, isUnseen: false }];
     // A receiver that the page cannot reach will not report the message's arrival.
     const isUnseen = loss === null && !this.#isReachable(to);

@@ -261,6 +261,11 @@ function flightsIn(run: LiveRun): readonly Exchange[] {
   return worldsOf(run).flatMap(({ exchanges }) => exchanges.filter(isInFlight));
 }
 
+const sortedFactKinds = (run: LiveRun) =>
+  worldsOf(run)
+    .flatMap(({ event }) => event.facts.map(({ kind }) => kind))
+    .toSorted();
+
 describe('A client’s command', () => {
   it('is reported when it arrives, when it is forwarded and when it gets its reply', () => {
     const processes = new SimulatedProcesses({ seed: 1 })
@@ -281,6 +286,22 @@ describe('A client’s command', () => {
     );
     expect(carried[0]).toMatchObject({ from: 'S1', to: 'S3', path: '/request' });
   });
+
+  it.each(ALL.flatMap((node) => [400, 1500].map((ms) => [node, ms] as const)))(
+    'has the same facts if the reports of %s are %i ms late',
+    (lateNode, ms) => {
+      const [punctual, late] = [0, ms].map((lateMs) => {
+        let isLate = false;
+        const delayOf = (node: NodeId) => 2 + (isLate && node === lateNode ? lateMs : 0);
+        const processes = new SimulatedProcesses({ seed: 1 }, { delayOf }).advanceBy(1000);
+        isLate = true;
+        processes.apply({ do: 'request', to: 'S1', command: 'SET x = 5' }).advanceBy(300);
+        return playLiveRun(processes.arrivals);
+      }) as [LiveRun, LiveRun];
+      expect(sortedFactKinds(late)).toEqual(sortedFactKinds(punctual));
+      expect([...late.tip.record.calls.ended]).toMatchObject([{ forwardedTo: 'S3' }]);
+    },
+  );
 });
 
 /** S1's events take 60 ms longer than the others'. */
