@@ -23,13 +23,14 @@ import { storyPattern } from './support/story-pattern.js';
 
 const NODES = ['S1', 'S2', 'S3'] as const;
 
-/** A real cluster of three nodes for each test. */
-const test = base.extend<{ faults: boolean; real: LocalCluster }>({
+/** A real cluster of three nodes for each test. Its first leader stays on a busy machine, unless `reelects` is set. */
+const test = base.extend<{ faults: boolean; reelects: boolean; real: LocalCluster }>({
   faults: [true, { option: true }],
-  real: async ({ baseURL, faults }, provide) => {
+  reelects: [false, { option: true }],
+  real: async ({ baseURL, faults, reelects }, provide) => {
     const cors = ['--cors', baseURL ?? ''];
     const cluster = await startCluster(3, [
-      ...SLOW_ELECTION_ARGS,
+      ...(reelects ? SLOW_ELECTION_ARGS : ['--election=60000-60000']),
       ...cors,
       ...(faults ? ['--allow-faults'] : []),
     ]);
@@ -128,6 +129,10 @@ test.describe('The page attached to a real cluster', () => {
     await page.getByRole('button', { name: '暂停' }).first().click();
     await expectNoAxeViolations(page, 'attached, in Chinese');
   });
+});
+
+test.describe('The page attached to a real cluster that holds elections', () => {
+  test.use({ reelects: true });
 
   test('shows a node that is killed, restarted, paused and stopped', async ({
     app,
