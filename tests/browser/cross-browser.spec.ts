@@ -12,8 +12,8 @@ test.describe.configure({ mode: 'default' });
 const LAPTOP = { width: 1366, height: 625 };
 const PHONE = { width: 390, height: 664 };
 
-test('A first visit starts after its prerendered picture', async ({ anyBrowser, baseURL }) => {
-  const page = await anyBrowser.newPage({ viewport: LAPTOP, permissions: [] });
+test('A first visit starts after its prerendered picture', async ({ openWindow, baseURL }) => {
+  const page = await openWindow(LAPTOP);
   await page.goto(`${baseURL}/`);
   await expect.poll(() => page.evaluate(() => 'raftarium' in window, undefined)).toBe(true);
   // `first-view.inline.ts` has moved the content of the template that it chose into the page.

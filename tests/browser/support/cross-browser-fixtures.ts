@@ -82,7 +82,10 @@ const FAST_POLLING = { intervals: [10, 20, 50, 100] };
 
 /** Tests that run in the project's engine: Chromium's, or another one. */
 export const test = base.extend<
-  { visit: (window: ViewportSize) => Promise<Visitor> },
+  {
+    openWindow: (size: ViewportSize) => Promise<DrivenPage>;
+    visit: (size: ViewportSize) => Promise<Visitor>;
+  },
   { other: OtherBrowser | null; anyBrowser: DrivenBrowser }
 >({
   other: [null, { option: true, scope: 'worker' }],
@@ -96,11 +99,21 @@ export const test = base.extend<
     },
     { scope: 'worker' },
   ],
-  /** Opens the page in a new window, with the run at its beginning. */
-  visit: async ({ anyBrowser, baseURL }, provide) => {
+  /** Opens an empty window, and closes the one before. In WebKit, each window has a compositor that draws with OpenGL. */
+  openWindow: async ({ anyBrowser }, provide) => {
+    let page: DrivenPage | undefined;
     await provide(async (viewport) => {
+      await page?.close();
       // Headless Chromium denies the clipboard unless it is granted, even during a click.
-      const page = await anyBrowser.newPage({ viewport, permissions: ['clipboard-write'] });
+      page = await anyBrowser.newPage({ viewport, permissions: ['clipboard-write'] });
+      return page;
+    });
+    await page?.close();
+  },
+  /** Opens the page in a new window, with the run at its beginning. */
+  visit: async ({ openWindow, baseURL }, provide) => {
+    await provide(async (size) => {
+      const page = await openWindow(size);
       await page.goto(`${baseURL}/?play=no`);
       const visitor = new Visitor(page);
       await visitor.expectText('h1', situationPattern('three-nodes'));

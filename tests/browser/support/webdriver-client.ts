@@ -15,6 +15,7 @@ import type { Page, ViewportSize } from '@playwright/test';
 export interface DrivenPage extends Pick<Page, 'evaluate'> {
   goto(address: string): Promise<unknown>;
   screenshot(): Promise<Buffer>;
+  close(): Promise<void>;
   readonly keyboard: { press(key: string): Promise<void> };
   readonly mouse: { click(x: number, y: number): Promise<void> };
 }
@@ -109,7 +110,8 @@ async function launchWebKit(path: string): Promise<DrivenBrowser> {
   const DISPLAY = `:${await waitForOutput(screen, /^(\d+)$/)}`;
   const port = await findFreePort();
   const driver = spawn(path, [`--port=${port}`], {
-    env: { ...process.env, DISPLAY },
+    // Without a GPU, Mesa can crash if two threads draw at once. This leaves OpenGL to the compositor's thread.
+    env: { ...process.env, DISPLAY, WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' },
     stdio: 'ignore',
   });
   const send = async (command: string, parameters?: object) => {
@@ -165,12 +167,17 @@ async function createDrivenBrowser(
       const before = await handles();
       // Only such a window can be as narrow as a phone.
       await page.evaluate(
-        (size) => void open('', '', `popup,${size}`),
+        (size) => Reflect.set(window, 'popup', open('', '', `popup,${size}`)),
         `width=${width},height=${height}`,
       );
       const handle = (await handles()).find((one) => !before.includes(one));
       await send('window', { handle });
-      return page;
+      const close = async () => {
+        await send('window', { handle: first });
+        await page.evaluate(() => Reflect.get(window, 'popup').close());
+        while ((await handles()).includes(handle!)) await sleep(20);
+      };
+      return { ...page, close };
     },
     close: async () => {
       for (const program of programs) program.kill();
@@ -178,7 +185,7 @@ async function createDrivenBrowser(
   };
 }
 
-function createDrivenPage(send: SendCommand): DrivenPage {
+function createDrivenPage(send: SendCommand): Omit<DrivenPage, 'close'> {
   const performActions = async (source: object) => {
     await send('actions', { actions: [source] });
   };
