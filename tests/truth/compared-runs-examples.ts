@@ -123,9 +123,9 @@ export const STAGED_COMPARISONS: readonly StagedComparison[] = [
   staged(
     'The longest log repair took',
     THREE,
-    SLOW_NETWORK,
-    [600, write('L')],
-    ...reboot(900, 'wipe', 'F1'),
+    { settings: { entriesPerRequest: 1 } },
+    ...Array.from({ length: 12 }, (_, i): TimedAction => [600 + 50 * i, write('L', i)]),
+    ...reboot(1300, 'wipe', 'F1'),
   ),
   staged(
     'No confirmed write was lost',

@@ -35,6 +35,8 @@ export interface SetupComparison {
   readonly from: number;
   readonly to: number;
   readonly hasOtherRandomFaults: boolean;
+  /** The shorter of the two setups' intervals, in ms. */
+  readonly heartbeatInterval: number;
 }
 
 /** Why a run cannot be repeated. */
@@ -119,6 +121,10 @@ export function* compareSetups(
     from,
     to,
     hasOtherRandomFaults,
+    heartbeatInterval: Math.min(
+      tip.world.settings.heartbeatInterval,
+      change.settings?.heartbeatInterval ?? Infinity,
+    ),
   };
 }
 

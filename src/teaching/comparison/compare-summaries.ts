@@ -1,4 +1,5 @@
 import { deepEqual } from 'fast-equals';
+import type { SetupComparison } from './compare-setups.js';
 import type { RunSummary } from './run-summary.js';
 
 /** A figure of a run for which less is better. It is null where the two runs cannot be compared by it. */
@@ -55,23 +56,30 @@ const MIN_RELATIVE_DIFFERENCE = 0.25;
 /** The same holds for times that differ by no more than this many ms. */
 const MAX_JITTER_MS = 30;
 
-function isClear({ measure, before, after }: RunDifference): boolean {
-  const least = Math.max(
-    MIN_RELATIVE_DIFFERENCE * Math.max(before, after),
-    measure.endsWith('Ms') ? MAX_JITTER_MS : 0,
-  );
-  return Math.abs(after - before) > least;
+/** Returns the difference in a figure that chance can cause, however small the figure is. */
+function jitterOf(measure: MeasureName, heartbeatInterval: number): number {
+  // After a fault, a repair also waits for the next heartbeat.
+  if (measure === 'longestRepairMs') return MAX_JITTER_MS + heartbeatInterval;
+  return measure.endsWith('Ms') ? MAX_JITTER_MS : 0;
 }
+
+const isClear = ({ measure, before, after }: RunDifference, heartbeatInterval: number): boolean =>
+  Math.abs(after - before) >
+  Math.max(MIN_RELATIVE_DIFFERENCE * Math.max(before, after), jitterOf(measure, heartbeatInterval));
 
 const isGain = ({ before, after }: RunDifference): boolean => after < before;
 
 /** Judges how a run with a changed setup went, compared with the original. */
-export function compareSummaries(original: RunSummary, changed: RunSummary): ComparisonVerdict {
+export function compareSummaries({
+  without: { summary: original },
+  with: { summary: changed },
+  heartbeatInterval,
+}: SetupComparison): ComparisonVerdict {
   const all = (Object.entries(MEASURES) as [MeasureName, Measure][]).flatMap(([measure, of]) => {
     const [before, after] = [of(original, changed), of(changed, original)];
     return before === null || after === null || before === after ? [] : { measure, before, after };
   });
-  const [first, ...others] = all.filter(isClear);
+  const [first, ...others] = all.filter((one) => isClear(one, heartbeatInterval));
   if (first === undefined)
     return {
       result: deepEqual(original, changed) ? 'same' : 'similar',

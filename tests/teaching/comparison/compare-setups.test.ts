@@ -7,6 +7,7 @@ import {
   compareSetups,
   type SummarizedBranch,
 } from '../../../src/teaching/comparison/compare-setups.js';
+import { compareSummaries } from '../../../src/teaching/comparison/compare-summaries.js';
 import { changeForCure } from '../../../src/teaching/comparison/cure-change.js';
 import { compareOrThrow, playOwnRun } from '../../support/compared-runs.js';
 
@@ -36,6 +37,23 @@ describe('a run that is repeated with another setup', () => {
     );
     expect(gaps[1]).toEqual(gaps[0]);
     expect(compared.with.offset).toBeGreaterThan(800);
+  });
+
+  it('is no better for a repair that only met an earlier heartbeat', () => {
+    const own = playOwnRun({ seed: 30 }, (_, [node = '']) => [
+      [700, { do: 'kill', node }],
+      [800, WRITE],
+      [1300, { do: 'restart', node }],
+    ]);
+    const compared = compareOrThrow(own, PRE_VOTE);
+    const times = [compared.without, compared.with].map(({ summary }) => summary.longestRepairMs);
+    expect(times).toEqual([107, 3]);
+    expect(compareSummaries(compared).result).toBe('similar');
+    const withQuickHeartbeats = compareOrThrow(own, { settings: { heartbeatInterval: 10 } });
+    expect(compareSummaries(withQuickHeartbeats)).toMatchObject({
+      result: 'better',
+      differences: [{ measure: 'longestRepairMs' }],
+    });
   });
 
   it('has the same first leader, even if another server would have won', () => {

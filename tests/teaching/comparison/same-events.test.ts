@@ -26,9 +26,10 @@ function eventsOf({ run, branch }: BranchOfRun, to: number): readonly string[] {
 /** Repeats a run with no change, and returns what the repetition and the original must have in common. */
 function repeatUnchanged(own: BranchOfRun): readonly [repetition: object, original: object] {
   const data = own.run.toData();
-  const { without, with: repeated, to, hasOtherRandomFaults } = compareOrThrow(own, {});
+  const comparison = compareOrThrow(own, {});
+  const { without, with: repeated, to, hasOtherRandomFaults } = comparison;
   const { marks, offset } = repeated;
-  const { result } = compareSummaries(without.summary, repeated.summary);
+  const { result } = compareSummaries(comparison);
   return [
     {
       data: own.run.toData(),

@@ -75,12 +75,11 @@ function describeVerdict(
   words: SetupComparisonWords,
   page: Words,
 ): Headline {
-  const { without, with: changed, hasOtherRandomFaults } = comparison;
-  const { result, differences } = compareSummaries(without.summary, changed.summary);
+  const { result, differences } = compareSummaries(comparison);
   const [first = result === 'same' ? words.noDifference : words.noClearDifference, second] =
     differences.map((one) => describeDifference(one, comparison, words, page));
   // Anything else that differs between the runs matters more than a second result, which the rows also show.
-  const next = hasOtherRandomFaults
+  const next = comparison.hasOtherRandomFaults
     ? words.otherRandomFaults
     : (describeOtherAction(comparison, words, page) ?? second);
   return {
