@@ -34,6 +34,7 @@ async function switchOnPreVote(app: RaftariumPage): Promise<void> {
 
 async function compareWithPreVote(app: RaftariumPage): Promise<void> {
   await switchOnPreVote(app);
+  await expect(app.sheet().locator('.primary')).toHaveText(enCapabilities.compareWithMyRun);
   await compareButton(app.page).click();
   await expect(app.headline).toHaveText(VERDICT);
 }
@@ -127,14 +128,18 @@ test('A typed timeout stays random, and Setup reopens with the compared change',
   await cutOneLink(app);
   const { lowest, highest, electionTimeout } = enClusterSetup;
   const sheet = await app.openSetup();
-  await sheet.getByRole('spinbutton', { name: lowest(electionTimeout) }).fill('1000');
-  await page.keyboard.press('Enter');
+  await sheet.getByRole('spinbutton', { name: lowest(electionTimeout) }).selectText();
+  await page.keyboard.type('1000');
+  const longest = sheet.getByRole('spinbutton', { name: highest(electionTimeout) });
+  await expect(longest).toHaveValue('2000');
+  await expect(sheet).not.toContainText(enClusterSetup.heartbeatTooSlow);
+  await page.keyboard.press('Backspace');
+  await expect(longest).toHaveValue('300');
+  await page.keyboard.type('0');
   await compareButton(page).click();
   await expect(app.headline).toContainText('With timeouts of 1,000–2,000 ms');
   await app.openSetup();
-  await expect(sheet.getByRole('spinbutton', { name: highest(electionTimeout) })).toHaveValue(
-    '2000',
-  );
+  await expect(longest).toHaveValue('2000');
   await app.confirmSetup();
   await expect(app.cluster).toBeVisible();
 });

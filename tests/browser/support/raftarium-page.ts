@@ -310,9 +310,12 @@ export class RaftariumPage {
     await this.confirmSetup();
   }
 
-  /** Presses the black button of Setup, which starts a new cluster or applies the settings to this run. */
+  /** Applies the settings to this run if Setup offers that, and otherwise starts a new cluster. */
   async confirmSetup(): Promise<void> {
-    await this.sheet().locator('.primary').click();
+    await this.sheet()
+      .locator('.setup > header :is([data-acts], button:last-child)')
+      .first()
+      .click();
     await expect(this.sheet()).toBeHidden();
   }
 

@@ -52,6 +52,8 @@ export function ClusterSetupForm() {
   const offer = useComparisonOffer(before, draft);
   const draftNote = hasActed ? words.compareNote : words.draftNote;
   const obstacleId = useId();
+  // The black button keeps the user's run if it can.
+  const suggested = settings !== null ? 'apply' : offer?.obstacle === null ? 'compare' : 'start';
   const withLogs = isOwnRun
     ? withInitialLogs(runOriginOfDraft(draft), raftarium.run().origin)
     : null;
@@ -95,6 +97,7 @@ export function ClusterSetupForm() {
           {offer !== null && (
             <button
               type="button"
+              className={suggested === 'compare' ? 'primary' : undefined}
               disabled={offer.obstacle !== null}
               aria-describedby={obstacleId}
               title={offer.obstacle ? capabilityTexts.obstacles[offer.obstacle] : undefined}
@@ -126,7 +129,7 @@ export function ClusterSetupForm() {
           )}
           <button
             type="button"
-            className={settings === null ? 'primary' : undefined}
+            className={suggested === 'start' ? 'primary' : undefined}
             onClick={confirmWith(() => raftarium.startNewRun(runOriginOfDraft(draft)))}
           >
             {words.start} <ArrowRight size="1.1em" aria-hidden="true" />

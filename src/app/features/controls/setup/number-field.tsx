@@ -16,6 +16,7 @@ interface NumberInputProps {
   readonly limit: NumberRange;
   /** Values in this range take effect while they are typed. */
   readonly typingLimit?: NumberRange;
+  readonly onFocus?: () => void;
   readonly onChange: (value: number) => void;
 }
 
@@ -40,6 +41,7 @@ export function NumberInput({
   value,
   limit: [min, max],
   typingLimit,
+  onFocus,
   onChange,
 }: NumberInputProps) {
   const input = useRef<HTMLInputElement>(null);
@@ -68,6 +70,7 @@ export function NumberInput({
         if (typingLimit && Number.isInteger(typed) && isInRange(typed, typingLimit))
           onChange(typed);
       }}
+      onFocus={onFocus}
       onBlur={commit}
       onKeyDown={(event) => {
         if (event.key === 'Enter') commit();

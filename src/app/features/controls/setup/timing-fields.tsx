@@ -1,6 +1,6 @@
 import { deepEqual } from 'fast-equals';
 import { Dices } from 'lucide-react';
-import type { PropsWithChildren, ReactNode } from 'react';
+import { useRef, type PropsWithChildren, type ReactNode } from 'react';
 import {
   DEFAULT_ENTRIES_PER_REQUEST,
   DEFAULTS_WITH_BATCH_SIZE,
@@ -144,21 +144,23 @@ interface RangeProps {
 }
 
 /**
- * Two inputs for a range. Raising the minimum above the maximum also raises the maximum, and vice versa. That
- * adjustment waits until the user has finished typing.
+ * Two inputs for a range. Raising the minimum above the maximum also raises the maximum, and vice versa. A maximum
+ * below the minimum waits until the user has finished typing, because more digits may follow.
  */
 function RangeInputs({ name, value: [min, max], limit, ratio = 1, onChange }: RangeProps) {
   const words = useClusterSetupWords();
+  const maxOnFocus = useRef(max);
+  const maxFor = (value: number): number =>
+    value > maxOnFocus.current ? Math.min(limit[1], ratio * value) : maxOnFocus.current;
   return (
     <>
       <NumberInput
         label={words.lowest(name)}
         value={min}
         limit={limit}
-        typingLimit={[limit[0], max]}
-        onChange={(value) =>
-          onChange([value, value > max ? Math.min(limit[1], ratio * value) : max])
-        }
+        typingLimit={limit}
+        onFocus={() => (maxOnFocus.current = max)}
+        onChange={(value) => onChange([value, maxFor(value)])}
       />
       {words.to}
       <NumberInput
