@@ -138,7 +138,7 @@ test('The run plays on under the speed menu, and says that it waits under any ot
   page,
 }) => {
   const time = () => page.evaluate('raftarium.world().time');
-  const note = page.getByText(words.page.playback.held);
+  const note = page.getByText(words.page.playback.paused);
   await app.openEmptyRun();
   await app.playButton.click();
   await app.speedButton.click();
@@ -163,7 +163,7 @@ test('The note that the run waits does not cover the button of the branches', as
   await app.sendCommand('SET x = 6');
   await page.evaluate('raftarium.play()');
   await app.openMore();
-  const note = (await page.getByText(words.page.playback.held).boundingBox())!;
+  const note = (await page.getByText(words.page.playback.paused).boundingBox())!;
   const button = (await page.locator('.timeline-buttons > button').first().boundingBox())!;
   expect(note.x + note.width).toBeLessThan(button.x);
 });

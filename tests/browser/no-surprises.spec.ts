@@ -1,5 +1,6 @@
 /* The page does not move under the pointer, and it does not stay paused unnoticed. */
 import { words } from '../support/words.js';
+import { boundingBoxOf } from './support/bounding-box.js';
 import { expect, test } from './support/fixtures.js';
 
 test('The user’s tab returns when they click beside the selected server', async ({ app, page }) => {
@@ -32,14 +33,76 @@ test('A double click does not press the button that replaces the first one', asy
   await page.mouse.up({ clickCount: 2 });
   await expect(page.locator('#pressed')).toHaveCount(0);
   await expect(app.nodes()).toHaveCount(3);
+});
 
-  await test.step('Both clicks count on a button that stays', async () => {
-    await app.pauseButton.click();
-    await app.advance(400);
-    await app.sendButton.dblclick({ delay: 60 });
-    await app.advance(200);
-    await expect(app.entries('S1')).toHaveCount(2);
+test('Impatient clicks do not open the lesson whose button appears under them', async ({
+  app,
+  page,
+}) => {
+  await app.openPaused();
+  const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
+  await offer.waitFor();
+  const { x, y, width, height } = await boundingBoxOf(offer);
+  const input = await page.context().newCDPSession(page);
+  const start = Date.now() / 1000;
+  /** Gives the click its own time, so that a slow machine does not spread the clicks. */
+  async function clickAt(seconds: number): Promise<void> {
+    const click = { x: x + width / 2, y: y + height / 2, button: 'left', clickCount: 1 } as const;
+    for (const type of ['mousePressed', 'mouseReleased'] as const)
+      await input.send('Input.dispatchMouseEvent', { ...click, type, timestamp: start + seconds });
+  }
+  await offer.evaluate((button) => {
+    button.addEventListener('click', () => (document.body.id = 'pressed'));
+    button.inert = true;
   });
+  await clickAt(0);
+  await page.locator('[inert][data-opens-lesson]').evaluate((one) => one.removeAttribute('inert'));
+  for (const seconds of [0.6, 1.2, 1.8]) await clickAt(seconds);
+  await expect(page.locator('#pressed')).toHaveCount(0);
+  await clickAt(3);
+  await expect(page.locator('.lesson-card')).toBeVisible();
+});
+
+test('Send takes a suggestion only once it could be seen', async ({ app, page }) => {
+  await app.openPaused();
+  await app.advance(400);
+  const input = await page.context().newCDPSession(page);
+  const start = Date.now() / 1000;
+  const { x, y } = await boundingBoxOf(app.sendButton);
+  await app.commandField.fill('SET y = 2');
+  // Three impatient clicks, two writes in a row, and a double click.
+  for (const seconds of [0, 0.15, 0.6, 1.2, 1.5, 3, 3.15]) {
+    const click = { x: x + 9, y: y + 9, button: 'left', clickCount: 1 } as const;
+    for (const type of ['mousePressed', 'mouseReleased'] as const)
+      await input.send('Input.dispatchMouseEvent', { ...click, type, timestamp: start + seconds });
+  }
+  await app.waitForTap();
+  await app.advance(200);
+  await expect(app.entries('S1')).toHaveCount(4);
+});
+
+test('A second Enter does not send the next suggestion', async ({ app, page }) => {
+  await page.clock.install();
+  await app.openPaused();
+  await app.advance(400);
+  await app.commandField.fill('SET y = 2');
+  await page.clock.pauseAt(Date.now() + 3_600_000);
+  for (const key of ['Enter', 'Enter']) await page.keyboard.press(key);
+  await page.clock.resume();
+  await app.advance(200);
+  await expect(app.entries('S1')).toHaveCount(1);
+});
+
+test('A paused run says so under a title that asks what will happen', async ({ app }) => {
+  await app.openPaused();
+  await app.advance(400);
+  const tag = app.headlineRegion.getByText(words.page.playback.paused, { exact: true });
+  await expect(tag).toBeHidden();
+  await app.action('crashLeader').click();
+  await expect(app.headline).toHaveText(/\?$/);
+  await expect(tag).toBeVisible();
+  await app.playButton.click();
+  await expect(tag).toBeHidden();
 });
 
 test('The run plays again after Share, each sheet, and an action that follows a drag', async ({

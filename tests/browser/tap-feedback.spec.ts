@@ -10,9 +10,9 @@ async function tap(page: Page, button: Locator): Promise<void> {
   await page.touchscreen.tap(x + width / 2, y + height / 2);
 }
 
-const commandsOfLeader = (page: Page) =>
+const commandsOfCrashedServer = (page: Page) =>
   page.evaluate<string[]>(
-    '[...raftarium.world().servers.find(({ node }) => node.leadership).node.log].map(({ command }) => command)',
+    "[...raftarium.world().servers.find(({ status }) => status === 'down').node.log].map(({ command }) => command)",
   );
 
 // With the clock paused, no frame is drawn until a test lets time pass.
@@ -36,11 +36,10 @@ test('A tapped button is drawn as pressed, and acts after that frame', async ({ 
 test('Two taps within one frame act twice, in order', async ({ app, page }) => {
   await app.commandField.fill('SET first = 1');
   await tap(page, app.sendButton);
-  await tap(page, app.sendButton);
+  await tap(page, app.action('crashLeader'));
   await page.clock.runFor(20);
   await app.waitForTap();
-  const commands = await commandsOfLeader(page);
-  expect(commands).toEqual(['SET first = 1', expect.not.stringContaining('first = 1')]);
+  expect(await commandsOfCrashedServer(page)).toEqual(['SET first = 1']);
 });
 
 test('A tap acts on the moment at which it was made, while the run plays', async ({

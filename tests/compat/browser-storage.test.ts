@@ -13,6 +13,7 @@ import {
 } from '../../src/app/features/course/progress/progress-storage.js';
 import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage-sync.js';
 import { readPreferences, writePreferences } from '../../src/app/store/state/preferences.js';
+import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
@@ -186,14 +187,30 @@ describe('sessionStorage', () => {
       runFile,
       ADDRESS,
       null,
-      expect.any(Object),
+      [expect.objectContaining({ mode: 'detour' })],
       { covered: runFile, replaced: null, undone: null },
       null,
-      false,
+      {
+        chosenView: null,
+        logView: 'logs',
+        baseTab: 'story',
+        areControlsRequested: false,
+        wantsToPlay: true,
+      },
     ]);
-    expect(String(new FieldNames().add('detour', saved[4]))).toBe(
-      'detour.lesson[].said: 0\ndetour.lesson[]: path said step\ndetour: branch events lesson tab time\n',
+    expect(String(new FieldNames().add('modes', saved[4]))).toBe(
+      'modes[].lesson[].said: 0\nmodes[].lesson[]: path said step\nmodes[]: branch events lesson mode tab time\n',
     );
+  });
+
+  it('opens the detour and By hand of version 0.1.0 as modes', () => {
+    const detour = { branch: 0, events: 9, time: 200, tab: 'votes', lesson: null };
+    const old = [false, '{}', ADDRESS, null, detour, null, null, true];
+    session.set('raftarium.run', JSON.stringify(old));
+    expect(takeSavedBrowserTab()).toMatchObject({
+      modes: [{ ...detour, mode: 'detour' }, { mode: 'by-hand' }],
+      choices: null,
+    });
   });
 
   it('holds a recorded run and its branches with the released fields', async () => {

@@ -43,7 +43,7 @@ it.each([
 });
 
 it('finds By hand switched on in the tab', () => {
-  expect(takeSavedBrowserTab()?.isByHand).toBe(true);
+  expect(takeSavedBrowserTab()?.modes).toEqual([{ mode: 'by-hand' }]);
 });
 
 it('stops a scenario after its events', () => {

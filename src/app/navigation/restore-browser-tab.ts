@@ -7,10 +7,9 @@ import { openRunDocumentWithProgress } from '../store/runs/run-document.js';
 import { LESSON_EDITOR_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import type { SavedBrowserTab } from '../store/runs/saved-browser-tab.js';
-import { restoreStoredDetour } from './stored-detour.js';
+import { restoreModes } from './stored-modes.js';
 import { isRecordedRun, type StoredTraceFiles } from '../store/runs/stored-trace-files.js';
 import { MAX_OPENED_BYTES, openUserFiles } from '../features/explore/open-files/open-files.js';
-import { loadFaults } from '../features/controls/faults/lazy.js';
 import { loadLesson } from '../features/course/lesson/lazy.js';
 
 function parseStoredFile(file: SavedBrowserTab['run'] | null | undefined): ScenarioDocument | null {
@@ -30,8 +29,9 @@ async function reopen(
 }
 
 /** The run that was open, if it is the user's own. */
-function openOwnRunOf({ run, detour, ownRuns }: SavedBrowserTab): ScenarioDocument | null {
-  if (ownRuns?.covered != null || detour?.lesson != null) return null;
+function openOwnRunOf({ run, modes, ownRuns }: SavedBrowserTab): ScenarioDocument | null {
+  const isInLesson = modes.some((one) => one.mode === 'detour' && one.lesson !== null);
+  if (ownRuns?.covered != null || isInLesson) return null;
   const document = parseStoredFile(run);
   return document?.runDescription === undefined ? document : null;
 }
@@ -80,23 +80,34 @@ export async function restoreSavedBrowserTab(
   tab: SavedBrowserTab,
   hasOwnRun = false,
 ): Promise<boolean> {
-  const { playing, run, detour, leaderAttempt } = tab;
-  if (typeof run !== 'string') return restoreTraceFiles(raftarium, run, detour);
+  const { playing, run, modes, leaderAttempt, choices } = tab;
+  if (typeof run !== 'string') return restoreTraceFiles(raftarium, run, tab);
   const isOpen =
     openOwnRunOf(tab) === null ? await reopen(raftarium, parseStoredFile(run), false) : hasOwnRun;
   if (!isOpen) return false;
   const { runDescription } = raftarium.store.getState();
   const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN_DRAFT_KEY) === true;
-  if (runDescription?.lesson !== undefined && !wasEditing)
+  if (runDescription?.lesson !== undefined && !wasEditing) {
     (await loadLesson()).resumeLesson(raftarium, runDescription);
-  else {
-    if (detour !== null) await restoreStoredDetour(raftarium, detour);
+    // The lesson opens its step anew, without the branch of a detour.
+    await restoreModes(
+      raftarium,
+      modes.filter(({ mode }) => mode !== 'detour'),
+    );
+  } else {
     if (leaderAttempt) raftarium.restoreLeaderAttempt(leaderAttempt);
+    await restoreModes(raftarium, modes);
+    restoreChoices(raftarium, choices);
     if (playing) raftarium.play();
   }
-  if (tab.isByHand === true) (await loadFaults()).startManualMode(raftarium);
   if (wasEditing) raftarium.toggleSheet('make');
   return true;
+}
+
+function restoreChoices({ store }: Raftarium, choices: SavedBrowserTab['choices']): void {
+  if (!choices) return;
+  const wantsToPlay = choices.wantsToPlay || store.getState().playing;
+  store.setState({ ...choices, tab: choices.baseTab, wantsToPlay });
 }
 
 /**
@@ -106,7 +117,7 @@ export async function restoreSavedBrowserTab(
 async function restoreTraceFiles(
   raftarium: Raftarium,
   { names, packed, cluster, branches, branch, events, noDisk, split }: StoredTraceFiles,
-  detour: SavedBrowserTab['detour'],
+  { modes, choices }: SavedBrowserTab,
 ): Promise<boolean> {
   const texts = await Promise.all(
     (packed ?? []).map((one) => inflateFromBase64Url(one, MAX_OPENED_BYTES)),
@@ -133,7 +144,8 @@ async function restoreTraceFiles(
   raftarium.clearUndoHistory();
   raftarium.goToBranch(run.branches[branch]?.id ?? 0);
   raftarium.seekEvent(events);
-  if (detour !== null) await restoreStoredDetour(raftarium, detour);
+  await restoreModes(raftarium, modes);
+  restoreChoices(raftarium, choices);
   // Open Inspect on a simulated branch, because that tab shows how the branch differs from the recording.
   if (branch > 0) raftarium.selectTab('inspect');
   return true;

@@ -1,6 +1,6 @@
 import { formatRunFile } from '../../formats/run-file.js';
 import { asksAboutUnreadText } from '../store/actions/log-sheet-actions.js';
-import { byHandToolOf, type SuspendedRun } from '../store/state/app-state.js';
+import type { SuspendedRun } from '../store/state/app-state.js';
 import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
@@ -18,7 +18,7 @@ import {
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
-import { serializeDetour } from './stored-detour.js';
+import { serializeModes } from './stored-modes.js';
 import { suspendedClassItem } from '../store/modes/class-item.js';
 
 /** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
@@ -26,13 +26,12 @@ export function saveBrowserTab(
   raftarium: Raftarium,
   { replacesLastVisit = true } = {},
 ): SavedBrowserTab['run'] | null {
-  const { playing, previousRun, leaderAttempt, branch, sheet, tool } = raftarium.store.getState();
+  const state = raftarium.store.getState();
+  const { playing, previousRun, leaderAttempt, branch, sheet } = state;
+  const { chosenView, logView, baseTab, areControlsRequested, wantsToPlay } = state;
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
-  raftarium.drafts.write(
-    UNREAD_LOGS_OPEN_DRAFT_KEY,
-    asksAboutUnreadText(raftarium.store.getState()) || undefined,
-  );
+  raftarium.drafts.write(UNREAD_LOGS_OPEN_DRAFT_KEY, asksAboutUnreadText(state) || undefined);
   // Save a recording's original files, because it cannot be restored from a run file.
   const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();
@@ -43,9 +42,9 @@ export function saveBrowserTab(
     // If the address did not open, this run is not its content, and a reload must try the address again.
     url: hasUnfetchedFile(raftarium) ? pageBaseUrl() : window.location.href,
     previousRun: null,
-    detour: serializeDetour(raftarium),
+    modes: serializeModes(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
-    isByHand: byHandToolOf(tool) !== undefined,
+    choices: { chosenView, logView, baseTab, areControlsRequested, wantsToPlay },
   };
   // If storage is full, retry without the least important runs.
   const isSaved =

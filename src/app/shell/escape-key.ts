@@ -35,9 +35,10 @@ export function handleEscapeKey(raftarium: Raftarium): void {
     panelVisibilityOf(state, raftarium.run().isRecorded) === 'shown'
   ) {
     raftarium.hideControls();
+    raftarium.closeCauses();
   } else if (isRunInView && hasSomethingToDismiss(state)) {
     raftarium.select(null);
-    raftarium.highlightCauses(null);
+    raftarium.closeCauses();
     raftarium.selectTab(state.baseTab);
     raftarium.setPanelExpanded(false);
   } else if (mayExit && canExitPageMode(state)) {

@@ -4,7 +4,7 @@
  */
 import type { WaitingTap } from '../store/actions/waiting-tap.js';
 import { yieldToBrowser } from '../store/util/time-slicing.js';
-import { createDoubleClickGuard } from './double-click-guard.js';
+import { installExtraPressGuard } from './extra-press-guard.js';
 
 const ACTING_BUTTON = 'button[data-acts]:not([aria-disabled="true"])';
 
@@ -32,7 +32,7 @@ export function installTapFeedback(tap: WaitingTap, view: Window = window): () =
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
   for (const type of INPUT_EVENTS) view.addEventListener(type, tap.finish, options);
-  view.addEventListener('click', createDoubleClickGuard(), options);
+  installExtraPressGuard(view, options);
   view.addEventListener('click', delayClick, options);
   return () => listeners.abort();
 }

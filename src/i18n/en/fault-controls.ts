@@ -62,7 +62,7 @@ export const enFaultControls = {
   },
 
   partition: {
-    title: 'Click a server to move it to another group.',
+    title: 'Choose a server to move it to another group.',
     start: 'Start the partition',
     oneGroup: 'All servers are still in one group.',
     groups: ([first = [], ...others]: readonly (readonly string[])[]) =>

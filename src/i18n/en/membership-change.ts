@@ -42,7 +42,7 @@ export const enMembershipChange = {
   entries: (has: number, of: number) => `${has} of ${of} ${of === 1 ? 'entry' : 'entries'}`,
   draft: {
     label: 'Membership change',
-    choose: 'Click the servers that should join or leave.',
+    choose: 'Choose the servers that should join or leave.',
     title: ({
       joining,
       learning,
@@ -55,7 +55,7 @@ export const enMembershipChange = {
       ]
         .filter(Boolean)
         .join('; ')}.`,
-    hint: 'Click a server to add or remove it. Nothing happens until you start the change.',
+    hint: 'Choose a server to add or remove it. Nothing happens until you start the change.',
     needs: (names: readonly CapabilityName[]) =>
       `The change needs a new cluster, with ${namesOf(names)} switched on.`,
     getsData: 'It gets the committed writes, but no other entries, terms or faults.',

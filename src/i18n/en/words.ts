@@ -354,7 +354,7 @@ export const en = {
     title: 'Playback',
     play: 'Play',
     pause: 'Pause',
-    held: 'Waiting for your choice',
+    paused: 'Paused',
     awaitsPlay: 'Paused until you press Play',
     back: 'One step back',
     step: 'One step forward',

@@ -337,7 +337,7 @@ export const zh: Words = {
     title: '播放控制',
     play: '播放',
     pause: '暂停',
-    held: '等待你的选择',
+    paused: '已暂停',
     awaitsPlay: '已暂停，点击“播放”继续',
     back: '后退一步',
     step: '前进一步',

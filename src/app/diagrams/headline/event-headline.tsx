@@ -5,6 +5,7 @@ import { useHeadlineContent } from './use-headline-content.js';
 import { citationOf } from './headline-content.js';
 import { headlineSourceOf } from './headline-source.js';
 import { HeadlineText } from './headline-text.js';
+import { PausedTag } from './paused-tag.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
 
@@ -27,7 +28,7 @@ export function CurrentEventHeadline() {
       cite={citationOf(headline, words)}
     >
       {verdict !== '' && <span className="without-logs">{`${verdict} `}</span>}
-      <WhyButton />
+      {!pausedWhileHidden && <PausedTag title={title} />} <WhyButton />
     </HeadlineText>
   );
 }

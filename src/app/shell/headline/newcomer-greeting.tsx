@@ -7,6 +7,7 @@ import { loadLesson, NextLessonOffer } from '../../features/course/lesson/lazy.j
 import { useApp, useAppState, useWords } from '../../ui/app-context.js';
 import { useHeadlineContent } from '../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../diagrams/headline/headline-text.js';
+import { PausedTag } from '../../diagrams/headline/paused-tag.js';
 import { suggestsFirstLesson } from './first-lesson-suggestion.js';
 
 /**
@@ -15,7 +16,11 @@ import { suggestsFirstLesson } from './first-lesson-suggestion.js';
  */
 export function NewcomerGreeting() {
   const { title, why } = useHeadlineContent();
-  return <HeadlineText title={title} why={why} />;
+  return (
+    <HeadlineText title={title} why={why}>
+      <PausedTag title={title} />
+    </HeadlineText>
+  );
 }
 
 /**
@@ -48,6 +53,7 @@ function FirstLessonButton({ label }: { readonly label: string }): Markup {
     <div className="headline-actions">
       <button
         type="button"
+        data-opens-lesson
         className={isSuggested ? 'primary' : undefined}
         onClick={() => void start()}
       >

@@ -1,4 +1,9 @@
-import { captureDetourStart, detourStartOf, withDetourStart } from '../modes/detour.js';
+import {
+  captureDetourStart,
+  detourStartFor,
+  detourStartOf,
+  withDetourStart,
+} from '../modes/detour.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import type { ViewActions } from './view-actions.js';
 import { lessonToolOf, type DetourStart } from '../state/app-state.js';
@@ -25,12 +30,14 @@ export function createBranchActions(
       controller.publishBranches();
     },
 
-    /** Opens another branch where the user has left it. */
+    /** Opens another branch where the user has left it. Off a script, that branch is a detour with a way back. */
     reopenBranch(id: number): void {
       const { run, branch, playhead, branchPlaces } = controller;
       branchPlaces.leave(run, branch.id, playhead);
       controller.branch = run.branch(id);
-      set(withDetourStart(get(), null));
+      set(
+        withDetourStart(get(), detourStartFor(controller.branch, { ...get(), branch }, playhead)),
+      );
       controller.moveTo(branchPlaces.playheadOf(run, id));
       controller.publishBranches();
     },
@@ -47,10 +54,10 @@ export function createBranchActions(
       const { run, branch } = controller;
       const { parent, fork } = run.branch(id);
       recorder.asOneAction('delete-branch', () => {
-        if (id === branch.id || id === detourStartOf(get())?.branch)
-          set(withDetourStart(get(), null));
-        run.remove(id);
         const parentId = id === branch.id ? parent : null;
+        const start = detourStartOf(get())?.branch;
+        if (start === id || start === parentId) set(withDetourStart(get(), null));
+        run.remove(id);
         controller.branch = run.branch(parentId ?? branch.id);
         if (parentId !== null) controller.goToEvent(fork);
         controller.publishBranches();

@@ -124,6 +124,12 @@ export function createCommandActions(
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
+  /** Pauses a run that was playing only to show the result of Make leader. */
+  function endPlayingToResult(): void {
+    controller.pause();
+    controller.stayPaused();
+  }
+
   /**
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
    * where possible.
@@ -140,7 +146,7 @@ export function createCommandActions(
         : resumePlanToElectServer(controller.playhead.moment.world, attempt.node);
       if (plan !== null) scheduleMakeLeaderAttempt(controller, attempt.node, plan);
       if (stopPolicy.pausesAtElectionResult && pendingMakeLeaderAttempt(controller) === null)
-        controller.pause();
+        endPlayingToResult();
     });
   }
 
@@ -150,6 +156,8 @@ export function createCommandActions(
     if (!commands.some((command) => BY_HAND_COMMANDS.has(command.do))) resumeForAction();
     const origin = controller.playhead;
     const travels = !get().playing && commands.some((command) => command.do === 'deliver');
+    // Delivering a message by hand is a step.
+    if (travels) controller.stayPaused();
     carryOutAll(commands, { defersResult: travels });
     if (travels && !tryAnimateFrom(origin)) controller.publish();
     if (!commands.some((command) => ADJUSTMENT_COMMANDS.has(command.do))) endLookAtServer(commands);
@@ -202,7 +210,7 @@ export function createCommandActions(
       resumeForAction();
       recorder.asOneAction('make-leader', () => {
         if (cancelMakeLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
-          controller.pause();
+          endPlayingToResult();
         startAttempt(node);
       });
       // In manual mode, jump to the result instead of playing, because playing would end that mode.

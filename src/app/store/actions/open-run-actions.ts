@@ -130,7 +130,10 @@ export function createOpenRunActions(
     },
 
     /** Opens a run that shows the effect of changed rules. One counterexample takes the place of another. */
-    showCounterexample(origin: Origin, plan: CounterexamplePlan = {}): void {
+    showCounterexample(
+      origin: Origin,
+      plan: CounterexamplePlan = { subject: { kind: 'violation' } },
+    ): void {
       if (refuseIfLive()) return;
       const returnTo =
         findMode(get().modeStack, 'counterexample')?.returnTo ?? captureRun(controller);
@@ -138,6 +141,14 @@ export function createOpenRunActions(
         ...PREPARED_VIEW,
         modeStack: [{ mode: 'counterexample', returnTo, ...plan }],
       });
+    },
+
+    /** Makes the open run a counterexample, if it has suspended another run. */
+    markAsCounterexample(plan: CounterexamplePlan): void {
+      const returnTo = runToReturnTo(get());
+      if (returnTo === null) return;
+      set({ modeStack: [{ mode: 'counterexample', returnTo, ...plan }] });
+      controller.publish();
     },
 
     /** Opens a run, paused. It replaces the user's own run if `isOwn` is true, and otherwise suspends it. */
@@ -152,7 +163,8 @@ export function createOpenRunActions(
       const modeStack = modesOverOwnRun();
       set({ playing: false });
       if (isOwn) replaceRun(place, true);
-      else show(place, { ...PREPARED_VIEW, runDescription, modeStack });
+      // The start of a scenario or a lesson is its first stop.
+      else show(place, { ...PREPARED_VIEW, runDescription, modeStack, wantsToPlay: false });
     },
 
     /** Starts an empty cluster with the same setup, seed and speed. Playback stays running or paused, as it was. */
@@ -263,7 +275,7 @@ export function createOpenRunActions(
     },
 
     followLive(): void {
-      set({ playing: true, speed: 1, followsLive: true, clientRequest: null });
+      set({ playing: true, wantsToPlay: true, speed: 1, followsLive: true, clientRequest: null });
     },
 
     /** Updates the panels after a live or recorded run has grown. */

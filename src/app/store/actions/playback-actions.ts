@@ -122,10 +122,15 @@ export function createPlaybackActions(
     return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
   }
 
+  function pauseUntilPlay(isByUser = false): void {
+    controller.pause(isByUser);
+    controller.stayPaused();
+  }
+
   function arriveAtStop(stop: StoryStop): void {
     controller.playhead = { moment: controller.playhead.moment, time: stop.at };
     controller.lingerAtStop(stop, stopReadingTimeMs(stop, get().preferences.language));
-    if (stops.pausesAt(stop)) controller.pause();
+    if (stops.pausesAt(stop)) pauseUntilPlay();
     else controller.publish();
   }
 
@@ -191,7 +196,7 @@ export function createPlaybackActions(
       const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
       if (hasCaughtUp && !followsLive) set({ followsLive: true });
       const hasEnded = isPastEnd && liveSource === null;
-      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) controller.pause();
+      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) pauseUntilPlay();
       else redrawPanels(now, visiblePlayhead);
     },
 
@@ -247,15 +252,14 @@ export function createPlaybackActions(
       stops.pausesAtNextStop = true;
     },
 
+    /** Pauses so that the user can look at something. If the run was playing, their next action or `resume` continues it. */
     pause: () => controller.pause(),
-
-    /** Pauses for something other than the Pause button. The user's next action or `resume` continues the run. */
-    interrupt: () => controller.interrupt(() => controller.pause()),
     resume: () => controller.resume(),
 
-    /** Lets an action continue an interrupted run, unless a lecturer or a tool may be preparing it. */
+    /** Lets an action continue the run, unless a lecturer, an author or a tool may be preparing it. */
     resumeForAction: (): void => {
-      if (!get().presenting && get().tool === null && (allowsMotion?.() ?? true))
+      const { presenting, sheet, tool } = get();
+      if (!presenting && sheet !== 'make' && tool === null && (allowsMotion?.() ?? true))
         controller.resume();
     },
 
@@ -265,14 +269,14 @@ export function createPlaybackActions(
     },
 
     togglePlayback(): void {
-      if (get().playing) controller.pause(true);
+      if (get().playing) pauseUntilPlay(true);
       else play();
     },
 
     pauseWhileHidden(): void {
       const { playing, liveSource } = get();
       if (!playing || liveSource !== null) return;
-      controller.interrupt(() => controller.pause(true));
+      controller.pause(true);
       set({ pausedWhileHidden: true });
     },
 

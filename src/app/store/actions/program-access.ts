@@ -48,16 +48,23 @@ export function createProgramAccess(
       return call(...args);
     };
 
+  /** A run that a program has paused or moved stays paused after the user's next action. */
+  const pausing = <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
+    afterTap((...args: Args): Result => {
+      controller.stayPaused();
+      return call(...args);
+    });
+
   return {
     play: afterTap(() => {
       actions.finishStepAnimation();
       actions.play();
       controller.stopPolicy.isPlayedByProgram = true;
     }),
-    pause: afterTap(() => controller.pause()),
+    pause: pausing(() => controller.pause()),
     dispatch: afterTap(actions.dispatchAtOnce),
-    seekTime: afterTap(actions.seekTime),
-    advanceTowards: afterTap((time) => {
+    seekTime: pausing(actions.seekTime),
+    advanceTowards: pausing((time) => {
       actions.advanceTowards(time);
       return controller.store.getState().liveSource !== null || hasReached(time);
     }),

@@ -12,12 +12,13 @@ export function createSeekActions(
   const { setState: set } = controller.store;
 
   return {
-    /** Moves the playhead by this many simulated ms, but never before the start. */
+    /** Steps by this many simulated ms, but never before the start. */
     seekBy(ms: number): void {
       const { playhead, source, branch } = controller;
       const time = Math.max(0, Math.min(playhead.time + ms, controller.maxTime));
       if (ms > 0) controller.moveTo(advancePlayheadTo(playhead, time, controller.moments));
       else controller.moveTo({ moment: source.atTime(branch.id, time), time });
+      controller.stayPaused();
     },
 
     /** Moves the playhead towards a time in ms, as far as possible without blocking the page. */
@@ -43,10 +44,8 @@ export function createSeekActions(
     /** Follows a drag to a position on the branch's axis, within the existing part of the branch. */
     seekPosition(position: number): void {
       const { at: time, events } = axisOf(controller.latestBranch).pointAt(Math.max(0, position));
-      controller.interrupt(() => {
-        if (events === undefined) this.seekTime(time);
-        else this.seekAfterEvent(events, time);
-      });
+      if (events === undefined) this.seekTime(time);
+      else this.seekAfterEvent(events, time);
     },
 
     /** Goes to the moment after a number of events. Throws a RangeError if this branch has fewer. */

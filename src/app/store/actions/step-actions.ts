@@ -60,6 +60,7 @@ export function createStepActions(
     controller.steppedBranch(get(), stepSizeOf(get()));
 
   function stepForward(): void {
+    controller.stayPaused();
     // Pausing finishes the highlight animation, so that a step back does not return to the middle of it.
     if (get().playing) controller.pause();
     const origin = controller.playhead;
@@ -87,6 +88,7 @@ export function createStepActions(
   }
 
   function stepBack(): void {
+    controller.stayPaused();
     const origin = controller.playhead;
     const target = stepOrigins.get(origin) ?? findPreviousStep(origin, steppedBranch());
     if (stepBackEndsDetour({ ...get(), branch: controller.branch }, target.moment.world.events)) {
@@ -181,6 +183,7 @@ export function createStepActions(
      * it instead.
      */
     stepEvent(): void {
+      controller.stayPaused();
       advanceOneEvent();
       controller.pause();
     },
@@ -209,6 +212,7 @@ export function createStepActions(
     },
 
     stepBackEvent(): void {
+      controller.stayPaused();
       controller.goToEvent(Math.max(0, controller.playhead.moment.world.events - 1));
     },
 

@@ -1,7 +1,13 @@
+import type { Branch } from '../../../core/history/run-source.js';
 import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
-import { lessonGoalOf, type DetourStart, type AppState } from '../state/app-state.js';
+import {
+  lessonGoalOf,
+  lessonProgressOf,
+  type DetourStart,
+  type AppState,
+} from '../state/app-state.js';
 import { isOnClassDetour } from './class-item.js';
 
 /**
@@ -37,6 +43,24 @@ export const withDetourStart = (
       : withMode(modeStack, { mode: 'detour', returnTo }),
 });
 
+/**
+ * Returns the way back from `target`, a branch that the user opens from `playhead`. It is null if `target` is the branch
+ * that the user had left, or follows the script.
+ */
+export function detourStartFor(
+  target: Branch,
+  state: AppState,
+  playhead: Playhead,
+): DetourStart | null {
+  const start = (isOnDetour(state) && detourStartOf(state)) || captureDetourStart(state, playhead);
+  const script = state.runDescription?.outline?.script;
+  const isScript =
+    target.actions.length === script?.length &&
+    target.actions.every((action, i) => action === script[i]);
+  const isHome = target.id === (lessonProgressOf(state.tool)?.path ?? start.branch);
+  return isHome || isScript ? null : start;
+}
+
 /** Returns whether the user is on a detour: a branch for experimenting, from which Exit returns to where it began. */
 export function isOnDetour(state: Pick<AppState, 'modeStack' | 'branch'>): boolean {
   const start = detourStartOf(state);
@@ -58,6 +82,7 @@ export function stepBackEndsDetour(state: AppState, events: number): boolean {
   return (
     isScriptedRun(state) &&
     isOnDetour(state) &&
-    events <= (detourStart?.playhead.moment.world.events ?? 0)
+    // A reopened detour can have left the script before the moment to which it returns.
+    events <= Math.min(detourStart?.playhead.moment.world.events ?? 0, state.branch.fork)
   );
 }

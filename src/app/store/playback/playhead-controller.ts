@@ -71,7 +71,6 @@ export class PlayheadController {
   branch: Branch;
   #playhead: Playhead;
   #wait: Wait | null = null;
-  #isInterrupted = false;
   /** The number of the stop that was reached or asked for last. It decides between stops that share a moment. */
   #stopNumber = 0;
   readonly moments: MomentSource = {
@@ -119,7 +118,6 @@ export class PlayheadController {
   set playhead(playhead: Playhead) {
     this.#playhead = playhead;
     this.#wait = null;
-    this.#isInterrupted = false;
   }
 
   /**
@@ -130,27 +128,22 @@ export class PlayheadController {
     return this.#wait === null || this.#wait.kind === 'stop' ? this.#playhead : this.#wait.drawn;
   }
 
-  /**
-   * Does something that pauses the run, although the user has not asked for a pause, such as a drag of the timeline. If
-   * the run was playing, `resume` can continue it until the next move or pause.
-   */
-  interrupt(pause: () => void): void {
-    const wasPlaying = this.store.getState().playing || this.#isInterrupted;
-    pause();
-    this.#isInterrupted = wasPlaying && this.source === this.run;
+  /** Keeps the run paused after the user's next action. Only Pause, a step, a stop and a violation call this. */
+  stayPaused(): void {
+    if (this.store.getState().wantsToPlay) this.store.setState({ wantsToPlay: false });
   }
 
-  /** Continues a run that was interrupted. Any other run stays as it is. */
+  /** Continues a simulated run if the user still wants it to play. */
   resume(): void {
-    if (!this.#isInterrupted) return;
-    this.#isInterrupted = false;
-    this.startPlaying();
+    const { playing, wantsToPlay } = this.store.getState();
+    if (wantsToPlay && !playing && this.source === this.run) this.startPlaying();
   }
 
   /** Sets the run playing, and clears what only a paused run shows. */
   startPlaying(): void {
     this.store.setState({
       playing: true,
+      wantsToPlay: true,
       span: null,
       keepsConclusion: false,
       namesCycle: false,
@@ -417,6 +410,7 @@ export class PlayheadController {
   moveToStop(stop: StoryStop, playhead = this.playhead): void {
     this.#stopNumber = stop.number;
     this.moveTo(playhead);
+    this.stayPaused();
   }
 
   /** Pauses right after an event of this branch, and explains that event. Throws a RangeError if it does not exist. */

@@ -30,12 +30,12 @@ const toolToResume = (tool: Tool | null): Tool | null =>
 /** Captures everything needed to return to the simulated run as it is now. */
 export function captureRun(controller: PlayheadController): SuspendedRun {
   const state = controller.store.getState();
-  const { modeStack, tool, playing, speed, tab, baseTab, chosenView, logView } = state;
+  const { modeStack, tool, playing, wantsToPlay, speed, tab, baseTab, chosenView, logView } = state;
   const runState = { ...pickRunState(state), tool: toolToResume(tool) };
   return (
     findMode(modeStack, 'live')?.returnTo ?? {
       position: simulatedPosition(controller),
-      state: { ...runState, playing, speed, tab, baseTab, chosenView, logView },
+      state: { ...runState, playing, wantsToPlay, speed, tab, baseTab, chosenView, logView },
       branches: controller.run.saveBranches(),
     }
   );

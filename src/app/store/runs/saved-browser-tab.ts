@@ -1,10 +1,19 @@
+import type { NodeId } from '../../../core/raft/node.js';
 import { upgradeBrowserTab } from '../../../formats/migrations/records/browser-tab.js';
-import type { MakeLeaderAttempt, LessonProgress, PanelTab } from '../state/app-state.js';
+import type {
+  AppState,
+  CounterexampleSubject,
+  MakeLeaderAttempt,
+  LessonProgress,
+  PanelTab,
+  SheetToReopen,
+} from '../state/app-state.js';
 import { LAST_RUN_STORAGE_KEY, readStored, writeStored } from '../util/browser-storage.js';
 import type { StoredTraceFiles } from './stored-trace-files.js';
 
 /** The start of a detour, which the run's file does not contain. */
 export interface StoredDetour {
+  readonly mode: 'detour';
   /** The index of the branch that was left, since branches get new ids when a run is opened. */
   readonly branch: number;
   readonly events: number;
@@ -13,6 +22,21 @@ export interface StoredDetour {
   /** The lesson that was left, as a file, and the progress in it. */
   readonly lesson: readonly [file: string, progress: LessonProgress] | null;
 }
+
+/** A mode that the run's file does not contain. */
+export type StoredMode =
+  | { readonly mode: 'counterexample'; readonly subject: CounterexampleSubject }
+  | { readonly mode: 'demonstration'; readonly leftSheet: SheetToReopen }
+  | StoredDetour
+  | { readonly mode: 'predict'; readonly answerCount: number; readonly correctCount: number }
+  | { readonly mode: 'by-hand' }
+  | { readonly mode: 'viewpoint'; readonly node: NodeId };
+
+/** The choices of the user that a reload keeps. */
+export type StoredChoices = Pick<
+  AppState,
+  'chosenView' | 'logView' | 'baseTab' | 'areControlsRequested' | 'wantsToPlay'
+>;
 
 /** The files of the user's own runs, other than the open one. */
 export interface StoredFreePlayRuns {
@@ -35,12 +59,13 @@ export interface SavedBrowserTab {
   readonly url: string;
   /** The file of `AppState.previousRun`, such as a changed scenario that the user has left. */
   readonly previousRun: string | null;
-  readonly detour: StoredDetour | null;
+  /** The active modes, the outermost first. */
+  readonly modes: readonly StoredMode[];
   /** The user's own runs; absent if there was no room for them. */
   readonly ownRuns?: StoredFreePlayRuns | null;
   /** The last use of Make leader, if it belongs to the open branch. */
   readonly leaderAttempt?: MakeLeaderAttempt | null;
-  readonly isByHand?: boolean;
+  readonly choices?: StoredChoices | null;
 }
 
 /** The stored format of a tab. */
@@ -49,24 +74,24 @@ type StoredTab = readonly [
   run: string | StoredTraceFiles,
   url: string,
   previousRun: string | null,
-  detour: StoredDetour | null,
+  modes: readonly StoredMode[],
   ownRuns: StoredFreePlayRuns | null,
   leaderAttempt: MakeLeaderAttempt | null,
-  isByHand: boolean,
+  choices: StoredChoices | null,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
 export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
-  const { playing, run, url, previousRun, detour, ownRuns = null, leaderAttempt = null } = tab;
+  const { playing, run, url, previousRun, modes, ownRuns = null, leaderAttempt = null } = tab;
   const stored: StoredTab = [
     playing,
     run,
     url,
     previousRun,
-    detour,
+    modes,
     ownRuns,
     leaderAttempt,
-    tab.isByHand ?? false,
+    tab.choices ?? null,
   ];
   return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
@@ -76,7 +101,7 @@ export function takeSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
   writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
   if (!Array.isArray(stored) || stored[1] == null) return null;
-  const [playing, run, url, previousRun, detour, ownRuns, leaderAttempt, isByHand] =
+  const [playing, run, url, previousRun, modes, ownRuns, leaderAttempt, choices] =
     upgradeBrowserTab(stored) as StoredTab;
-  return { playing, run, url, previousRun, detour, ownRuns, leaderAttempt, isByHand };
+  return { playing, run, url, previousRun, modes, ownRuns, leaderAttempt, choices };
 }

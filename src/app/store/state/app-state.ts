@@ -1,4 +1,5 @@
 import type { Branch } from '../../../core/history/run-source.js';
+import type { BugName } from '../../../core/edits/bugs.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { ClassDocument } from '../../../formats/class-document.js';
 import type {
@@ -290,7 +291,10 @@ export interface RunPosition {
 export interface SuspendedRun {
   readonly position: RunPosition;
   readonly state: RunState &
-    Pick<AppState, 'playing' | 'speed' | 'tab' | 'baseTab' | 'chosenView' | 'logView'>;
+    Pick<
+      AppState,
+      'playing' | 'wantsToPlay' | 'speed' | 'tab' | 'baseTab' | 'chosenView' | 'logView'
+    >;
   readonly branches: SavedBranches;
 }
 
@@ -317,8 +321,15 @@ export type StackedMode =
   | { readonly mode: 'detour'; readonly returnTo: DetourStart }
   | { readonly mode: 'live'; readonly returnTo: SuspendedRun };
 
-/** Where a counterexample pauses. It is worked out when the run opens, and is not saved. */
+/** What a counterexample shows: a known bug, or what the search found for edited rules. A tab stores it for a reload. */
+export type CounterexampleSubject =
+  | { readonly kind: 'bug'; readonly bug: BugName }
+  | { readonly kind: 'violation' }
+  | { readonly kind: 'stall'; readonly event: number };
+
+/** Where a counterexample pauses. This is worked out from its subject when the run opens. */
 export interface CounterexamplePlan {
+  readonly subject: CounterexampleSubject;
   readonly outline?: ScenarioOutline | undefined;
   readonly end?: DemonstrationEnd;
 }
@@ -450,6 +461,11 @@ export interface AppState extends RunState {
   /** The description of a run whose logs and strip did not fit in Replication. This too is only known after rendering. */
   readonly tooLargeForReplication: RunDescription | null;
   readonly playing: boolean;
+  /**
+   * True from Play until Pause, a step, a stop or a violation. Anything else that pauses the run leaves it true, so that
+   * the user's next action plays on.
+   */
+  readonly wantsToPlay: boolean;
   /** True while the greeting is shown. The visitor's first action ends it. */
   readonly showsGreeting: boolean;
   /** True if the visit began on the home page, which offers the introductory lesson. */

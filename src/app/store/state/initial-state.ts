@@ -27,6 +27,7 @@ export function createInitialState(run: Run, preferences: Preferences): AppState
     cellsShowCommands: true,
     tooLargeForReplication: null,
     playing: false,
+    wantsToPlay: false,
     showsGreeting: false,
     offersFirstLesson: false,
     lastStop: null,

@@ -11,7 +11,14 @@ export function createUndoActions(controller: PlayheadController, recorder: Undo
 
   function revertTo(point: SuspendedRun, undoHistory: UndoHistory): void {
     const { position, state, branches } = point;
-    const changes = { undoHistory, playing: false, selection: null, causalChain: null };
+    const { wantsToPlay } = get();
+    const changes = {
+      undoHistory,
+      playing: false,
+      wantsToPlay,
+      selection: null,
+      causalChain: null,
+    };
     if (position.run !== controller.run) {
       // Keep the current view and tab. Restore the saved ones only if Undo or Redo enters or leaves a scenario.
       const { chosenView, logView, baseTab } =

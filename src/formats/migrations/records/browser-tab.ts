@@ -13,16 +13,19 @@ const PANEL_TABS: ReadonlyMap<unknown, string> = new Map([
   ['code', 'rules'],
 ]);
 
-/** Converts the list that a browser tab has stored for a reload to today's list. Older lists are shorter. */
+/**
+ * Converts the list that a browser tab has stored for a reload to today's list. Older lists are shorter. They have a
+ * detour in place of the modes, and a flag for By hand in place of the choices.
+ */
 export function upgradeBrowserTab([
   playing,
   run,
   url,
   previousRun = null,
-  detour = null,
+  modes = null,
   ownRuns = null,
   leaderAttempt = null,
-  isByHand = false,
+  choices = null,
 ]: readonly unknown[]): readonly unknown[] {
   // Without `ownRuns`, the user's own run was stored as the previous run.
   const isPreviousOwn = ownRuns === null && isPlainRun(previousRun);
@@ -31,10 +34,10 @@ export function upgradeBrowserTab([
     run,
     isOtherLessonAtIntroduction(run, url) ? '' : url,
     isPreviousOwn ? null : previousRun,
-    withCurrentPanelTab(detour),
+    Array.isArray(modes) ? modes : toModes(modes, choices === true),
     isPreviousOwn ? { covered: null, replaced: previousRun, undone: null } : ownRuns,
     leaderAttempt,
-    isByHand,
+    isJsonObject(choices) ? choices : null,
   ];
 }
 
@@ -50,7 +53,9 @@ function isOtherLessonAtIntroduction(run: unknown, url: unknown): boolean {
   return nameInUrl === INTRODUCTION_NAME && lesson !== undefined && lesson !== nameInUrl;
 }
 
-function withCurrentPanelTab(detour: unknown): unknown {
-  if (!isJsonObject(detour)) return null;
-  return { ...detour, tab: PANEL_TABS.get(ownField(detour, 'tab')) ?? 'story' };
+function toModes(detour: unknown, isByHand: boolean): readonly unknown[] {
+  const detours = isJsonObject(detour)
+    ? [{ ...detour, mode: 'detour', tab: PANEL_TABS.get(ownField(detour, 'tab')) ?? 'story' }]
+    : [];
+  return isByHand ? [...detours, { mode: 'by-hand' }] : detours;
 }

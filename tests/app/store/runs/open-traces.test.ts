@@ -24,7 +24,7 @@ const savedTab = (run: SavedBrowserTab['run']) => ({
   run,
   url: '',
   previousRun: null,
-  detour: null,
+  modes: [],
 });
 
 const sample = (name: string) =>

@@ -45,6 +45,7 @@ export function ClientRequestForm({ draft, onSent, sendClassName }: Props) {
       <button
         type="submit"
         data-acts
+        data-sends-suggestion={text.trim() === '' || undefined}
         className={sendClassName}
         aria-disabled={obstacle !== null}
         title={obstacle ?? undefined}

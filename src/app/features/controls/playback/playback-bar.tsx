@@ -81,7 +81,7 @@ function RunTrack({ isHeld }: { readonly isHeld: boolean }) {
       <Timeline {...useTimelineItems()} />
       {(isHeld || awaitsPlay) && (
         <div className="held-note">
-          <span>{isHeld ? words.held : words.awaitsPlay}</span>
+          <span>{isHeld ? words.paused : words.awaitsPlay}</span>
         </div>
       )}
       <div className="timeline-buttons">

@@ -1,3 +1,3 @@
 export { PredictionPanel } from './prediction-panel.js';
-export { togglePredictionMode } from './prediction-mode.js';
+export { continuePredicting, togglePredictionMode } from './prediction-mode.js';
 export { PredictionHeadline } from './prediction-headline.js';

@@ -30,13 +30,23 @@ export function togglePredictionMode(raftarium: Raftarium): void {
   if (tool?.name === 'predict') {
     raftarium.setTool(null);
   } else {
-    raftarium.setTool(createPredictionTool(raftarium, INITIAL_STATE));
     // Switch to the Story tab for the questions, because the panel may be showing something else, such as a challenge.
     raftarium.selectTab('story');
     // Collapse the panel, because on a phone it would cover the cluster that the questions are about.
     raftarium.setPanelExpanded(false);
-    raftarium.play();
+    continuePredicting(raftarium, INITIAL_STATE);
   }
+}
+
+/** Turns prediction on with an earlier score. The run must play to reach the next question, or to ask the open one again. */
+export function continuePredicting(
+  raftarium: Raftarium,
+  { answerCount, correctCount }: Pick<PredictionState, 'answerCount' | 'correctCount'>,
+): void {
+  raftarium.setTool(
+    createPredictionTool(raftarium, { ...INITIAL_STATE, answerCount, correctCount }),
+  );
+  raftarium.play();
 }
 
 const INITIAL_STATE: PredictionState = {

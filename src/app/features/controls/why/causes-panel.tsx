@@ -71,7 +71,7 @@ function CauseList({ chain, fact, words }: Props & { readonly fact: Fact }) {
     <div className="causes-panel">
       <header className="row spread">
         <p className="why panel-title">{formatFactTitle(facts, fact)}</p>
-        <button type="button" className="compact" onClick={() => raftarium.highlightCauses(null)}>
+        <button type="button" className="compact" onClick={() => raftarium.closeCauses()}>
           {words.close}
         </button>
       </header>

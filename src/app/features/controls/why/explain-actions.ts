@@ -26,7 +26,7 @@ export function explainEvent(raftarium: Raftarium, event: number, kind?: Fact['k
 
 /** Makes the headline say whether an entry is committed. Its button lists the events that put the entry there. */
 export function explainEntry(raftarium: Raftarium, node: NodeId, index: number): void {
-  raftarium.interrupt();
+  raftarium.pauseForCauses();
   const { moment } = raftarium.playhead();
   raftarium.highlightCauses(
     buildEntryCausalChain(raftarium.runSource(), raftarium.branch().id, moment, node, index),
@@ -49,7 +49,7 @@ export function clickedEntryExplanation(state: AppState): ClickedEntry | null {
  * the event that brought about the outcome in the headline.
  */
 export function explainCurrentEvent(raftarium: Raftarium): void {
-  raftarium.interrupt();
+  raftarium.pauseForCauses();
   const { moment } = raftarium.playhead();
   const event =
     worldAfterHeadlineEvent(raftarium.store.getState())?.events ?? findConcludingEvent(moment);

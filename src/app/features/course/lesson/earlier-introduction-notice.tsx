@@ -35,6 +35,7 @@ export function EarlierIntroductionNotice({
           <button
             type="button"
             className="quiet-link"
+            data-opens-lesson
             onClick={() => void openLessonByName(raftarium, next)}
           >
             {words.place(lessonNumberOf(next) ?? 0)}

@@ -30,7 +30,7 @@ export function LessonEndingContent({
   if (lesson.ending === undefined || step !== ENDING_STEP) return null;
   const { points, note, links } = lesson.ending;
   return (
-    <div className="lesson-ending stack">
+    <div className="lesson-ending stack" data-opens-lesson>
       <MissedQuestions runDescription={runDescription} />
       {points.length > 0 && (
         <>

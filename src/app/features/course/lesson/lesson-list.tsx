@@ -69,7 +69,7 @@ export function LessonListSheet() {
         ))}
         <TeacherLinks />
       </div>
-      <div className="gallery-sections scrolling">
+      <div className="gallery-sections scrolling" data-opens-lesson>
         <IntroductionCard runDescription={introduction} next={nextLesson} />
         {GROUPS.map((group) => (
           <section key={group} id={`${id}${group}`}>

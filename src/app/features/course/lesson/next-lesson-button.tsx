@@ -5,7 +5,6 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { isOnClassDetour, presentedClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
-import { ignoreDoubleClick } from './ignore-double-click.js';
 import { openLessonStep } from './lesson-runner.js';
 import { openChosenLesson } from './open-lesson.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
@@ -58,7 +57,8 @@ export function NextLessonButton({
       {secondPart && (
         <button
           type="button"
-          onClick={ignoreDoubleClick(() => openLessonStep(raftarium, secondPart, 0))}
+          data-opens-lesson
+          onClick={() => openLessonStep(raftarium, secondPart, 0)}
         >
           {words.secondPart}
         </button>
@@ -66,7 +66,8 @@ export function NextLessonButton({
       <button
         type="button"
         className={isPrimary ? 'next-lesson primary' : 'next-lesson'}
-        onClick={ignoreDoubleClick(openNext)}
+        data-opens-lesson
+        onClick={openNext}
       >
         {activeClass === null ? courseLabel : words.goOn}{' '}
         <ArrowRight size="1em" aria-hidden="true" />

@@ -33,6 +33,7 @@ export function ContinueCourseButton({
   return (
     <button
       type="button"
+      data-opens-lesson
       className={isPrimary ? 'primary' : undefined}
       title={localize(next.title ?? '')}
       onClick={() => {

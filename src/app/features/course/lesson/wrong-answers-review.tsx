@@ -73,7 +73,11 @@ function Reason({ question }: { readonly question: number }) {
   return (
     <>
       <p>{localize(reason.why)}</p>
-      <button type="button" onClick={() => continueOrRestartLesson(raftarium, lesson)}>
+      <button
+        type="button"
+        data-opens-lesson
+        onClick={() => continueOrRestartLesson(raftarium, lesson)}
+      >
         {words.helps(number, localize(lesson.title ?? ''))}
       </button>
     </>

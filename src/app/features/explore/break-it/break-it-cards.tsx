@@ -4,6 +4,7 @@ import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
 } from '../../../../teaching/scenarios/scenario-names.js';
+import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
 import { useApp, useWords } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
@@ -49,6 +50,8 @@ export function BugCard({ bug, onDetails }: BugCardProps): Markup {
   function play(): void {
     raftarium.toggleSheet(null);
     openBugRepro(raftarium, bug);
+    // Exit then leads back to the cards, and not to the bug's rule.
+    raftarium.drafts.write(SHOWN_RULES_DRAFT_KEY, undefined);
   }
   const detailsButton = (
     <button

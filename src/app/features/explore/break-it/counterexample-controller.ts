@@ -1,5 +1,4 @@
 import { createStore } from 'zustand/vanilla';
-import type { Moment } from '../../../../core/history/moment.js';
 import type { EditPerformanceComparison } from '../../../../teaching/model-check/measure-edit-performance.js';
 import {
   verdictOf,
@@ -8,7 +7,7 @@ import {
 } from '../../../../teaching/model-check/find-counterexample.js';
 import type { Raftarium } from '../../../store/store.js';
 import { yieldToBrowser, startTimeSlice } from '../../../store/util/time-slicing.js';
-import { outlineDemonstration } from '../../panels/violations/demonstration-outline.js';
+import { planCounterexample } from '../../panels/violations/counterexample-plan.js';
 import { runSearchJob, type SearchProgressUpdate } from './counterexample-search-job.js';
 
 /** The query of a search, and its results so far. */
@@ -32,18 +31,6 @@ export const canReuseSearchFor = (
   rulesKeyOf(search.question) === rulesKeyOf(question) &&
   (verdictOf(search) === 'unsafe' ||
     question.nodes.every((size) => search.question.nodes.includes(size)));
-
-/** A stall is plain after this many simulated ms, which cover a write and several election timeouts. */
-const PLAIN_STALL_MS = 1500;
-
-/** Returns a function that gets the moments of a run in order, and accepts those at which its stall is plain. */
-function createStallTest(firstEvent: number): (moment: Moment) => boolean {
-  let plainAt = Infinity;
-  return ({ world }) => {
-    if (world.events === firstEvent) plainAt = world.time + PLAIN_STALL_MS;
-    return world.time >= plainAt;
-  };
-}
 
 const controllers = new WeakMap<Raftarium, SearchController>();
 
@@ -92,12 +79,11 @@ class SearchController {
     const found = search?.broken ?? search?.stall;
     if (found == null) return;
     const stall = search?.broken ? null : search?.stall;
-    const outline = outlineDemonstration(
+    const plan = planCounterexample(
       found.origin,
-      null,
-      stall ? createStallTest(stall.event) : undefined,
+      stall ? { kind: 'stall', event: stall.event } : { kind: 'violation' },
     );
-    this.#raftarium.showCounterexample(found.origin, { outline });
+    this.#raftarium.showCounterexample(found.origin, plan);
   }
 
   /** Opens the counterexample, paused at one of its events. */

@@ -3,3 +3,4 @@ export { ViolationPanel } from './violation-panel.js';
 export { openRerunWithoutBug } from './rerun-without-bug.js';
 export { openBugRepro } from './open-bug-repro.js';
 export { PanicPanel } from './panic-panel.js';
+export { planCounterexample } from './counterexample-plan.js';

@@ -42,7 +42,7 @@ export function simulateLiveFaultsInNewTab(
  */
 function openTab(file: string): boolean {
   // Open the run paused, so that the headline shows its description.
-  const saved = { playing: false, run: file, url: '', previousRun: null, detour: null };
+  const saved = { playing: false, run: file, url: '', previousRun: null, modes: [] };
   if (!writeSavedBrowserTab(saved)) return false;
   const tab = window.open(`${pageBaseUrl()}${window.location.search}`);
   takeSavedBrowserTab();

@@ -105,7 +105,7 @@ function NoteField({
       placeholder={words.yourNote}
       onChange={(event) => {
         // Pause, so that the link points to the moment that the note is about.
-        raftarium.interrupt();
+        raftarium.pause();
         onNote(event.target.value);
       }}
     />

@@ -131,7 +131,7 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
         selected={tab}
         onSelect={(name) => {
           // Pause for the Picture tab, so that the moment does not change before the picture is saved.
-          if (name === 'picture' && !isLive) raftarium.interrupt();
+          if (name === 'picture' && !isLive) raftarium.pause();
           setTab(name);
         }}
       />
