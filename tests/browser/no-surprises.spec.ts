@@ -39,7 +39,8 @@ test('Impatient clicks do not open the lesson whose button appears under them', 
   app,
   page,
 }) => {
-  await app.openPaused();
+  await app.open('/');
+  await app.pauseButton.click();
   const offer = page.getByRole('button', { name: words.page.greeting.startLesson });
   await offer.waitFor();
   const { x, y, width, height } = await boundingBoxOf(offer);
@@ -103,6 +104,18 @@ test('A paused run says so under a title that asks what will happen', async ({ a
   await expect(tag).toBeVisible();
   await app.playButton.click();
   await expect(tag).toBeHidden();
+});
+
+test('With two leaders, a phone shows the whole typed request', async ({ app, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.openPaused();
+  await app.advance(400);
+  await page.evaluate(`raftarium.dispatch({ do: 'partition', groups: [['S3']] })`);
+  await app.advance(600);
+  await expect(app.actions.getByRole('combobox')).toBeVisible();
+  await app.commandField.fill('SET name = bob');
+  const hiddenWidth = () => app.commandField.evaluate((one) => one.scrollWidth - one.clientWidth);
+  await expect.poll(hiddenWidth).toBe(0);
 });
 
 test('The run plays again after Share, each sheet, and an action that follows a drag', async ({
