@@ -54,7 +54,7 @@ test('Impatient clicks do not open the lesson whose button appears under them', 
   }
   await offer.evaluate((button) => {
     button.addEventListener('click', () => (document.body.id = 'pressed'));
-    button.inert = true;
+    button.setAttribute('inert', '');
   });
   await clickAt(0);
   await page.locator('[inert][data-opens-lesson]').evaluate((one) => one.removeAttribute('inert'));

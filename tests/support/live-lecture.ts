@@ -47,7 +47,7 @@ export function giveLecture(origin: Origin, ...demonstrations: Demonstration[]):
       // Nothing happens once all servers are down.
       if (state.moment === moment) break;
       states.push(state);
-      if (state.isAtRest || state.namesCycle) break;
+      if (state.isAtRest || state.recap?.kind === 'cycle') break;
     }
   }
   return { page, states };

@@ -137,13 +137,13 @@ it('The headline of a step across a fold says what happened there', async () => 
     const headlines = stepThrough(page, () => {
       const state = page.store.getState();
       return (
-        state.skipped && {
+        state.recap?.kind === 'fold' && {
           ...currentHeadline(state, en),
-          ms: state.skipped.ms,
+          ms: state.recap.skipped.ms,
           to: page.playhead().time,
         }
       );
-    }).filter((one) => one !== null);
+    }).filter((one) => one !== false);
     for (const { title, why = '', ms, to } of headlines) {
       const events = eventsBetween(page, to - ms, to);
       const sent = events.flatMap(([before, after]) =>

@@ -149,11 +149,11 @@ const OTHER_TITLES = [/^You crashed/, /^You restarted/, /^You froze/, /^You cut/
 
 function faultsOfHeadline(page: Raftarium, strip: Strip | null): string[] {
   const state = page.store.getState();
-  const { span, skipped, playing, moment } = state;
+  const { span, recap, playing, moment } = state;
   if (playing || headlineKindOf(state) !== 'run') return [];
   const title = currentHeadline(state, en).title.replaceAll(/\s/g, ' ');
   const fault = `the headline is "${title}"`;
-  if (skipped || OTHER_TITLES.some((pattern) => valuesIn(pattern, title)))
+  if (recap?.kind === 'fold' || OTHER_TITLES.some((pattern) => valuesIn(pattern, title)))
     return strip === null ? [] : [fault];
   if (span === null || moment.world.servers.length === 1) return [];
   const names = (patterns: RegExp[], server = '') =>

@@ -1,5 +1,5 @@
 import { loadNavigation } from '../navigation/lazy.js';
-import type { AppState } from '../store/state/app-state.js';
+import type { AppState, EmbeddedContent } from '../store/state/app-state.js';
 import { currentPageMode, type PageMode } from '../store/modes/page-modes.js';
 import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
@@ -17,19 +17,29 @@ export function canExitPageMode(state: AppState): boolean {
   const mode = currentPageMode(state);
   const content = state.embeddedContent;
   if (content === null) return mode === 'presenting' ? !isEmbedded() : mode !== null;
-  if (mode === 'sheet' || mode === 'comparison') return state[mode] !== content[mode];
-  return !OUTER_MODES.has(mode) || isOnClassDetour(state) || hasLeftEmbeddedContent(state);
+  if (!OUTER_MODES.has(mode)) return !isEmbeddedContentOnTop(state, content);
+  return isOnClassDetour(state) || hasLeftEmbeddedContent(state);
+}
+
+function isEmbeddedContentOnTop(state: AppState, content: EmbeddedContent): boolean {
+  switch (content.kind) {
+    case 'sheet':
+      return state.sheet === content.sheet;
+    case 'comparison':
+      return state.sheet === null && state.comparison === content.comparison;
+    case 'run':
+      return (
+        OUTER_MODES.has(currentPageMode(state)) &&
+        isSameScenarioOrLesson(state.runDescription, content.runDescription)
+      );
+  }
 }
 
 /** Returns whether another run has taken the place of a frame's content, as after "Next lesson". */
 function hasLeftEmbeddedContent(state: AppState): boolean {
-  const { embeddedContent: content, runDescription, activeClass } = state;
-  if (content === null || activeClass !== null || !OUTER_MODES.has(currentPageMode(state)))
-    return false;
-  return (
-    (content.sheet ?? content.comparison) !== null ||
-    !isSameScenarioOrLesson(runDescription, content.runDescription)
-  );
+  const { embeddedContent: content, activeClass } = state;
+  if (content === null || activeClass !== null) return false;
+  return OUTER_MODES.has(currentPageMode(state)) && !isEmbeddedContentOnTop(state, content);
 }
 
 /** Leaves the innermost mode. In a frame, the last Exit leads to the embedded content instead of free play. */
@@ -41,7 +51,7 @@ export function exitPageMode(raftarium: Raftarium): void {
   }
   raftarium.exit();
   // Sheets replace each other, so an embedded exercise must be reopened after Help closes.
-  if (getState().embeddedContent?.sheet != null && hasLeftEmbeddedContent(getState()))
+  if (getState().embeddedContent?.kind === 'sheet' && hasLeftEmbeddedContent(getState()))
     goHome(raftarium);
 }
 

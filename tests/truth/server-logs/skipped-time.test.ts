@@ -20,8 +20,8 @@ async function checkSkips(files: readonly string[]): Promise<number> {
   /** Checks the latest step if it has skipped time, and returns the middle of that time. */
   function checkSkip(direction: 1 | -1): number | null {
     const state = page.store.getState();
-    if (state.skipped === null) return null;
-    const { ms } = state.skipped;
+    if (state.recap?.kind !== 'fold') return null;
+    const { ms } = state.recap.skipped;
     const from = page.playhead().time - (direction === 1 ? ms : 0);
     expect(currentHeadline(state, en).title).toBe(en.headline.quiet.unlogged(en.duration(ms)));
     expect(times.filter((at) => from < at && at <= from + ms)).toEqual([]);

@@ -171,7 +171,7 @@ const withoutRepeatedRests = (states: readonly AppState[]): readonly AppState[] 
  */
 async function compareWithLiveRun({ page, states }: LiveLecture): Promise<readonly string[]> {
   const isStep = (state: AppState): boolean =>
-    !((state.span === null || state.namesCycle) && REPETITIONS.test(titleOf(state)));
+    !((state.span === null || state.recap?.kind === 'cycle') && REPETITIONS.test(titleOf(state)));
   const live = withoutRepeatedRests(states).filter(isStep);
   const last = page.branch().tip.world.events;
   expect(withoutRepeatedRests(replayLecture(page)).filter(isStep).map(shownIn)).toEqual(
@@ -182,7 +182,7 @@ async function compareWithLiveRun({ page, states }: LiveLecture): Promise<readon
     backwards.unshift(page.store.getState());
   expect(withoutRepeatedRests(backwards).filter(isStep).map(shownIn)).toEqual(live.map(shownIn));
 
-  const summaries = live.filter(({ span, namesCycle }) => span === null || namesCycle);
+  const summaries = live.filter(({ span, recap }) => span === null || recap?.kind === 'cycle');
   const rows = listSummaryRows(page.branch(), historyOfBranch(page.run(), page.branch().id));
   for (const summary of summaries) {
     const row = rows.find(({ event }) => event === summary.moment.world.events)!;

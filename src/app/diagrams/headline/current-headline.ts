@@ -17,7 +17,7 @@ import {
 import type { SubjectAtMoment } from '../../../teaching/headline/subject.js';
 import type { Reason } from '../../../teaching/headline/subject-reasons.js';
 import { logViewOf } from '../../store/modes/authored-picture.js';
-import type { AppState } from '../../store/state/app-state.js';
+import { skippedByStep, type AppState } from '../../store/state/app-state.js';
 import { pausesForAnimations } from '../../store/playback/visible-highlight.js';
 import { currentEpisode, currentGreetingStep } from '../../store/state/current-episode.js';
 import { differOnlyInAnimatedParts } from '../../store/playback/redraw-throttle.js';
@@ -51,7 +51,7 @@ function formatHeadlineOf(state: AppState, words: Words): HeadlineContent {
     case 'finding':
       return findingHeadline(source.finding, words.language);
     case 'logged':
-      return loggedHeadline(moment, words, playing ? undefined : state.skipped?.ms)!;
+      return loggedHeadline(moment, words, playing ? undefined : skippedByStep(state)?.ms)!;
     case 'counterexample':
       return counterexampleHeadline(moment.world, words);
     case 'demonstration-end':

@@ -61,7 +61,7 @@ const cover = (name: CoverName): Candidate => ({ kind: 'cover', name });
  * pictures need the run's own headline even while it is covered, so they take the first entry that is not a cover.
  */
 function* listHeadlineSources(state: AppState): Generator<Candidate, void> {
-  const { moment, playing, tool, viewpoint, causalChain, skipped, span } = state;
+  const { moment, playing, tool, viewpoint, causalChain, recap, span } = state;
   if (state.loadProgress !== null) yield cover('load-progress');
   if (state.problems.length > 0) yield cover('load-problems');
   if (state.loadNotes !== null) yield cover('load-warnings');
@@ -117,8 +117,7 @@ function* listHeadlineSources(state: AppState): Generator<Candidate, void> {
     if (next !== null) yield { kind: 'hint', stop: next };
     yield { kind: 'episode' };
   }
-  if (skipped !== null) yield { kind: 'fold', skipped };
-  if (state.namesCycle) yield { kind: 'cycle' };
+  if (recap !== null && recap.kind !== 'conclusion') yield recap;
   if (span !== null) yield { kind: 'span', span };
 }
 
@@ -156,11 +155,11 @@ export const showsFinding = (state: AppState): boolean =>
 
 /** While playing, the page follows an episode. While paused, it explains the move that led there. */
 export const followsEpisode = (state: AppState): boolean =>
-  (state.playing || state.keepsConclusion) && !showsEventsOfStop(state);
+  (state.playing || state.recap?.kind === 'conclusion') && !showsEventsOfStop(state);
 
 /** Returns the events that the picture and the announcements explain, even if the headline is about something else. */
 export const explainedSpanOf = (state: AppState): SpanSummary | null =>
-  followsEpisode(state) || state.skipped !== null ? null : state.span;
+  followsEpisode(state) || state.recap?.kind === 'fold' ? null : state.span;
 
 /** A counterexample has stops, but no description. */
 const isAtDescription = (state: AppState): boolean =>

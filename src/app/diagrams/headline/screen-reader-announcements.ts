@@ -53,7 +53,7 @@ export function describeOtherDecisions(state: AppState, words: Words): readonly 
   const { subject, otherChanges } = span;
   const choices = subject === null || namesEachChoice(subject.changes) ? [] : subject.changes;
   return [
-    ...(state.namesCycle ? [formatSubject(chooseStepSubject(span), words).title] : []),
+    ...(state.recap?.kind === 'cycle' ? [formatSubject(chooseStepSubject(span), words).title] : []),
     ...[...choices, ...otherChanges].map((change) =>
       formatPhrase(words.facts, changeTitle(change)),
     ),

@@ -23,9 +23,9 @@ export function CausesButton({
   const { loadCauses } = useDiagramLayers();
   const isAvailable = useAppState(
     // Messages that bring no news have no event to explain, and a server's log file records no causes.
-    ({ playing, moment, span, skipped }) =>
+    ({ playing, moment, span, recap }) =>
       !playing &&
-      skipped === null &&
+      recap?.kind !== 'fold' &&
       moment.world.event.facts.some(({ kind }) => kind !== 'logged') &&
       span?.subject !== null,
   );

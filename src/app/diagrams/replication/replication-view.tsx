@@ -108,7 +108,7 @@ const MESSAGE_FIELDS = [
   'playing',
   'isAtStop',
   'lastStop',
-  'keepsConclusion',
+  'recap',
 ] as const;
 
 function useStripMessage(): FollowedMessage | null {

@@ -9,6 +9,15 @@ import {
 import type { AppState } from '../../store/state/app-state.js';
 import { subjectMessagesOf } from '../subject/message-subject.js';
 
+/** The message that the strip has followed so far, up to a number of events. */
+interface Followed {
+  readonly source: RunSource;
+  readonly branch: number;
+  readonly exchange: number;
+  readonly events: number;
+  readonly at: (moment: Moment) => FollowedMessage;
+}
+
 /**
  * Returns a function that gives the strip's message for a state, or null if the text is about no message. While the run
  * moves on with the same message, only the new events are replayed. During a step's animation, `moment` is ahead of the state.
@@ -16,22 +25,22 @@ import { subjectMessagesOf } from '../subject/message-subject.js';
 export function createStripMessageFinder(
   sourceOf: () => RunSource,
 ): (state: AppState, moment?: Moment) => FollowedMessage | null {
-  let last: { readonly state: AppState; readonly source: RunSource } | undefined;
-  let follow: (moment: Moment) => FollowedMessage;
+  let followed: Followed | null = null;
   return (state, moment = state.moment) => {
-    const { branch } = state;
     const [exchange] = subjectMessagesOf(state);
     if (exchange === undefined) return null;
-    const source = sourceOf();
-    const goesOn =
+    const [source, branch] = [sourceOf(), state.branch.id];
+    const earlier =
       state.playing &&
-      last?.source === source &&
-      last.state.branch.id === branch.id &&
-      last.state.moment.world.events <= moment.world.events &&
-      subjectMessagesOf(last.state)[0]?.id === exchange.id;
-    if (!goesOn) follow = followMessage(pastOf(source, branch.id), exchange);
-    last = { state, source };
-    return follow(moment);
+      followed?.source === source &&
+      followed.branch === branch &&
+      followed.exchange === exchange.id &&
+      followed.events <= moment.world.events
+        ? followed.at
+        : null;
+    const at = earlier ?? followMessage(pastOf(source, branch), exchange);
+    followed = { source, branch, exchange: exchange.id, events: state.moment.world.events, at };
+    return at(moment);
   };
 }
 

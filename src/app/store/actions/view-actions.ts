@@ -220,7 +220,9 @@ export function createViewActions(
     /** Records what is open now as the content that the author of a frame chose. */
     markEmbeddedContent(): void {
       const { runDescription, sheet, comparison } = get();
-      set({ embeddedContent: { runDescription, sheet, comparison } });
+      if (sheet !== null) set({ embeddedContent: { kind: 'sheet', sheet } });
+      else if (comparison !== null) set({ embeddedContent: { kind: 'comparison', comparison } });
+      else set({ embeddedContent: { kind: 'run', runDescription } });
     },
 
     setPanelExpanded(isPanelExpanded: boolean): void {

@@ -27,7 +27,7 @@ import { explainedAsStep, type BranchHistoryWithStops } from './step-targets.js'
 import { logViewOf, showsReplication } from '../modes/authored-picture.js';
 import type { StepSize } from '../state/preferences.js';
 import { ScenarioStopPausePolicy, type ScenarioStopOptions } from './stop-policy.js';
-import type { AppState, SuspendedRun } from '../state/app-state.js';
+import { skippedByStep, type AppState, type Recap, type SuspendedRun } from '../state/app-state.js';
 import { showsConclusion } from './conclusion.js';
 import { createDrawnStore, type DrawnStore } from './drawn-store.js';
 import { foldsOf, quietFoldsOf } from './folds.js';
@@ -50,6 +50,9 @@ type Wait =
       readonly step: StepAnimation;
       readonly elapsedMs: number;
     };
+
+const CYCLE: Recap = { kind: 'cycle' };
+const CONCLUSION: Recap = { kind: 'conclusion' };
 
 /** The fields that hold a run's stops. While a run opens, the store still has those of the previous run. */
 type StopsOwner = Pick<AppState, 'runDescription' | 'modeStack'>;
@@ -145,8 +148,7 @@ export class PlayheadController {
       playing: true,
       wantsToPlay: true,
       span: null,
-      keepsConclusion: false,
-      namesCycle: false,
+      recap: null,
       pausedWhileHidden: false,
     });
   }
@@ -331,14 +333,20 @@ export class PlayheadController {
     return {
       ...position,
       ...highlightState,
-      keepsConclusion,
-      namesCycle: isAtCycle,
-      skipped: playhead.skipped ?? null,
+      recap:
+        this.#foldRecapOf(playhead) ?? (isAtCycle ? CYCLE : keepsConclusion ? CONCLUSION : null),
       isAtRest: !playing && this.#hasSteppedToRest(playhead),
       isAnimatingStep: false,
       isHighlightSkipped: this.pacer.isHighlightSkipped(state),
       isFastForwarding: this.pacer.isFastForwarding(state, playhead),
     };
+  }
+
+  /** Returns the published recap if it is about the same fold, so that nothing renders again. */
+  #foldRecapOf({ skipped }: Playhead): Recap | null {
+    const state = this.store.getState();
+    if (skipped === undefined) return null;
+    return skippedByStep(state) === skipped ? state.recap : { kind: 'fold', skipped };
   }
 
   /** True after a step that may sum up the run. Every event and a tool such as Predict explain single events instead. */

@@ -98,7 +98,7 @@ export const explainsEvents = (explains: StopExplanation | undefined): boolean =
 
 /** Like `explainsEvents`, for the current stop. One that names a cycle has the picture of its events too. */
 export const showsEventsOfStop = (state: AppState): boolean =>
-  state.namesCycle || explainsEvents(currentStop(state)?.explains);
+  state.recap?.kind === 'cycle' || explainsEvents(currentStop(state)?.explains);
 
 /** Returns the written text for which the current stop's picture was made, or null if the run decides the picture. */
 export function picturedStopText(state: AppState): StopText | null {

@@ -421,6 +421,20 @@ export interface RunState {
   readonly undoHistory: UndoHistory;
 }
 
+export type Recap =
+  /** The latest step has crossed a fold. */
+  | { readonly kind: 'fold'; readonly skipped: QuietSummary }
+  /** The step or the stop names a cycle instead of its next election. */
+  | { readonly kind: 'cycle' }
+  /** The user paused at a conclusion, and has neither stepped nor acted since. */
+  | { readonly kind: 'conclusion' };
+
+/** The content that an iframe's URL has opened. */
+export type EmbeddedContent =
+  | { readonly kind: 'run'; readonly runDescription: RunDescription | null }
+  | { readonly kind: 'sheet'; readonly sheet: SheetName }
+  | { readonly kind: 'comparison'; readonly comparison: ComparisonSubject };
+
 export interface AppState extends RunState {
   /** True for a store that is only used to make pictures. Opening a lesson in it does not count as progress. */
   readonly isScratch?: boolean;
@@ -428,12 +442,8 @@ export interface AppState extends RunState {
   readonly moment: Moment;
   /** What matters in the events that led to a paused playhead. It is null while playing, or if nothing is recent. */
   readonly span: SpanSummary | null;
-  /** True if the user paused at a conclusion, and has neither stepped nor acted since. */
-  readonly keepsConclusion: boolean;
-  /** True at the step or the stop that names a cycle instead of its next election. */
-  readonly namesCycle: boolean;
-  /** What the latest step skipped, if it crossed a fold. */
-  readonly skipped: QuietSummary | null;
+  /** What a paused page sums up instead of explaining the latest events, or null. */
+  readonly recap: Recap | null;
   /** True after a step to the end of the run, if nothing will change there until the user acts. */
   readonly isAtRest: boolean;
   /** The annotations shown at the playhead. Like `lastStop`, they can also change between events. */
@@ -505,8 +515,8 @@ export interface AppState extends RunState {
    * iframe.
    */
   readonly embedding: 'none' | 'frame' | 'parts';
-  /** The content that an iframe's URL opened. It is null outside an iframe, or if the URL names no content. */
-  readonly embeddedContent: Pick<AppState, 'runDescription' | 'sheet' | 'comparison'> | null;
+  /** Null outside an iframe, or if the URL names no content. */
+  readonly embeddedContent: EmbeddedContent | null;
   readonly presenting: boolean;
   /** What was open when presenter mode began; null if that was the user's own run. */
   readonly beforePresenting: Pick<AppState, 'runDescription' | 'liveSource'> | null;
@@ -529,6 +539,10 @@ export interface AppState extends RunState {
   readonly previousRun: SuspendedRun | null;
   readonly preferences: Preferences;
 }
+
+/** What the latest step skipped, if it crossed a fold. */
+export const skippedByStep = ({ recap }: Pick<AppState, 'recap'>): QuietSummary | null =>
+  recap?.kind === 'fold' ? recap.skipped : null;
 
 const TOOLS_WITH_TAB = ['by-hand', 'predict', 'members'] as const;
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { skippedByStep } from '../../../../src/app/store/state/app-state.js';
 import { currentHeadline } from '../../../../src/app/diagrams/headline/current-headline.js';
 import { clipFrames } from '../../../../src/app/features/sharing/export/clip-timing.js';
 import { rangeOfLatestAction } from '../../../../src/app/features/sharing/export/range-of-latest-action.js';
@@ -47,7 +48,7 @@ describe('After five minutes of heartbeats,', () => {
   it('three steps back cross the conclusion and reach the latest news', () => {
     const page = giveTalk(README_TALK);
     page.stepOver(-1);
-    expect(stateOf(page).skipped?.ms).toBeGreaterThan(10_000);
+    expect(skippedByStep(stateOf(page))?.ms).toBeGreaterThan(10_000);
     page.stepOver(-1);
     expect(currentHeadline(stateOf(page), en).title).toMatch(/^S3 has caught up/);
     page.stepOver(-1);
@@ -95,8 +96,7 @@ describe('After five minutes of heartbeats,', () => {
 it('The first two elections of a cut-off server get their steps, the third names the cycle, and one step passes the others', () => {
   const page = giveTalk({ ...README_TALK, actions: [isolate('S1')] });
   const steps = stepThrough(page, () => {
-    const { skipped, namesCycle } = stateOf(page);
-    return (skipped && 'fold') ?? (namesCycle ? 'cycle' : kindsAt(page)[0]);
+    return stateOf(page).recap?.kind ?? kindsAt(page)[0];
   });
   expect(steps.slice(steps.indexOf('partitioned'))).toEqual([
     'partitioned',

@@ -89,10 +89,10 @@ function giveStopsTheirStyles(scratch: Raftarium): void {
 }
 
 function explanationAt(
-  { namesCycle, moment, preferences }: AppState,
+  { recap, moment, preferences }: AppState,
   { events = moment.world.events }: RunPoint,
 ): StopExplanation {
-  if (namesCycle && events === moment.world.events) return 'result';
+  if (recap?.kind === 'cycle' && events === moment.world.events) return 'result';
   return preferences.stepSize === 'round' ? 'step' : 'event';
 }
 
