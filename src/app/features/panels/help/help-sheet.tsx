@@ -1,3 +1,4 @@
+import { version } from '../../../../../package.json';
 import { helpWords } from '../../../../i18n/catalogs/help.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { SymbolLegend } from './legend.js';
@@ -24,6 +25,7 @@ export function HelpSheet() {
         <p>{words.help.covers}</p>
         <p>{words.help.realSystems}</p>
         <p>{words.help.paper}</p>
+        <p translate="no">{`Raftarium ${version}`}</p>
         <p>
           <LicencesLink>{words.help.licences}</LicencesLink>
         </p>
