@@ -20,10 +20,14 @@ const CACHE = 'node_modules/.cache/programs';
  *
  * @param {Record<string, string>} entries Source files by NAME.
  * @param {string} outDir
- * @param {{ includeLibraries: boolean, builtFiles?: ReadonlyMap<string, string> }} options
+ * @param {{ includeLibraries: boolean, shortensNames?: boolean, builtFiles?: ReadonlyMap<string, string> }} options
  * @returns {Promise<string[]>}
  */
-export async function bundleForNode(entries, outDir, { includeLibraries, builtFiles }) {
+export async function bundleForNode(
+  entries,
+  outDir,
+  { includeLibraries, shortensNames = false, builtFiles },
+) {
   // Vite is imported on demand, because loading it takes longer than most programs run.
   const { build } = await import('vite');
   /** @type {string[]} */
@@ -59,8 +63,19 @@ export async function bundleForNode(entries, outDir, { includeLibraries, builtFi
       copyPublicDir: false,
       rolldownOptions: {
         input: entries,
-        // Editors read the documentation from the type declarations, so the bundles do not need it.
-        output: { chunkFileNames: 'shared/[name]-[hash].js', comments: { jsdoc: false } },
+        output: {
+          chunkFileNames: 'shared/[name]-[hash].js',
+          // Editors read the documentation from the type declarations, so the bundles do not need it.
+          comments: { jsdoc: false },
+          // Lines and the names of functions stay, so that a stack trace can be read.
+          ...(shortensNames && {
+            minify: {
+              compress: false,
+              mangle: { keepNames: true },
+              codegen: { removeWhitespace: false },
+            },
+          }),
+        },
       },
     },
   });

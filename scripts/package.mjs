@@ -42,7 +42,7 @@ const entries = {
   'exports/element': 'src/api/element/element.ts',
 };
 // Libraries are bundled, so that the package has no dependencies.
-await bundleForNode(entries, FOLDER, { includeLibraries: true, builtFiles });
+await bundleForNode(entries, FOLDER, { includeLibraries: true, shortensNames: true, builtFiles });
 
 const tsc = ['node_modules/typescript/bin/tsc', '-b', 'src/api'];
 if (spawnSync(execPath, tsc, { stdio: 'inherit' }).status !== 0) exit(1);

@@ -51,9 +51,14 @@ const anchorsIn = (page: string) =>
 const leadsSomewhere = (file: string, heading: string | undefined): boolean =>
   existsSync(file) && (heading === undefined || anchorsIn(file).includes(heading));
 
-const { scripts, engines } = JSON.parse(readFileSync('package.json', 'utf8')) as {
+const {
+  scripts,
+  engines,
+  version: release,
+} = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly scripts: object;
   readonly engines: object;
+  readonly version: string;
 };
 
 /** A command or CDN address that fetches the package from npm, where anyone could take its name. */
@@ -79,6 +84,10 @@ it('package.json, the READMEs, the types and the workflows name one version of N
       `none in ${file}`,
   );
   expect([...new Set(mentions)].map((version) => ({ node: `>=${version}` }))).toEqual([engines]);
+});
+
+it('The changelog has a section for the version in package.json', () => {
+  expect(readFileSync('CHANGELOG.md', 'utf8')).toContain(`\n## ${release}\n`);
 });
 
 /** Addresses that a release has printed or linked to. */
@@ -113,6 +122,13 @@ it('The code names only docs that exist', () => {
       .map((path) => `${file}: ${path}`),
   );
   expect(missing).toEqual([]);
+});
+
+it('The programs print a doc only with its absolute path', () => {
+  // A comment starts with a slash or a star.
+  const relativePath = /^(?!\s*[/*]).*(?<!findDoc\(')\bdocs\/[\w/-]+\.md/m;
+  const programs = codeFiles.filter((file) => file.startsWith('src/node/'));
+  expect(programs.filter((file) => relativePath.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
 it('The reference names the current file version', () => {

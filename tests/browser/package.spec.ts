@@ -1,6 +1,15 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -14,6 +23,8 @@ const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
 const bin = join(folder, 'node_modules/.bin/raftarium');
 const running: ChildProcess[] = [];
 let tarball = '';
+
+const DOC_PATH = /\bdocs\/[\w/-]+\.md/g;
 
 /** Numbers are printed without colours. */
 const env = { ...process.env, FORCE_COLOR: '0' };
@@ -79,6 +90,15 @@ test('The package carries the licence of every package in its programs, and thos
   expect(read('page/licences.txt')).toContain('SIL OPEN FONT LICENSE');
 });
 
+test('The package has every doc that its programs, types and page cite', () => {
+  const root = join(folder, 'node_modules/raftarium');
+  const cited = readdirSync(join(root, 'package'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.[jt]s$/.test(file))
+    .flatMap((file) => readFileSync(join(root, 'package', file), 'utf8').match(DOC_PATH) ?? []);
+  expect(cited).toContain('docs/http.md');
+  expect(cited.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
+
 test('Each example in docs/reference/api.md prints the output shown below it', () => {
   const docs = readFileSync('docs/reference/api.md', 'utf8');
   const examples = [...docs.matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g)];
@@ -118,7 +138,7 @@ world.leeder;
   }
 });
 
-test('The package has a subcommand for every program among the npm scripts', () => {
+test('The package has a subcommand for every program among the npm scripts, whose help cites only what is installed', () => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: object };
   // These work on the project itself.
   const developmentScripts =
@@ -127,7 +147,11 @@ test('The package has a subcommand for every program among the npm scripts', () 
   expect(programs).toContain('judge');
   for (const program of programs) {
     const name = program.replace(/:.*/, '');
-    expect(run(bin, name, '--help')).toContain(`  raftarium ${name}`);
+    const help = run(bin, name, '--help');
+    expect(help).toContain(`  raftarium ${name}`);
+    expect(help).not.toContain('npm ');
+    for (const path of help.match(DOC_PATH) ?? [])
+      expect(help).toContain(realpathSync(join(folder, 'node_modules/raftarium', path)));
   }
 });
 
@@ -140,6 +164,17 @@ test('The command serves the page, with a URL for each scenario', async ({ page 
   await page.goto(`${address}scenario/figure-8/`);
   await expect(page).toHaveTitle(/Figure 8/);
   await expect(page.getByRole('button', { name: /^S\d, (?!index)/ })).toHaveCount(5);
+});
+
+test('The command and Help name the version in package.json', async ({ page }) => {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
+  expect(run(bin, '--version')).toBe(`${version}\n`);
+  const [place] = await reserveEndpoints(1);
+  const { port } = new URL(place?.url ?? '');
+  await page.goto(await startAndWaitFor(/http:\S+/, '--no-open', '--port', port));
+  await page.waitForFunction(() => 'raftarium' in window);
+  await page.keyboard.press('?');
+  await expect(page.getByText(`Raftarium ${version}`, { exact: true })).toBeVisible();
 });
 
 test('The cluster command prints a link that opens the attached page', async ({ page }) => {

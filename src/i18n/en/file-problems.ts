@@ -89,10 +89,10 @@ export const enFileProblems = {
   tooManyServers: ({ count, most, wrong, line, isUndecided }: TooManyServers) =>
     `This run has ${count} servers, but the page can draw at most ${most}. ${
       isUndecided
-        ? 'Its check gave no verdict; npm run judge explains why.'
+        ? 'Its check gave no verdict; Raftarium’s judge command explains why.'
         : line === null
           ? 'It was still checked: nothing contradicts Figure 2.'
-          : `It was still checked: ${wrong === 1 ? 'one step is' : `${wrong} steps are`} wrong. Start with line ${line}; npm run judge explains it.`
+          : `It was still checked: ${wrong === 1 ? 'one step is' : `${wrong} steps are`} wrong. Start with line ${line}; Raftarium’s judge command explains it.`
     }`,
   notKept: (files: string) => `The page was reloaded, so you need to open ${files} again.`,
   noRoom:

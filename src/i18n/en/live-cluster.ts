@@ -2,7 +2,7 @@
 export const enLiveCluster = {
   sheet: {
     intro:
-      'The servers can also run as real processes, using the same code and talking over HTTP. Run “npm run cluster” to start three of them, then open the link it prints to watch them here.',
+      'The servers can also run as real processes, using the same code and talking over HTTP. Run “raftarium cluster” (in a clone, “npm run cluster”) to start three of them, then open the link it prints to watch them here.',
     label: 'Addresses',
     note: 'One address is enough: each server knows the others.',
     asks: 'These addresses come from a link and are not on this computer. The page connects to them only if you click “Connect”.',
@@ -21,7 +21,7 @@ export const enLiveCluster = {
     'mixed-content': (origin: string) =>
       `No reply. Are the servers running, and do they allow this page (--cors ${origin})? Some browsers, such as Safari, block calls from https to http. In that case, open Raftarium from localhost.`,
     'opened-as-file':
-      'This page was opened as a file, so it cannot connect to servers. Run “npm start” and open the address that it prints.',
+      'This page was opened as a file, so it cannot connect to servers. Run “raftarium” (in a clone, “npm start”) and open the address that it prints.',
     'not-allowed':
       'Your browser is blocking this page from reaching the servers. Click the icon to the left of the page’s address, allow access to your device and local network, then try again.',
     'no-node': (address: string) => `The server at ${address} is not a Raft server.`,

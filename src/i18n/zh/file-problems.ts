@@ -73,10 +73,10 @@ export const zhFileProblems: FileProblemWords = {
   tooManyServers: ({ count, most, wrong, line, isUndecided }) =>
     `这次运行有 ${count} 台服务器，超过了页面能显示的 ${most} 台。${
       isUndecided
-        ? '检查没有得出结论，npm run judge 会说明原因。'
+        ? '检查没有得出结论，Raftarium 的 judge 命令会说明原因。'
         : line === null
           ? '不过检查已完成：没有与图 2 矛盾的地方。'
-          : `不过检查已完成：有 ${wrong} 步不对。请从第 ${line} 行看起，npm run judge 会说明原因。`
+          : `不过检查已完成：有 ${wrong} 步不对。请从第 ${line} 行看起，Raftarium 的 judge 命令会说明原因。`
     }`,
   notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
   noRoom: '浏览器无法保存，刷新页面会丢失你的内容。如需保留运行，请在“分享”中保存为文件。',

@@ -3,7 +3,7 @@ import type { LiveClusterWords } from '../en/live-cluster.js';
 export const zhLiveCluster: LiveClusterWords = {
   sheet: {
     intro:
-      '服务器也可以作为独立进程运行，代码不变，进程间通过 HTTP 通信。npm run cluster 会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
+      '服务器也可以作为独立进程运行，代码不变，进程间通过 HTTP 通信。raftarium cluster（在克隆的仓库中是 npm run cluster）会启动三个进程，并输出一个链接。打开链接，就能在本页看到它们的运行情况。',
     label: '地址',
     note: '填一个地址就够了：每台服务器都知道其他服务器的地址。',
     asks: '这些地址来自你打开的链接，而且不是本机地址。你点击“连接”后，本页才会访问它们。',
@@ -21,7 +21,7 @@ export const zhLiveCluster: LiveClusterWords = {
     'mixed-content': (origin) =>
       `这个地址没有应答。请确认服务器在运行，且允许本页访问（--cors ${origin}）。Safari 等浏览器会阻止 https 页面访问 http 地址，这时请从 localhost 打开 Raftarium。`,
     'opened-as-file':
-      '本页是作为文件打开的，无法连接服务器。请运行 npm start，再打开它输出的地址。',
+      '本页是作为文件打开的，无法连接服务器。请运行 raftarium（在克隆的仓库中是 npm start），再打开它输出的地址。',
     'not-allowed':
       '浏览器阻止了本页访问这些服务器。请点击网址左侧的图标，允许访问这台设备和本地网络，然后重试。',
     'no-node': (address) => `${address} 有应答，但不是 Raft 服务器。`,

@@ -1,3 +1,4 @@
+import { findDoc } from '../terminal/find-doc.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import type { Stage } from './case-result.js';
 
@@ -50,7 +51,7 @@ The checker learns the routes and the format from your program. If it cannot, na
   --entry JSON     a sample of a log entry, such as '{"command": {"key": "x", "value": "1"}}'
 
 The exit code is 0 if your node has passed, 1 if it breaks a rule, and 2 if a case is undecided or the check could not be done.
-docs/your-own-run.md shows the requests and replies.`,
+For the requests and replies, see ${findDoc('docs/your-own-run.md')}`,
   noCommand: `Put the command that starts your node after "--": ${invocation} -- ./node -id {id} -peers {all}`,
   noSuchCase: (text: string) =>
     `No case matches “${text}”. Give --only a group (votes, log, leader or disk), or a part of a case’s title.`,

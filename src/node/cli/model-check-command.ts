@@ -8,6 +8,7 @@ import {
   findSimilarName,
 } from '../../core/history/did-you-mean.js';
 import { Run } from '../../core/history/run.js';
+import { findDoc } from '../terminal/find-doc.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import { enExpressionErrors } from '../../i18n/en/expression-errors.js';
 import { enCounterexampleSearch } from '../../i18n/en/counterexample-search.js';
@@ -207,7 +208,8 @@ const words = {
   ${formatCliInvocation('survives')} LINE='EXPRESSION' … [--json] [--nodes ${DEFAULT_SIZES}] [--capabilities NAME,…]
   ${formatCliInvocation('survives')} --list
 
-For example, majority='floor(n / 2)'. --list shows the lines with their names; docs/edit-figure-2.md explains the language.
+For example, majority='floor(n / 2)'. --list shows the lines with their names.
+For the language, see ${findDoc('docs/reference/editable-lines.md')}
 --nodes sets the sizes of the clusters, 1 to ${MAX_NODES}. --capabilities adds what real systems have: ${CAPABILITY_NAMES.join(', ')}.
 Without it, the cluster has the capabilities that the edited lines belong to.
 --json prints the result as JSON; its "run" is a file that the page can open.

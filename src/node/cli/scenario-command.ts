@@ -2,6 +2,7 @@ import { RUN_FILE_DEFAULTS } from '../../core/history/run-validators.js';
 import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import type { Moment } from '../../core/history/moment.js';
 import { contentOfItem, kindOfItem } from '../../formats/class-document.js';
+import { findDoc } from '../terminal/find-doc.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 import { formatFileWarnings, fileProblemWords } from '../../i18n/catalogs/file-problems.js';
 import { counterNameOf } from '../../teaching/scenarios/claim.js';
@@ -270,14 +271,19 @@ const words = {
   ${formatCliInvocation('scenario')} FILE [--until MS] [--trace]
   ${formatCliInvocation('scenario')} --list
 
-FILE is a scenario file (docs/reference/scenarios.md), - for standard input, or the name of a scenario or lesson
+FILE is a scenario file, - for standard input, or the name of a scenario or lesson
 that comes with Raftarium; --list lists the scenarios.
-Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson
-(docs/reference/lessons.md), each run is played and each step is checked. For a class, each item is checked,
+Each event is printed as a line of JSON, followed by the result of each expectation. For a lesson,
+each run is played and each step is checked. For a class, each item is checked,
 and its own runs are played.
 The run ends after its last action or expectation, or at MS, whichever is later.
 The expectations of a scenario's stops are checked too; those that fail are listed on standard error.
---trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read (docs/reference/recordings.md).
+--trace prints the nodes' own records instead, which ${formatCliInvocation('judge')} can read.
+
+The formats are described in:
+  ${findDoc('docs/reference/scenarios.md')}
+  ${findDoc('docs/reference/lessons.md')}
+  ${findDoc('docs/reference/recordings.md')}
 
 The exit code is 0 if everything is as expected, 1 if not, and 2 if the file cannot be read whole, for example
 because a field is misspelt.`,

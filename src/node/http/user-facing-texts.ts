@@ -1,5 +1,6 @@
 import type { KvCommandError } from '../../core/kv/command.js';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../core/raft/capabilities.js';
+import { findDoc } from '../terminal/find-doc.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 
 interface Endpoint {
@@ -16,15 +17,14 @@ interface IndexedCommand {
 const formatEndpoints = (endpoints: readonly Endpoint[]) =>
   endpoints.map(({ id, url }) => `  ${id}  ${url}`).join('\n');
 
-const capabilityList = `Capabilities (docs/capabilities.md):
+const capabilityList = `Capabilities (${findDoc('docs/capabilities.md')}):
   ${CAPABILITY_NAMES.join(', ').replaceAll(/(.{70,}?,) /g, '$1\n  ')}`;
 
 /** Shortens the body of a reply to one line, for the end of a sentence. */
 export const excerptOfBody = (body: string): string =>
   body.trim().replaceAll(/\s+/g, ' ').slice(0, 200) || '(empty)';
 
-const replaceDiskAdvice =
-  'give this node a new folder, as “Replacing a damaged disk” in docs/http.md describes.';
+const replaceDiskAdvice = `give this node a new folder. See “Replacing a damaged disk” in ${findDoc('docs/http.md')}`;
 
 const afreshAdvice = 'To start afresh, stop all nodes of the cluster and delete their folders.';
 
@@ -187,7 +187,7 @@ export const httpNodeTexts = {
   },
   listening: (id: string, urls: readonly string[], peers: readonly string[]) =>
     `${id} listens on ${urls.join(' and ')}${peers.length === 0 ? '' : `, with ${peers.join(', ')} as peers`}.`,
-  nodeHelp: `One Raft node with an HTTP interface, described in docs/http.md.
+  nodeHelp: `One Raft node with an HTTP interface. See ${findDoc('docs/http.md')}
 
   ${formatCliInvocation('node')} --id S1 --listen 127.0.0.1:7001 \\
     --peers S2=http://127.0.0.1:7002,S3=http://127.0.0.1:7003

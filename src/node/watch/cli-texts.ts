@@ -1,9 +1,11 @@
 import { excerptOfBody } from '../http/user-facing-texts.js';
+import { findDoc } from '../terminal/find-doc.js';
 import { formatCliInvocation } from '../terminal/format-cli-invocation.js';
 
 /** All text of `raftarium cluster -- COMMAND`. English only. */
 export const watchCliTexts = {
-  help: `Three of your own Raft nodes, live on the page. See “Watch it” in docs/your-own-run.md.
+  help: `Three of your own Raft nodes, live on the page.
+See “Watch it” in ${findDoc('docs/your-own-run.md')}
 
   ${formatCliInvocation('cluster')} --submit /submit -- ./node -id {id} -peers {all}
 
