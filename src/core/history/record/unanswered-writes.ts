@@ -66,7 +66,8 @@ function listNewlyStored(
     const call = ended.at(i);
     if (call.entry !== null) found.unshift({ call, entry: call.entry });
   }
-  if (stored === null || calls.open.some(({ request }) => request.call === stored.call))
+  // Search from the end, because the stored call is nearly always the latest.
+  if (stored === null || calls.open.findLast(({ request }) => request.call === stored.call))
     return found;
   for (let i = ended.length; i >= clusterStart && ended.at(i).end.at >= stored.sentAt; i--) {
     const call = ended.at(i);
