@@ -199,6 +199,8 @@ test('Opening a scenario or lesson from a list announces it and focuses its next
   await page.keyboard.press('Escape');
   await expect(liveRegion).toContainText(enAnnouncements.back);
   await page.locator('.to-lessons').press('Enter');
+  // A second Enter without a key in between would be an extra press.
+  await page.keyboard.press('Tab');
   await app.sheet().locator('.introduction-card .primary').press('Enter');
   await expect(page.locator('.lesson-controls .primary')).toBeFocused();
   await page.keyboard.press('Enter');

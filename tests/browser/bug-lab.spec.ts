@@ -54,17 +54,15 @@ test('Break it describes the known bugs', async ({ app, page }) => {
     while (await app.exitButton.isVisible()) await app.exitButton.click();
   });
 
-  await test.step('A bug’s card plays it, Exit shows its rule, and the next visit starts on the cards', async () => {
+  await test.step('A bug’s card plays it, and Exit leads back to the cards', async () => {
     await app.openDoor('break-it');
     await lab(page)
       .locator('.card', { hasText: bugTitle('no-bounds-check') })
       .click();
     await expect(bugBadge(page)).toHaveText(bugTitle('no-bounds-check'));
     await app.exitButton.click();
-    await expect(lab(page).locator('.rule.edited')).toBeInViewport();
-    await app.exitButton.click();
-    await app.openDoor('break-it');
     await expect(lab(page).locator('.card').first()).toBeInViewport();
+    await expect(lab(page).locator('.rule.edited')).toHaveCount(0);
     await app.exitButton.click();
   });
 
