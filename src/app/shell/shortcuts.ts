@@ -18,7 +18,8 @@ import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadCauses } from '../features/controls/why/lazy.js';
 import { loadFaults } from '../features/controls/faults/lazy.js';
 import { loadPredict } from '../features/controls/predict/lazy.js';
-import { isInClass, showsLogsOfClass } from '../store/modes/class-item.js';
+import { isClassItem, isInClass, showsLogsOfClass } from '../store/modes/class-item.js';
+import { isOnDetour } from '../store/modes/detour.js';
 import { mainViewOf } from '../store/modes/authored-picture.js';
 
 /** Distance of a step with Shift and an arrow key, in ms. */
@@ -160,7 +161,13 @@ const playerOf = (raftarium: Raftarium): PlaybackTarget => ({
     isAwaitingQuizAnswer(raftarium.store.getState())
       ? raftarium.pause()
       : raftarium.togglePlayback(),
-  step: (direction) => raftarium.stepOver(direction),
+  step(direction) {
+    const state = raftarium.store.getState();
+    // Many clickers send the arrow keys, and a step would show the moments that the lecturer has left out.
+    if (isInClass(state) && isClassItem(state) && !isOnDetour(state))
+      raftarium.stepByStop(direction);
+    else raftarium.stepOver(direction);
+  },
   stepByStop(direction) {
     const state = raftarium.store.getState();
     // Outside a class, stepping past a scenario's end opens the suggested next scenario. Stepping back from a

@@ -28,7 +28,7 @@ export const enHelp = {
     keysNote: 'Shortcuts with letters, digits and symbols',
     keyList: [
       ['Space', 'play or pause'],
-      ['← →', 'step back or forward'],
+      ['← →', 'step back or forward; in a presented class, go to the previous or next stop'],
       ['PageUp PageDown', 'step with a clicker; in a scenario, go to the previous or next stop'],
       ['Shift PageDown', 'skip to the next item in a class plan; with PageUp, the previous one'],
       ['B .', 'black screen until you press a key'],

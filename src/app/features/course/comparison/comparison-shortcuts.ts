@@ -48,6 +48,9 @@ export function interceptComparisonKeys(
     const key = shortcutKeyOf(event);
     const isIn = (selector: string) => (target as Partial<Element>).closest?.(selector) != null;
     if (key === null || PAGE_KEYS.test(key) || event.defaultPrevented) return;
+    // These keys skip an item of a class, which the page's own shortcuts do.
+    if (event.shiftKey && key.startsWith('Page') && raftarium.store.getState().activeClass !== null)
+      return;
     if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
     event.stopPropagation();
     if (key === ' ' && isIn('button')) return;

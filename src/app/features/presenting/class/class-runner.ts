@@ -106,7 +106,10 @@ function setClassPosition(
       item !== undefined && 'comparison' in item
         ? item.comparison
         : (position.document?.compare ?? null),
-    openItem: (to) => void openItem(raftarium, source, to, 1),
+    openItem(to) {
+      if (to === items.length) showClosingSlide(raftarium, position);
+      else void openItem(raftarium, source, to, 1);
+    },
     stepToItem(direction) {
       const state = raftarium.store.getState();
       if (!isClassItem(state)) return false;
@@ -131,6 +134,14 @@ function setClassPosition(
       return state.moment.world.events === scenarioStartEvent(raftarium) ? 'title' : null;
     },
   });
+}
+
+/** Ends the class wherever its last item is, and leaves any detour. */
+function showClosingSlide(raftarium: Raftarium, position: ClassPosition): void {
+  raftarium.returnToClassItem();
+  if (isOnDetour(raftarium.store.getState())) raftarium.endDetour();
+  raftarium.pause();
+  setClassPosition(raftarium, position, raftarium.store.getState());
 }
 
 /** Returns whether a step leads to another page of the item's logs. */
