@@ -16,7 +16,8 @@ export const rolesAndLogsOf = ({ world }: Moment): string =>
     .map((server) => [roleOrStatusOf(server), server.node.log.length, server.node.commitIndex])
     .join();
 
-const manualTimerDeadlines = ({ world }: Moment): readonly number[] =>
+/** Lists the times in ms at which the timers that the user has set expire. */
+export const manualTimerDeadlines = ({ world }: Moment): readonly number[] =>
   world.servers.flatMap(({ status, node }) =>
     status === 'up' && hasManualTimer(world, node) ? node.electionTimer!.deadline : [],
   );

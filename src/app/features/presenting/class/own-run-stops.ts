@@ -49,22 +49,20 @@ export const needsDraft = (description: RunDescription | null, branch: Branch): 
   description?.outline === undefined ||
   departureFromScript(description.outline, branch) !== undefined;
 
-/** Returns the outline of a run from its linked moment until it settles. Yields its progress from 0 to 1. */
+/**
+ * Returns the outline of a run from its linked moment until it settles after its saved events, or after a later
+ * `conclusion`. Yields its progress from 0 to 1.
+ */
 export function* draftStops(
   run: Run,
   document: ScenarioDocument,
+  conclusion?: Moment,
 ): Generator<number, ScenarioOutline> {
   const { id, actions, tip } = run.branches[document.view.branch] ?? run.branch(0);
   const savedEvents = document.run.branches[document.view.branch]?.events ?? 0;
   const saved = run.at(id, Math.min(savedEvents, tip.world.events));
   const start = findStart(run, id, document, saved);
-  const settledAt = findClusterSettleTime(run, id, saved, Math.max(saved.world.time, start.at));
-  // Allow one more heartbeat, from which the followers learn who leads.
-  const { heartbeatInterval, latency } = saved.world.settings;
-  // A delayed message changes no log, but its receiver's decision can be the point of the run.
-  const arrivals = saved.world.exchanges.filter(isInFlight).map(arrivalTimeOf);
-  const lastAt = Math.max(settledAt + heartbeatInterval, ...arrivals) + latency[1];
-  const end = { at: Math.min(endWithSummary(run, id, saved, lastAt), SCENARIO_LIMITS.time) };
+  const end = { at: findEndTime(run, id, conclusion ?? saved, start.at) };
   const steps = yield* listSteps(run, id, document, start, end);
   const stops = pickEvenly(chooseSteps(steps), MAX_DRAFTED_STOPS).map(({ moment, summary }) => ({
     ...pointOf(moment),
@@ -73,6 +71,17 @@ export function* draftStops(
   }));
   const last = stops.pop() ?? { ...end, explains: 'result' };
   return { script: [...actions], recordedUntil: end.at, stops: numberStops(start, stops, last) };
+}
+
+/** Returns the time in ms by which the cluster has settled after a moment, or after the time `startAt` if that is later. */
+export function findEndTime(run: Run, id: number, from: Moment, startAt: number): number {
+  const settledAt = findClusterSettleTime(run, id, from, Math.max(from.world.time, startAt));
+  // Allow one more heartbeat, from which the followers learn who leads.
+  const { heartbeatInterval, latency } = from.world.settings;
+  // A delayed message changes no log, but its receiver's decision can be the point of the run.
+  const arrivals = from.world.exchanges.filter(isInFlight).map(arrivalTimeOf);
+  const lastAt = Math.max(settledAt + heartbeatInterval, ...arrivals) + latency[1];
+  return Math.min(endWithSummary(run, id, from, lastAt), SCENARIO_LIMITS.time);
 }
 
 const pointOf = ({ world }: Moment): RunPoint => ({ at: world.time, events: world.events });

@@ -21,6 +21,7 @@ import { distinctTitle } from './distinct-title.js';
 import { findItemStart } from './item-start.js';
 import {
   openForEditing,
+  openNewItem,
   ownTitleOf,
   showStops,
   stopsOf,
@@ -50,6 +51,16 @@ export async function addItem(
   const itemId = createId();
   await editor.change(withItem(editor.class, itemId, item), { itemId, stop: 0, notice });
   if ('run' in item || 'logs' in item) editor.store.setState({ itemToName: itemId });
+}
+
+/** Adds the item from a link. It stays as it was linked, unless its run needs more stops to reach its conclusion. */
+export async function addLinkedItem(editor: ClassEditor, item: ClassItem): Promise<void> {
+  const opened = await openNewItem(editor.page, item);
+  if (opened === null) return editor.notify('runTooLong');
+  const { scratch, isExtended } = opened;
+  const stops = stopsOf(scratch);
+  const savesStops = isExtended && findStopsProblem(stops) === null;
+  await addItem(editor, savesStops ? showStops(scratch, runTitleOf(editor, item), stops) : item);
 }
 
 export function moveItem(editor: ClassEditor, id: string, to: number): Promise<void> {
@@ -114,9 +125,10 @@ export async function addCurrentRun(
     return note === '' || later.world.events <= events ? later : start;
   });
   if (typeof item === 'string') return editor.notify(item);
-  page.drafts.write(CONTINUED_ITEM, undefined);
   const chosen = chosenPictureOf(page.store.getState());
-  const added = await openForEditing(page, item, chosen);
+  const added = (await openNewItem(page, item, chosen))?.scratch;
+  if (added === undefined) return editor.notify('runTooLong');
+  page.drafts.write(CONTINUED_ITEM, undefined);
   if (note !== '') turnNoteIntoStop(added, { text: note, events });
   const hasChosenView = chosen.chosenView !== null || chosen.logView !== 'logs';
   const isBuiltIn = 'scenario' in item && note === '' && !hasChosenView;
@@ -161,11 +173,9 @@ export async function putRunBack(editor: ClassEditor, { id, item }: ClassEntry):
   const current = itemOfCurrentRun(editor.page);
   if (typeof current === 'string') return editor.notify(current);
   const before = await openForEditing(editor.page, item);
-  const after = await openForEditing(
-    editor.page,
-    current,
-    chosenPictureOf(editor.page.store.getState()),
-  );
+  const chosen = chosenPictureOf(editor.page.store.getState());
+  const after = (await openNewItem(editor.page, current, chosen))?.scratch;
+  if (after === undefined) return editor.notify('runTooLong');
   const change = lastSharedPoint(before.branch().actions, after.branch().actions);
   const intro = openingTextOf(before.store.getState().runDescription);
   const edited = stopsOf(before).map((stop) =>

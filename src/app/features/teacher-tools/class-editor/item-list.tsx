@@ -28,7 +28,13 @@ import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import { AddLinkForm } from './add-link-form.js';
 import type { ClassEditor, ClassEntry } from './class-editor.js';
-import { addCurrentRun, continuedEntryOf, putRunBack, addItem } from './item-actions.js';
+import {
+  addCurrentRun,
+  continuedEntryOf,
+  putRunBack,
+  addItem,
+  addLinkedItem,
+} from './item-actions.js';
 import { useStopCounts } from './use-stop-counts.js';
 
 const NEXT_ITEM_DRAFT = choiceDraftKey('playlist.next', BUILT_IN_ITEMS.map(builtInItemName));
@@ -91,14 +97,14 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
         }
       >
         {(close) => {
-          function add(item: ClassItem): void {
+          const closeAnd = (add: typeof addLinkedItem) => (item: ClassItem) => {
             close();
-            void addItem(editor, item);
-          }
+            void add(editor, item);
+          };
           return (
             <div className="class-editor-menu stack">
-              <AddItemField titleFor={titleOf} onAdd={add} />
-              <AddLinkForm onAdd={add} onOpenClass={close} />
+              <AddItemField titleFor={titleOf} onAdd={closeAnd(addItem)} />
+              <AddLinkForm onAdd={closeAnd(addLinkedItem)} onOpenClass={close} />
             </div>
           );
         }}

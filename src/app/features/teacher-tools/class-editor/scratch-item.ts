@@ -24,6 +24,7 @@ import {
 } from '../../course/scenarios/document-with-stops.js';
 import { openClassItem } from '../../presenting/class/open-class-item.js';
 import { chosenPictureOf } from '../../sharing/export/scratch-page.js';
+import { extendToConclusion } from './extend-to-conclusion.js';
 import { withStop } from './stop-editing.js';
 import { shownStyleOf, withDefaultStyles, withShownStyles, withStyle } from './stop-styles.js';
 
@@ -45,27 +46,52 @@ export function momentsAtEnds(item: Raftarium): readonly [Moment, Moment] | null
   return [momentAtPoint(run, id, first), momentAtPoint(run, id, last)];
 }
 
+/** Opens an item's run or logs in a new store. A lesson is not opened, because that would record progress. */
+export async function openForEditing(page: Raftarium, item: ClassItem): Promise<Raftarium> {
+  const scratch = await openInScratchStore(page, item);
+  prepareForEditing(scratch, item);
+  return scratch;
+}
+
+/** An item that is about to be added, open in a store of its own. */
+interface NewItem {
+  readonly scratch: Raftarium;
+  /** True if it has gained stops, which are lost unless they are saved. */
+  readonly isExtended: boolean;
+}
+
 /**
- * Opens an item's run or logs in a new store. A view in `chosen` applies to all its stops. A lesson is not opened,
- * because that would record progress.
+ * Like `openForEditing`, but the run plays on to its conclusion, and a view in `chosen` applies to all its stops.
+ * Returns null if the run's scheduled actions last longer than an item may.
  */
-export async function openForEditing(
+export async function openNewItem(
   page: Raftarium,
   item: ClassItem,
   chosen?: ReturnType<typeof chosenPictureOf>,
-): Promise<Raftarium> {
+): Promise<NewItem | null> {
+  const scratch = await openInScratchStore(page, item);
+  const result = await extendToConclusion(scratch, item);
+  if (result === 'too-long') return null;
+  scratch.store.setState({ ...chosen });
+  prepareForEditing(scratch, item);
+  return { scratch, isExtended: result === 'extended' };
+}
+
+async function openInScratchStore(page: Raftarium, item: ClassItem): Promise<Raftarium> {
   const scratch = createRaftarium(DEFAULT_RUN_ORIGIN, page.store.getState().preferences);
   const { document, logSheet } = contentOfItem(item);
   if (logSheet !== undefined) scratch.showLogSheet(logSheet);
   else if (!('lesson' in item) && document?.runDescription?.lesson === undefined)
     await openClassItem(scratch, item, 1, () => {});
-  scratch.store.setState({ ...chosen });
+  return scratch;
+}
+
+function prepareForEditing(scratch: Raftarium, item: ClassItem): void {
   giveStopsTheirStyles(scratch);
   if ('run' in item) keepOwnTitle(scratch, item.title);
   const { senderNote } = scratch.store.getState();
   if (senderNote !== null) turnNoteIntoStop(scratch, senderNote);
   scratch.select(null);
-  return scratch;
 }
 
 /** Saving gives a run the title of its item. If the run has another one, that stays as the headline of its title page. */
