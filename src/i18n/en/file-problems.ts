@@ -44,7 +44,7 @@ export const enFileProblems = {
   stop: 'Stop',
   'not-a-run': 'This is not a Raftarium run.',
   'not-a-class':
-    'A class was expected, but a file contains something else. Open that file by itself.',
+    'A class was expected, but a file contains something else, such as a single run. Open that file by itself in Scenarios. To add a run to a class, then choose Share and Add to my class.',
   'empty-class':
     'This link or file contains no items to present. Ask its author for the class’s file.',
   cutClass: (items: number) =>

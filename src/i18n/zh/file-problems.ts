@@ -36,7 +36,8 @@ export const zhFileProblems: FileProblemWords = {
   opening: (percent) => `运行记录较长，正在打开：${percent}%`,
   stop: '停止',
   'not-a-run': '这不是 Raftarium 的运行记录。',
-  'not-a-class': '有一个文件的内容不是一堂课。请单独打开那个文件。',
+  'not-a-class':
+    '有一个文件的内容不是一堂课，可能只是一次运行。请在“场景”中单独打开那个文件。要把运行加入备课，再选择“分享”和“加入备课”。',
   'empty-class': '这个链接或文件中没有可演示的内容。请向作者索取这堂课的文件。',
   cutClass: (items) =>
     `这个链接的末尾缺失了，${items === 0 ? '其中没有一项是完整的' : `只打开了这堂课的前 ${items} 项`}。请索取完整的链接，或这堂课的文件。`,

@@ -87,6 +87,11 @@ async function sizeLimitFor(inputs: readonly InputFile[]): Promise<number> {
   return areEvents ? MAX_RECORDING_BYTES : MAX_OPENED_BYTES;
 }
 
+const isEditingClass = ({ store }: Raftarium): boolean => store.getState().sheet === 'class';
+
+/** Also true for a damaged class file, so that its author sees the JSON errors. */
+const mayBeClassFile = (text: string): boolean => text.includes('"items"');
+
 /**
  * Opens any files from the user: a saved run, classes, or one or several files recorded by another Raft. Their content
  * decides which it is. Returns whether they were opened.
@@ -115,7 +120,12 @@ export async function openUserFiles(
   const [first] = files;
   if (first === undefined) return false;
   const texts = files.map(({ text }) => text);
-  if (texts.some(looksLikeClassFile))
+  // Plan a class takes only classes, because anything else would replace the run behind it unseen.
+  if (isEditingClass(raftarium) && !texts.every(mayBeClassFile)) {
+    raftarium.showProblems([{ kind: 'not-a-class' }]);
+    return false;
+  }
+  if (isEditingClass(raftarium) || texts.some(looksLikeClassFile))
     return (await loadClass()).openClassFiles(raftarium, texts, inputs[0]?.url);
   const { looksLikeTrace } = await import('../../../../external/traces/parse-trace.js');
   // Parse anything that resembles a run file as one, so that the author of a handwritten file sees its JSON errors.
@@ -136,8 +146,7 @@ export async function openUserFiles(
 const PASTED_FILE_NAME = '📋';
 
 export async function openPastedText(raftarium: Raftarium, text: string): Promise<boolean> {
-  const isEditingClass = raftarium.store.getState().sheet === 'class';
-  if (isEditingClass && (await (await loadClass()).openPastedClassLink(raftarium, text)))
+  if (isEditingClass(raftarium) && (await (await loadClass()).openPastedClassLink(raftarium, text)))
     return true;
   return openUserFiles(raftarium, [new File([text], PASTED_FILE_NAME)]);
 }
