@@ -60,6 +60,7 @@ export const enPresenter = {
     notices: {
       conflict:
         'Another tab has changed the same part, so its version was kept. Check the list for two versions of an item.',
+      selectionDeleted: 'Another tab has deleted the stop or item that you had selected.',
       classDeleted: 'The class was deleted. You can restore it in My classes.',
       classDeletedWithoutCopy: 'The class was deleted. Only Undo in this tab can bring it back.',
       namesakeAdded:

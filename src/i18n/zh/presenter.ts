@@ -59,6 +59,7 @@ export const zhPresenter: PresenterWords = {
     },
     notices: {
       conflict: '另一个标签页修改了同一处，它的版本已保留。请检查列表中是否有同一项的两个版本。',
+      selectionDeleted: '另一个标签页删除了你选中的那一站或那一项。',
       classDeleted: '已删除这堂课，可以在“我的备课”中恢复。',
       classDeletedWithoutCopy: '已删除这堂课，只能在这个标签页中用“撤销”恢复。',
       namesakeAdded: '已加入“我的备课”。你已经有一堂同名的课，它不受影响。',

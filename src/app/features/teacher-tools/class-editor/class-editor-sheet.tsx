@@ -32,7 +32,16 @@ export function ClassEditorSheet(): Markup {
   const editor = useMemo(() => editorOf(raftarium), [raftarium]);
   const { selected, scratch } = useStore(editor.store);
   const element = useRef<HTMLDivElement>(null);
-  useOnSaveInOtherTab(() => void editor.show());
+  useOnSaveInOtherTab(() => void editor.showSavedVersion());
+  // The fields now show another stop or item, into which the next key must not be typed.
+  useEffect(
+    () =>
+      editor.store.subscribe(({ notice }, before) => {
+        if (notice === 'selectionDeleted' && before.notice !== notice)
+          element.current?.querySelector<HTMLElement>('[data-class-text]:focus')?.blur();
+      }),
+    [editor],
+  );
   useEffect(() => {
     void openClassEditor(editor);
     return listenForUndo(editor, element.current?.ownerDocument ?? document);

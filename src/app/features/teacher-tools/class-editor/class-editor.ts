@@ -20,6 +20,7 @@ import {
 } from '../../presenting/my-classes/stored-class.js';
 import { ClassHistory, type EditorPlace } from './class-history.js';
 import { editableStopsOf, openForEditing, stopsOf } from './scratch-item.js';
+import { indexOfSameStop } from './stop-editing.js';
 
 const SELECTED_ITEM = textDraftKey('playlist.item');
 const SELECTED_STOP: DraftKey<number> = {
@@ -73,6 +74,8 @@ export class ClassEditor {
   readonly history = new ClassHistory();
   #opening: Promise<Raftarium> | undefined;
   #isTyping = false;
+  /** False while the selected index counts the stops of a version that is still being opened, as after Undo. */
+  #isIndexOfShownStops = false;
 
   constructor(page: Raftarium) {
     this.page = page;
@@ -111,6 +114,19 @@ export class ClassEditor {
 
   /** Shows the latest version of a class. The selection stays, except for the given parts. */
   async show(target: Partial<EditorPlace> = {}): Promise<void> {
+    if (target.stop !== undefined) this.#isIndexOfShownStops = false;
+    return this.#show(target);
+  }
+
+  /** Shows what another tab has saved. The same item and the same stop stay selected, unless it has deleted them. */
+  async showSavedVersion(): Promise<void> {
+    const { selected } = this.state;
+    const showing = this.#show({});
+    if (selected !== undefined && selected.id !== this.place.itemId) this.#notifyOfDeletion();
+    return showing;
+  }
+
+  async #show(target: Partial<EditorPlace>): Promise<void> {
     if (target.classId !== undefined) this.library.setCurrent(target.classId);
     const shown = this.library.current();
     if (shown !== undefined) this.library.setCurrent(shown.id);
@@ -122,18 +138,19 @@ export class ClassEditor {
     if (this.state.scratch === null || !deepEqual(selected, this.state.selected))
       return this.#open(selected);
     this.#opening = undefined;
+    this.#isIndexOfShownStops = true;
     if (target.stop !== undefined) this.#goToSelectedStop(this.state.scratch);
   }
 
   /** Replaces the class on the screen, or deletes it. */
   change(after: StoredClass | null, options: ChangeOptions = {}): Promise<void> {
     const { id = createId(), stored: before = null } = this.state.shown ?? {};
-    return this.#commit(id, { before, after }, options);
+    return this.show(this.#commit(id, { before, after }, options));
   }
 
   /** Adds a class to the library, and shows it. */
   addClass({ id, stored }: ListedClass, notice: EditorNotice | null = null): Promise<void> {
-    return this.#commit(id, { before: null, after: stored }, { itemId: '', notice });
+    return this.show(this.#commit(id, { before: null, after: stored }, { itemId: '', notice }));
   }
 
   /** Saves a new version of the selected item. The caller has updated the scratch store, so the item is not reopened. */
@@ -143,11 +160,12 @@ export class ClassEditor {
     // The scratch store may still have an older version than the class, and the edit is based on that one.
     const before = withItem(shown.stored, selected.id, selected.item);
     this.store.setState({ selected: { id: selected.id, item } });
-    void this.#commit(
+    const target = this.#commit(
       shown.id,
       { before, after: withItem(before, selected.id, item) },
       { stop: this.place.stop, ...options },
     );
+    void this.#show(target);
   }
 
   /** Saves a keystroke, which Undo reverses together with those just before it. */
@@ -176,11 +194,18 @@ export class ClassEditor {
     this.store.setState({ notice });
   }
 
+  #notifyOfDeletion(): void {
+    // Listeners must also hear of a second deletion.
+    this.notify(null);
+    this.notify('selectionDeleted');
+  }
+
+  /** Saves and records a change, and returns the selection to show. */
   #commit(
     classId: string,
     change: ClassVersions,
     { notice = null, ...target }: ChangeOptions,
-  ): Promise<void> {
+  ): Partial<EditorPlace> {
     const { hasConflict, ...versions } = this.library.apply(classId, change);
     const from = this.place;
     this.history.record(
@@ -188,7 +213,7 @@ export class ClassEditor {
       this.#isTyping,
     );
     this.notify(hasConflict ? 'conflict' : notice);
-    return this.show({ ...target, classId });
+    return { ...target, classId };
   }
 
   async #open(selected: ClassEntry | undefined): Promise<void> {
@@ -198,6 +223,8 @@ export class ClassEditor {
     this.#opening = opening;
     const scratch = await opening;
     if (scratch === undefined || opening !== this.#opening) return;
+    if (this.#isIndexOfShownStops) this.#keepSelectedStopIn(scratch);
+    this.#isIndexOfShownStops = true;
     scratch.store.subscribe((state, { lastStop }) => {
       const index =
         state.lastStop === lastStop
@@ -207,6 +234,16 @@ export class ClassEditor {
     });
     this.#goToSelectedStop(scratch);
     this.store.setState({ selected, scratch });
+  }
+
+  /** Updates the selected index for a new version of the shown item, in which stops may have been added or deleted. */
+  #keepSelectedStopIn(scratch: Raftarium): void {
+    const shown = stopsOf(this.state.scratch);
+    const stop = shown[this.place.stop];
+    if (stop === undefined) return;
+    const index = indexOfSameStop(shown, stop, stopsOf(scratch));
+    if (index >= 0) this.page.drafts.write(SELECTED_STOP, index);
+    else if (this.state.notice !== 'conflict') this.#notifyOfDeletion();
   }
 
   #goToSelectedStop(scratch: Raftarium): void {

@@ -34,6 +34,27 @@ export function indexOfStop(stops: Stops, point: RunPoint & { readonly number?: 
   return found === undefined ? -1 : stops.indexOf(found);
 }
 
+/**
+ * Finds a stop of `before` in another version of the same stops, and returns its index, or -1 if it was deleted. Stops
+ * that share a moment are told apart by their text and picture, and else by their order.
+ */
+export function indexOfSameStop(before: Stops, stop: StoryStop, after: Stops): number {
+  if (stop.place === 'start') return after.findIndex(({ place }) => place === 'start');
+  const copiesIn = (stops: Stops): Stops =>
+    stops.filter((one) => one.place !== 'start' && compareRunPoints(one, stop) === 0);
+  const contentOf = ({ title, why, picture }: StoryStop): unknown => [title, why, picture];
+  const isAlike = (one: StoryStop): boolean => deepEqual(contentOf(one), contentOf(stop));
+  const [earlier, later] = [copiesIn(before), copiesIn(after)];
+  const alike = later.filter(isAlike);
+  const found =
+    earlier.length === later.length
+      ? later[earlier.indexOf(stop)]
+      : (alike[earlier.filter(isAlike).indexOf(stop)] ??
+        alike.at(-1) ??
+        (later.length > earlier.length ? later[earlier.indexOf(stop)] : undefined));
+  return found === undefined ? -1 : after.indexOf(found);
+}
+
 /** Replaces a stop, or adds it if its moment has none. If it comes before the start, the start moves to 0 ms. */
 export function withStop(stops: Stops, added: StoryStop): Stops {
   const others = stops.map((stop) =>
