@@ -132,14 +132,14 @@ test('A saved clip is identical on a slower machine', async ({ app, page }) => {
   await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
   expect((await downloadWith(page, words.export.clip.make)).equals(clip)).toBe(true);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  // 30 ms at 1/20 are 0.6 s with 20 frames per second, plus the first frame.
+  // 30 ms at 1/20 are 0.6 s with 20 frames per second, plus the first frame. The two ends are shown for 3 s.
   const frameCount = await page.evaluate(async (base64) => {
     const data = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
     const decoder = new ImageDecoder({ data, type: 'image/gif' });
     await Promise.all([decoder.completed, decoder.tracks.ready]);
     return decoder.tracks.selectedTrack?.frameCount;
   }, clip.toString('base64'));
-  expect(frameCount).toBe(13);
+  expect(frameCount).toBe(13 + 60);
 });
 
 test('Stopping a video closes its encoder', async ({ app, page }) => {

@@ -193,12 +193,13 @@ for (const [view, theme] of [
       b.length > a.length ? b : a,
     );
     // 820 ms at half speed are 33 frames. Terms 1 and 2 are in frames 10 and 14, and not in the middle.
+    // The still start takes 20 frames before them, and the still end is captured once after them.
     for (const frame of [0, 10, 14, 32]) {
-      const screenshot = await screenshotOffscreenPicture(page, copies.at(frame - 33)!);
+      const screenshot = await screenshotOffscreenPicture(page, copies.at(frame - 34)!);
       await expectSamePixels(page, `frame ${frame}`, screenshot, {
         bytes,
         type: 'image/gif',
-        frame,
+        frame: 20 + frame,
       });
     }
   });

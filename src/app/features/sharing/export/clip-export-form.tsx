@@ -13,6 +13,7 @@ import {
   clipRangeAround,
   MAX_CLIP_SECONDS,
   rangeBetweenStops,
+  withStillEnds,
   type ClipFrame,
 } from './clip-timing.js';
 import type { PictureOptions } from './offscreen-page.js';
@@ -59,9 +60,14 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
   const { subject, language } = options;
-  const frames = useMemo(
-    () => clipFrames(raftarium, { from, to, speed }, rate, { subject, language }),
-    [from, language, raftarium, rate, speed, subject, to],
+  const frames = useMemo(() => {
+    const range = { from, to, speed };
+    const played = clipFrames(raftarium, range, rate, { subject, language });
+    return withStillEnds(played, axisOf(raftarium.branch()), range, rate);
+  }, [from, language, raftarium, rate, speed, subject, to]);
+  const description = useMemo(
+    () => describeClipRange(raftarium, [from, to], words, pageWords),
+    [from, pageWords, raftarium, to, words],
   );
   const seconds = frames.length / rate;
   const tooLong = seconds > MAX_CLIP_SECONDS;
@@ -91,7 +97,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const here = () => Math.round(playheadPosition(raftarium));
   return (
     <section className="stack">
-      <p>{describeClipRange(raftarium, [from, to], words, pageWords)}</p>
+      <p>{description}</p>
       <div className="row">
         <button
           type="button"

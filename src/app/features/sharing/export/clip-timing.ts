@@ -41,11 +41,13 @@ export interface ClipFrame extends Omit<Playhead, 'moment'> {
   readonly highlightEvent?: number;
   /** The number of events that have happened, where the clock stood still and the time does not tell. */
   readonly events?: number;
+  /** True if the frame shows the run paused, as at both ends of a clip. */
+  readonly isStill?: boolean;
 }
 
 export const MAX_CLIP_SECONDS = 180;
-/** A clip that ends at an event chosen by hand shows the result for this long. */
-const LAST_EVENT_MS = 1000;
+/** How long a clip shows its start and its end. */
+const STILL_MS = { start: 1000, end: 2000 } as const;
 
 /** The stops of a bug's demonstration are not saved, so its clip plays as a plain run. */
 const withoutDemonstration = (state: AppState): AppState => ({ ...state, modeStack: [] });
@@ -170,9 +172,27 @@ function* playFrames(
     standstill.count(state, playhead, next, frameMs);
     playhead = next.time > stopAt ? { moment: next.moment, time: stopAt } : next;
   }
-  if (!endsByHand) return;
-  const result = frameAt(playheadAt(to), speed, axis);
-  for (let ms = 0; ms < LAST_EVENT_MS; ms += frameMs) yield result;
+  if (endsByHand) yield frameAt(playheadAt(to), speed, axis);
+}
+
+/** Returns the frame that shows the run paused at a position of its axis. */
+export function stillFrameAt(axis: RunAxis, position: number, speed: number): ClipFrame {
+  const { at: time, events } = axis.pointAt(position);
+  return { time, speed, isStill: true, ...(events !== undefined && { events }) };
+}
+
+/** Adds a pause before and after the frames of a range. A playing run's headline would not tell where they are. */
+export function withStillEnds(
+  frames: readonly ClipFrame[],
+  axis: RunAxis,
+  { from, to, speed }: ClipTimeRange,
+  framesPerSecond: number,
+): readonly ClipFrame[] {
+  const hold = (position: number, ms: number): readonly ClipFrame[] => {
+    const still = stillFrameAt(axis, position, speed);
+    return Array.from({ length: (ms * framesPerSecond) / 1000 }, () => still);
+  };
+  return [...hold(from, STILL_MS.start), ...frames, ...hold(to, STILL_MS.end)];
 }
 
 function frameAt({ moment, ...position }: Playhead, speed: number, axis: RunAxis): ClipFrame {

@@ -2,10 +2,8 @@ import { createRoot } from 'react-dom/client';
 import { loadLanguage } from '../../../../i18n/languages.js';
 import { loadReplication } from '../../../diagrams/replication/lazy.js';
 import { loadSpaceTime } from '../../../diagrams/space-time/lazy.js';
-import { visibleLogSheet } from '../../../store/actions/log-sheet-actions.js';
-import { stopAtSameMoment } from '../../../store/playback/scenario-stops.js';
 import type { Preferences } from '../../../store/state/preferences.js';
-import { createRaftarium, type Raftarium } from '../../../store/store.js';
+import type { Raftarium } from '../../../store/store.js';
 import { createAnnouncer } from '../../../ui/screen-reader-announcer.js';
 import { AppProvider } from '../../../ui/app-context.js';
 import type { FrameCallback, FrameLoop } from '../../../ui/frame-loop.js';
@@ -30,7 +28,7 @@ import {
 } from '../../../../teaching/explain/client-intervals.js';
 import { PAST_FRACTION_BEFORE_TEXT } from '../../../diagrams/space-time/visible-window.js';
 import { rangeMadeByHand } from './range-by-hand.js';
-import { chosenPictureOf } from './scratch-page.js';
+import { copyRun, showClipFrame } from './run-copy.js';
 
 export interface PictureOptions {
   readonly subject: PictureView;
@@ -38,6 +36,8 @@ export interface PictureOptions {
   readonly language: Preferences['language'];
   /** A note on the moment that the picture shows. */
   readonly note?: string;
+  /** True if the pictures are the frames of a clip, which all have one layout. */
+  readonly isClip?: boolean;
   /**
    * The page's diagram layers. They are passed explicitly, because React context does not reach the offscreen copy's
    * root.
@@ -103,7 +103,11 @@ export async function openOffscreenPage(
   reactRoot.render(
     <AppProvider value={{ raftarium: copy, frames, announcer: createAnnouncer(), root }}>
       <DiagramLayersContext value={options.layers}>
-        <PictureContent view={options.subject} note={options.note ?? ''} />
+        <PictureContent
+          view={options.subject}
+          note={options.note ?? ''}
+          isClip={options.isClip === true}
+        />
       </DiagramLayersContext>
     </AppProvider>,
   );
@@ -184,51 +188,6 @@ export async function loadPictureStyles({ store }: Raftarium): Promise<void> {
   if (sheet === 'logs') await loadLogQuestions();
 }
 
-/** A copy of the run with its own playhead. */
-function copyRun(
-  raftarium: Raftarium,
-  { theme, language, subject: pictureView }: PictureOptions,
-): Raftarium {
-  const state = raftarium.store.getState();
-  const { preferences, causalChain, viewpoint, liveSource, comparison, tab, tool, modeStack } =
-    state;
-  // Unless the user has opened Inspect, a selection is only left over from a menu.
-  const selection = state.baseTab === 'inspect' ? state.selection : null;
-  const copy = createRaftarium(
-    raftarium.run().origin,
-    { ...preferences, theme, language },
-    { lingersAtStops: pictureView === 'all', pausesAtEnd: pictureView === 'all' },
-  );
-  const { run, branch, playhead, runDescription } = raftarium.simulatedPosition();
-  if (liveSource === null) copy.openRun(run, branch, playhead, runDescription);
-  else copy.attachLiveSource({ ...liveSource, close() {} });
-  const offsetMs = raftarium.playhead().time - copy.playhead().time;
-  if (offsetMs !== 0) copy.seekBy(offsetMs);
-  // The moment alone does not tell a question from its answer.
-  if (state.lastStop !== null && stopAtSameMoment(state, -1) !== null)
-    copy.goToStop(state.lastStop);
-  copy.store.setState({
-    selection,
-    causalChain,
-    viewpoint,
-    ...chosenPictureOf(state),
-    comparison,
-    describedMoment: state.describedMoment,
-  });
-  // The tool's handlers are not copied, because they act on the real page.
-  if (tool?.name === 'lesson') {
-    const { name, lessonProgress, shownTexts, headlineAt, worldAtStepStart, goal } = tool;
-    copy.store.setState({
-      tool: { name, lessonProgress, shownTexts, headlineAt, worldAtStepStart, goal },
-      tab,
-      modeStack,
-    });
-  }
-  const logSheet = visibleLogSheet(raftarium.store.getState());
-  if (logSheet !== null) copy.showLogSheet(logSheet);
-  return copy;
-}
-
 /** An overview's text shrinks until each event has 1 em, but not below this size. */
 const MIN_OVERVIEW_FONT_PX = 19;
 
@@ -261,20 +220,6 @@ export function shrinkSheetToFit(root: HTMLElement): void {
     fontPx -= 1;
     root.style.fontSize = `${fontPx}px`;
   }
-}
-
-/**
- * Moves the offscreen copy to a clip's frame. The copy counts as playing, so that its annotations and headline match
- * the clip's speed. It leaves any lesson, because a clip can outlast a lesson's step.
- */
-function showClipFrame(
-  copy: Raftarium,
-  { speed, highlightEvent, events = highlightEvent, ...position }: ClipFrame,
-): void {
-  if (events === undefined) copy.seekBy(position.time - copy.playhead().time);
-  else copy.seekEvent(events);
-  copy.store.setState({ speed, tool: null });
-  copy.showAsPlaying(position);
 }
 
 /**

@@ -34,10 +34,12 @@ export type PictureView = (typeof PICTURE_VIEWS)[number];
 export function PictureContent({
   view: pictureView,
   note,
+  isClip = false,
 }: {
   readonly view: PictureView;
   /** A note at the top of the picture; empty for none. */
   readonly note: string;
+  readonly isClip?: boolean;
 }) {
   const mainView = useAppState((state) => {
     const view = mainViewOf(state);
@@ -67,7 +69,7 @@ export function PictureContent({
   // A clip keeps one layout, because the logs can fill while it plays.
   const hasEmptyLogs = useAppState(
     (state) =>
-      !state.playing &&
+      !isClip &&
       logView === 'logs' &&
       currentLessonStep(state)?.figure === undefined &&
       state.moment.world.servers.every(({ node }) => node.log.length === 0),

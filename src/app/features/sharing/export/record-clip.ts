@@ -41,7 +41,7 @@ export async function recordClip(
 ): Promise<Blob> {
   const { width, rate, load } = CLIP_FORMATS[format];
   const createEncoder = await load();
-  const page = await openOffscreenPage(raftarium, options);
+  const page = await openOffscreenPage(raftarium, { ...options, isClip: true });
   let encoder: VideoClipEncoder | undefined;
   try {
     const { canvas, draw } = page.createCanvas(width);
