@@ -40,6 +40,8 @@ const AMPLE_ROOM_PX = 80;
 const MAX_ENTRIES_IN_ROW = 4;
 /** A command may have this many characters even where there is less room, so that `owner=alice` stays whole. */
 const MIN_COMMAND_CHARS = 11;
+/** The copies of a broadcast share this many such characters, because more would cover the servers and each other. */
+const MIN_BROADCAST_CHARS = 44;
 
 export function isHeartbeat(exchange: Exchange): boolean {
   return exchange.path === '/append_entries' && exchange.request.entries.length === 0;
@@ -48,11 +50,15 @@ export function isHeartbeat(exchange: Exchange): boolean {
 /** Returns true for a vote or pre-vote exchange. These messages are drawn as squares. */
 export const isVoteOrPreVoteExchange = ({ request }: Exchange): boolean => 'candidateId' in request;
 
-/** Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its first entry would not fit. */
+/**
+ * Chooses a message's glyph to fit `room` px. The glyph is wider if its symbol or its first entry would not fit.
+ * `followers` is the number of servers to which a leader sends its entries at once.
+ */
 export function messageGlyphOf(
   exchange: Exchange,
   room: number,
   showsTermsAlone = false,
+  followers = 1,
 ): MessageGlyph {
   const half = room < AMPLE_ROOM_PX ? SIGN_PX.compact : SIGN_PX.whole;
   const signSize = sizeOf(half, half, isVoteOrPreVoteExchange(exchange) ? 4 : half);
@@ -65,7 +71,9 @@ export function messageGlyphOf(
     case '/pre_vote':
       return { kind: 'question', size: signSize };
     case '/append_entries':
-      return isHeartbeat(exchange) ? dot(6) : entriesGlyph(exchange.request, room, showsTermsAlone);
+      return isHeartbeat(exchange)
+        ? dot(6)
+        : entriesGlyph(exchange.request, room, showsTermsAlone, followers);
     case '/timeout_now':
       return { kind: 'crown', size: sizeOf(18, 13, 8) };
     case '/install_snapshot': {
@@ -91,10 +99,14 @@ function entriesGlyph(
   request: AppendEntries,
   room: number,
   showsTermsAlone: boolean,
+  followers: number,
 ): MessageGlyph {
+  const minChars = Math.min(MIN_COMMAND_CHARS, Math.floor(MIN_BROADCAST_CHARS / followers));
   const texts = request.entries
     .slice(0, MAX_ENTRIES_IN_ROW)
-    .map(({ command, term }) => (showsTermsAlone ? `${term}` : commandText(command, room)));
+    .map(({ command, term }) =>
+      showsTermsAlone ? `${term}` : commandText(command, room, minChars),
+    );
   for (let count = texts.length; count > 1; count--) {
     const row = rowOf(request, texts.slice(0, count));
     if (2 * row.size.halfWidth <= room) return row;
@@ -135,8 +147,8 @@ function carriedEntry(
   };
 }
 
-function commandText(command: string, room: number): string {
-  const width = Math.max(room - 2 * ENTRY_PX.padding, MIN_COMMAND_CHARS * glyphTextWidth('0'));
+function commandText(command: string, room: number, minChars = MIN_COMMAND_CHARS): string {
+  const width = Math.max(room - 2 * ENTRY_PX.padding, minChars * glyphTextWidth('0'));
   return shortenCommand(shortCommand(command), (text) => glyphTextWidth(text) <= width);
 }
 

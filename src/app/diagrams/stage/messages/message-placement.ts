@@ -93,6 +93,7 @@ export function placeMessages(
   const cause = messages.find(({ part }) => part === 'cause');
   if (cause !== undefined) separateAroundCause(cause, bodies, obstacles);
   else separate(bodies, obstacles);
+  freeCoveredEntries(bodies, obstacles);
   return bodies.map(({ message, along, isGone, onLane, start, box }) => {
     const shift = { x: box.x - start.x, y: box.y - start.y };
     const position = { x: onLane.x + shift.x, y: onLane.y + shift.y };
@@ -132,6 +133,19 @@ function separateAroundCause(
   for (const body of bodies.filter(isNew)) {
     Object.assign(body.box, nearestFreePlace(body, settled, obstacles));
     settled.push(body);
+  }
+}
+
+/** In a stopped picture, moves each entry under discussion that pushing has left on a server, a text or another message. */
+function freeCoveredEntries(bodies: readonly MessageBody[], obstacles: StageObstacles): void {
+  for (const body of bodies) {
+    const { box, message } = body;
+    if (message.part !== 'effect' || message.glyph.kind !== 'row') continue;
+    const others = bodies.filter((other) => other !== body);
+    const isCovered =
+      gapToObstacles(box, obstacles, obstacles.geometry.disc) < 0 ||
+      others.some((other) => other.message.part !== 'unrelated' && gapBetween(box, other.box) < 0);
+    if (isCovered) Object.assign(box, nearestFreePlace(body, others, obstacles));
   }
 }
 

@@ -52,7 +52,12 @@ function chooseGlyph(
   const { disc, em, spots } = geometry;
   const lengths = pairs(spots, (from, to) => laneLength(cachedLane(geometry, from, to)));
   const room = Math.min(GLYPH_ROOM.ofLane * Math.min(...lengths), GLYPH_ROOM.inRadii * disc);
-  return messageGlyphOf(exchange, (room * GLYPH_BASE_TEXT_SIZE_PX) / em, showsTermsAlone);
+  return messageGlyphOf(
+    exchange,
+    (room * GLYPH_BASE_TEXT_SIZE_PX) / em,
+    showsTermsAlone,
+    spots.length - 1,
+  );
 }
 
 /**

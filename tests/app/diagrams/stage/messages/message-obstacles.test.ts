@@ -3,6 +3,7 @@ import { timeoutRaysBoxOf } from '../../../../../src/app/diagrams/stage/labels/l
 import { placeMessages } from '../../../../../src/app/diagrams/stage/messages/message-placement.js';
 import {
   gapBetween,
+  gapToObstacles,
   movableBoxOf,
 } from '../../../../../src/app/diagrams/stage/messages/message-separation.js';
 import { stageMessagesOf } from '../../../../../src/app/diagrams/stage/messages/messages-in-flight.js';
@@ -51,3 +52,26 @@ it('Equal messages share one label', () => {
   expect(labelsOf('yes', 'no')).toHaveLength(2);
   expect(labelsOf('yes', 'yes')).toHaveLength(1);
 });
+
+it.each(['S1', 'S3', 'S5', 'S8'])(
+  'The entries that %s sends to eight followers cover neither each other nor a server in a stopped picture',
+  (leader) => {
+    const ids = Array.from({ length: 9 }, (_, i) => `S${i + 1}`);
+    const obstacles = { geometry: layOutStage(ids, { width: 960, height: 880 }, 33), texts: [] };
+    const request = { do: 'request', to: leader, command: 'SET temperature = 21degrees' } as const;
+    const { exchanges } = playMoves([timeOut(leader), 50, request], { nodes: 9 }).world;
+    const messages = stageMessagesOf(obstacles.geometry, exchanges)
+      .filter(({ glyph }) => glyph.kind === 'row')
+      .map((message) => ({ ...message, part: 'effect' as const }));
+    const boxes = placeMessages(messages, () => 0, obstacles).map(({ position, message }) => ({
+      ...position,
+      ...message.size,
+    }));
+    const gaps = boxes.flatMap((box, i) => [
+      gapToObstacles(box, obstacles, obstacles.geometry.disc),
+      ...boxes.slice(i + 1).map((other) => gapBetween(box, other)),
+    ]);
+    expect(boxes).toHaveLength(8);
+    expect(Math.min(...gaps)).toBeGreaterThanOrEqual(0);
+  },
+);
