@@ -252,3 +252,58 @@ test('In presenter mode, Share adds the improvised run to the class', async ({ a
   await expect(page.locator('.class-editor-picture')).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.class-editor-items li')).toHaveCount(1);
 });
+
+test('Shift+PageDown skips every kind of item, and then ends the class', async ({ app, page }) => {
+  await app.open('/#class=comparison/pre-vote,logs/Mine/1~2f1~2f1,lesson/leader,comparison/no-op');
+  await expect(page.locator('.comparison-controls')).toBeVisible();
+  for (const at of [2, 3, 4]) {
+    await page.keyboard.press('Shift+PageDown');
+    await expect(page).toHaveURL(new RegExp(`&at=${at}$`));
+  }
+  await expect(page.locator('.comparison-controls')).toBeVisible();
+  await page.keyboard.press('Shift+PageDown');
+  await expect(page.locator('.class-end')).toHaveText(words.presenter.end);
+});
+
+test('A slide shows the whole of the longest explanation at 1280 × 720', async ({ app, page }) => {
+  const why = `${'The leader waits for a majority. '.repeat(30)}Finally.`;
+  const run = { seed: 1, watch: why, end: { at: 400, title: QUESTION, why } };
+  const json = { raftarium: 17, items: [{ title: 'Long', run }] };
+  await page.route('**/class.json', (route) => route.fulfill({ json }));
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await app.open('/?lesson=class.json');
+  const text = page.locator('.headline > p');
+  for (const title of ['Long', QUESTION]) {
+    await expect(async () => {
+      if (title === QUESTION) await page.keyboard.press('ArrowRight');
+      await expect(app.headline).toHaveText(title, { timeout: 2000 });
+    }).toPass();
+    await expect(text.getByText('Finally.')).toBeInViewport({ ratio: 1 });
+    await expect(text.locator('.in-words')).toHaveCount(0);
+    const fontSize = await text.evaluate((one) => getComputedStyle(one).fontSize);
+    expect(Number.parseFloat(fontSize)).toBeGreaterThanOrEqual(19);
+  }
+});
+
+test('Typing stays in its stop when another tab deletes an earlier one, and ends when it deletes that stop', async ({
+  app,
+  page,
+}) => {
+  const stops = await addCrashOfLeader(app);
+  const count = await stops.count();
+  const other = await page.context().newPage();
+  await other.goto('/?play=no');
+  await button(other, words.page.top.myClass).click();
+  const otherStops = other.locator('.class-editor-strip button');
+  await stops.nth(3).click();
+  await headlineField(page).fill('Mine');
+  await otherStops.nth(1).click();
+  await button(other, editor.deleteStop).click();
+  await expect(stops).toHaveCount(count - 1);
+  await expect(headlineField(page)).toHaveValue('Mine');
+  await expect(headlineField(page)).toBeFocused();
+  await otherStops.nth(2).click();
+  await button(other, editor.deleteStop).click();
+  await expect(page.getByText(editor.notices.selectionDeleted)).toBeVisible();
+  await expect(headlineField(page)).not.toBeFocused();
+});

@@ -6,6 +6,7 @@ import { citationOf } from './headline-content.js';
 import { headlineSourceOf } from './headline-source.js';
 import { HeadlineText } from './headline-text.js';
 import { PausedTag } from './paused-tag.js';
+import { showsWholeExplanation } from './stop-headline.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
 
@@ -18,7 +19,9 @@ export function CurrentEventHeadline() {
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
   const isWarning = useAppState((state) => timerResetToWarnOf(state, isRecorded) !== null);
-  const isAuthored = useAppState((state) => headlineSourceOf(state).kind === 'edited-stop');
+  const isAuthored = useAppState(
+    (state) => headlineSourceOf(state).kind === 'edited-stop' && !showsWholeExplanation(state),
+  );
   return (
     <HeadlineText
       title={title}

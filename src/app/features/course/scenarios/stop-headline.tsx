@@ -5,7 +5,10 @@ import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
-import { hasAuthoredExplanation } from '../../../diagrams/headline/stop-headline.js';
+import {
+  hasAuthoredExplanation,
+  showsWholeExplanation,
+} from '../../../diagrams/headline/stop-headline.js';
 import { firstInstructionOf } from './challenge-start.js';
 import { useScenarioWords } from './words.js';
 import { shownHeadlineOf } from './shown-headline.js';
@@ -24,7 +27,9 @@ export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
   const stop = useAppState(currentStop);
-  const isAuthored = useAppState(hasAuthoredExplanation);
+  const isAuthored = useAppState(
+    (state) => hasAuthoredExplanation(state) && !showsWholeExplanation(state),
+  );
   const scenarioWords = useScenarioWords();
   const description = useAppState((state) =>
     headlineKindOf(state) === 'description' ? state.runDescription : null,

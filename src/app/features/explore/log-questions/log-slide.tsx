@@ -1,9 +1,11 @@
+import { sum } from 'd3';
 import { electablePhrases } from '../../../../i18n/describe/log-answers.js';
 import { answerOnSlide, type LogSheet } from '../../../../teaching/log-questions/log-sheet.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { presentedClass } from '../../../store/modes/class-item.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
+import { textWidth } from '../../../ui/text-width.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useDeepEqualValue } from '../../../ui/use-deep-equal-slice.js';
 import { markOf } from './cell-marks.js';
@@ -18,6 +20,12 @@ import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 import './log-slide.css';
 
 const MAX_PROJECTED_REASONS = 3;
+/** The width of a projected line in em, and the number of lines for which the logs always leave room. */
+const USUAL_TEXT = { width: 50, lines: 3 } as const;
+
+const isLongText = (text: string): boolean =>
+  sum(text.split('\n'), (line) => Math.ceil(textWidth(`${line} `, 1) / USUAL_TEXT.width)) >
+  USUAL_TEXT.lines;
 
 /** Typed logs as an item of a class: first the logs alone, and then one answer on each page. */
 export function LogSlide({
@@ -46,6 +54,7 @@ export function LogSlide({
       className="log-slide"
       style={{ '--servers': question.logs.length }}
       data-impossible={isImpossible || undefined}
+      data-long-text={(name === null && isLongText(text.why)) || undefined}
       aria-busy={answered === null}
     >
       <header className="headline-bar" key={`${text.title} ${name}`} ref={scrollToTop}>
