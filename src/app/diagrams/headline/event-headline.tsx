@@ -3,10 +3,9 @@ import { useWords, useAppState, useIsRecorded } from '../../ui/app-context.js';
 import { describeVerdict } from './describe-verdict.js';
 import { useHeadlineContent } from './use-headline-content.js';
 import { citationOf } from './headline-content.js';
-import { headlineSourceOf } from './headline-source.js';
+import { headlineSourceOf, showsWholeExplanation } from './headline-source.js';
 import { HeadlineText } from './headline-text.js';
 import { PausedTag } from './paused-tag.js';
-import { showsWholeExplanation } from './stop-headline.js';
 import { WhyButton } from './why-button.js';
 import { pendingMessageNoteOf } from './pending-message-note.js';
 

@@ -23,6 +23,7 @@ import {
   isAtDemonstrationEnd,
   reachedDemonstrationEnd,
 } from '../../store/playback/reached-demonstration-end.js';
+import { isInClass } from '../../store/modes/class-item.js';
 import { isUnscriptedPanic } from '../../store/playback/unscripted-panic.js';
 import { isAtCounterexampleStart } from './counterexample-headline.js';
 import { currentFinding } from './finding-headline.js';
@@ -152,6 +153,10 @@ export const headlineSourceOf = (state: AppState): HeadlineSource => choiceOf(st
 /** Returns true if the headline area shows a recording's finding. */
 export const showsFinding = (state: AppState): boolean =>
   headlineKindOf(state) === 'run' && headlineSourceOf(state).kind === 'finding';
+
+/** Returns true if an explanation must be shown whole, because it is a lecturer's own slide and a clicker cannot open Why?. */
+export const showsWholeExplanation = (state: AppState): boolean =>
+  isInClass(state) && state.runDescription?.name == null;
 
 /** While playing, the page follows an episode. While paused, it explains the move that led there. */
 export const followsEpisode = (state: AppState): boolean =>

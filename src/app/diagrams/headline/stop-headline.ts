@@ -4,7 +4,6 @@ import type { Words } from '../../../i18n/en/words.js';
 import { localizeText } from '../../../i18n/localized-text.js';
 import type { StopText } from '../../../teaching/scenarios/scenario-stops.js';
 import { currentStop, picturedStopText } from '../../store/playback/scenario-stops.js';
-import { isInClass } from '../../store/modes/class-item.js';
 import type { AppState } from '../../store/state/app-state.js';
 import { wordsForReader } from '../../../i18n/words-for-reader.js';
 import { draftedHeadline } from './drafted-headline.js';
@@ -26,10 +25,6 @@ export function hasAuthoredExplanation(state: AppState): boolean {
   if (stop === null || stop.place === 'start') return true;
   return stop.why !== undefined || picturedStopText(state) !== null;
 }
-
-/** Returns true if an explanation must be shown whole, because it is the lecturer's own slide and nobody can click Why?. */
-export const showsWholeExplanation = (state: AppState): boolean =>
-  isInClass(state) && state.runDescription?.name == null;
 
 /** Returns the text that the current stop has if nobody types over it. A written scenario has its original text. */
 function generatedStopHeadlineOf(state: AppState, words: Words): HeadlineContent | null {

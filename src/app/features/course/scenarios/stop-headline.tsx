@@ -4,11 +4,11 @@ import type { HeadlineContent } from '../../../diagrams/headline/headline-conten
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';
 import { useAppState, useWords } from '../../../ui/app-context.js';
-import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
 import {
-  hasAuthoredExplanation,
+  headlineKindOf,
   showsWholeExplanation,
-} from '../../../diagrams/headline/stop-headline.js';
+} from '../../../diagrams/headline/headline-source.js';
+import { hasAuthoredExplanation } from '../../../diagrams/headline/stop-headline.js';
 import { firstInstructionOf } from './challenge-start.js';
 import { useScenarioWords } from './words.js';
 import { shownHeadlineOf } from './shown-headline.js';

@@ -1,7 +1,10 @@
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clipFrames } from '../../../../../src/app/features/sharing/export/clip-timing.js';
+import {
+  clipFrames,
+  withStillEnds,
+} from '../../../../../src/app/features/sharing/export/clip-timing.js';
 import {
   addStepAtPlayhead,
   updateStep,
@@ -247,10 +250,9 @@ describe('A scenario from a mixed run', () => {
   it('pauses at each stop in a clip', () => {
     const page = open(scenario({ stops: [stopAt(3), stopAt(5)] }));
     const to = axisOf(page.branch()).positionOf(0, 7);
-    const frames = clipFrames(page, { from: 0, to, speed: 1 / 50 }, 20, {
-      subject: 'all',
-      language: 'en',
-    });
+    const range = { from: 0, to, speed: 1 / 50 };
+    const played = clipFrames(page, range, 20, { subject: 'all', language: 'en' });
+    const frames = withStillEnds(played, axisOf(page.branch()), range, 20).slice(20);
     const repeated = new Set(frames.filter((frame, i) => frame === frames[i + 1]));
     expect([...repeated].map(({ events }) => events)).toEqual([3, 5, 7]);
   });
