@@ -34,6 +34,8 @@ export function indexOfStop(stops: Stops, point: RunPoint & { readonly number?: 
   return found === undefined ? -1 : stops.indexOf(found);
 }
 
+const contentOf = ({ title, why, picture }: StoryStop): unknown => [title, why, picture];
+
 /**
  * Finds a stop of `before` in another version of the same stops, and returns its index, or -1 if it was deleted. Stops
  * that share a moment are told apart by their text and picture, and else by their order.
@@ -42,7 +44,6 @@ export function indexOfSameStop(before: Stops, stop: StoryStop, after: Stops): n
   if (stop.place === 'start') return after.findIndex(({ place }) => place === 'start');
   const copiesIn = (stops: Stops): Stops =>
     stops.filter((one) => one.place !== 'start' && compareRunPoints(one, stop) === 0);
-  const contentOf = ({ title, why, picture }: StoryStop): unknown => [title, why, picture];
   const isAlike = (one: StoryStop): boolean => deepEqual(contentOf(one), contentOf(stop));
   const [earlier, later] = [copiesIn(before), copiesIn(after)];
   const alike = later.filter(isAlike);

@@ -19,8 +19,13 @@ const titleOf = ({ store }: Raftarium): string =>
   shownHeadlineOf(store.getState(), words.page).title;
 const quoted = (title: string): string => `“${title.replace(/\.$/, '')}”`;
 
-/** Plays the clip from a time to the playhead. It must end with the page's headline, and have the ends that Share names. */
-function expectPromisedEnds(page: Raftarium, from: number): void {
+interface ClipEnds {
+  readonly last: string;
+  readonly description: string;
+}
+
+/** Plays the clip from a time to the playhead, and describes it by the headlines of its frames. */
+function playClip(page: Raftarium, from: number): ClipEnds {
   const range = { from, to: page.playhead().time, speed: 1 / 20 };
   const options = { subject: 'all', language: 'en', theme: 'light' } as const;
   const copy = copyRun(page, options);
@@ -34,11 +39,18 @@ function expectPromisedEnds(page: Raftarium, from: number): void {
     showClipFrame(copy, frame);
     return titleOf(copy);
   });
-  expect(titles.at(-1)).toBe(titleOf(page));
-  expect(describeClipRange(page, [from, range.to], words.export.clip, words.page)).toBe(
-    words.export.clip.between(quoted(titles[0]!), quoted(titles.at(-1)!)),
-  );
+  const ends = [titles[0]!, titles.at(-1)!] as const;
+  return {
+    last: ends[1],
+    description: words.export.clip.between(quoted(ends[0]), quoted(ends[1])),
+  };
 }
+
+/** Returns the page's headline, and what Share says about the clip from a time to the playhead. */
+const promiseOf = (page: Raftarium, from: number): ClipEnds => ({
+  last: titleOf(page),
+  description: describeClipRange(page, [from, page.playhead().time], words.export.clip, words.page),
+});
 
 it('A clip ends with the headline of the step at which the user has paused', () => {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
@@ -46,7 +58,7 @@ it('A clip ends with the headline of the step at which the user has paused', () 
   page.dispatch({ do: 'kill', node: findLeader(page.playhead().moment.world)!.id });
   for (let step = 0; step < 4; step++) {
     page.stepOver(1);
-    expectPromisedEnds(page, 490);
+    expect(playClip(page, 490)).toEqual(promiseOf(page, 490));
   }
 });
 
@@ -55,5 +67,5 @@ it('A clip of a scenario begins and ends with the texts of its stops', () => {
   openScenario(page, 'leader-crash');
   const [, first, second] = activeStops(page.store.getState());
   page.goToStop(second!);
-  expectPromisedEnds(page, first!.at);
+  expect(playClip(page, first!.at)).toEqual(promiseOf(page, first!.at));
 });
