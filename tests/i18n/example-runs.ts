@@ -46,6 +46,12 @@ export const EXAMPLE_RUNS: Readonly<Record<string, readonly [readonly Move[], Pa
         150,
       ],
     ],
+    'two requests for one vote': [[timeOut('S1'), timeOut('S2'), 15]],
+    'two requests for pre-votes': [
+      [timeOut('S1'), timeOut('S2'), 25],
+      { capabilities: ['pre-vote'] },
+    ],
+    'two forwarded writes': [[...LED_BY_S1, write(1, 'S2'), write(2, 'S3'), 25]],
     'two timers set to the same time': [[setTimer('S1', 20), setTimer('S2', 20), crash('S3'), 60]],
     'two timers set close together': [[setTimer('S1', 20), setTimer('S2', 22), crash('S3'), 60]],
     'a race between two timers': [[setTimer('S1', 20), setTimer('S2', 22), 80]],

@@ -86,6 +86,11 @@ export function reasonPhrase(reason: Reason) {
         ...reason.values,
         names: writeNamePhrases(reason.values.entries),
       });
+    case 'arrived-first':
+      return phrase(reason.kind, {
+        ...reason.values,
+        names: writeNamePhrases(reason.values.entries),
+      });
     case 'write-fates':
       return phrase(reason.kind, { fates: fatesPhrase(reason.values.fates) });
     case 'all-in-minority':

@@ -32,6 +32,7 @@ const {
 const LINES_BY_REASON: Partial<Record<Reason['kind'], Lines | 'all'>> = {
   'vote-rule': ONE_VOTE,
   'one-vote': ONE_VOTE,
+  'asked-first': ONE_VOTE,
   'voters-rule': [...ONE_VOTE, 'up-to-date'],
   'majority-is-unique': [...ONE_VOTE, ...VOTE_COUNT],
   'empty-log-is-behind': ['up-to-date'],

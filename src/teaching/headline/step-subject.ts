@@ -22,7 +22,6 @@ import { isClientEntry } from '../explain/leader-log.js';
 import { mainFactOf } from '../explain/main-fact.js';
 import { isInitialSetupCrash } from '../../core/history/timed-fact.js';
 import { listRevivedElections } from '../explain/revived-election.js';
-import { deletesSameEntry } from '../spans/span-changes.js';
 import type { SpanSummary } from '../spans/summarize-span.js';
 import type { HeadlineSubject, Replacement, SubjectOf, SubjectAtMoment } from './subject.js';
 import { findWrongStepContext } from './wrong-step-context.js';
@@ -36,11 +35,7 @@ export function chooseStepSubject(span: SpanSummary): SubjectAtMoment {
   if (failure !== null) return { subject: { kind: 'failed-election', failure, obstacle }, moment };
   const [first, ...others] = changes;
   const { facts } = main.after.event;
-  const otherDeleters = otherChanges
-    .flatMap((change) => change.facts)
-    .filter((other) => facts.some((own) => deletesSameEntry(own, other)))
-    .flatMap((other) => nodeOf(other) ?? [])
-    .toSorted();
+  const otherFacts = otherChanges.flatMap((change) => change.facts);
   if (first !== undefined) {
     const own = facts.find(({ kind }) => kind === first.fact.kind) ?? main.fact;
     const event = summarizeEvent(own, facts, main.moment);
@@ -51,7 +46,7 @@ export function chooseStepSubject(span: SpanSummary): SubjectAtMoment {
         changes: [first, ...others],
         event,
         replacement,
-        otherDeleters,
+        otherFacts,
         obstacle,
       },
       moment: main.moment,
@@ -61,7 +56,7 @@ export function chooseStepSubject(span: SpanSummary): SubjectAtMoment {
   if (single.kind !== 'event') return { subject: single, moment: main.moment };
   const revived = listRevivedElections(main.before, main.moment);
   const asks = findQuestionOfAction(main.moment);
-  return { subject: { ...single, otherDeleters, obstacle, revived, asks }, moment: main.moment };
+  return { subject: { ...single, otherFacts, obstacle, revived, asks }, moment: main.moment };
 }
 
 /** Returns the subject of a moment's event. Without any facts, it is the last outcome or the cluster's situation. */
@@ -113,7 +108,7 @@ function eventSubject(mainFact: Fact, facts: readonly Fact[], moment: Moment): S
       (fact) => fact !== mainFact && fact.kind === 'term-adopted' && fact.role === 'leader',
     ),
     replacement: findReplacement([mainFact], moment),
-    otherDeleters: [],
+    otherFacts: [],
     obstacle: null,
     revived: [],
     asks: null,

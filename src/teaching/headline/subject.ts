@@ -35,7 +35,7 @@ export type HeadlineSubject =
       readonly kind: 'decision';
       readonly changes: readonly [SpanChange, ...SpanChange[]];
       readonly replacement: Replacement | null;
-      readonly otherDeleters: readonly NodeId[];
+      readonly otherFacts: readonly Fact[];
       readonly obstacle: Obstacle | null;
       /** The last of these events. */
       readonly event: EventSummary;
@@ -76,8 +76,8 @@ interface EventSubject {
   /** True if a leader steps down before it does what the main fact says. */
   readonly stepsDown: boolean;
   readonly replacement: Replacement | null;
-  /** The servers that delete the same entry in this step, but another range. The title leaves them out. */
-  readonly otherDeleters: readonly NodeId[];
+  /** What the servers have done in this step that the title leaves out. */
+  readonly otherFacts: readonly Fact[];
   readonly obstacle: Obstacle | null;
   readonly revived: readonly RevivedElection[];
   /** The question that playback asks after this event, if the event is an action. */

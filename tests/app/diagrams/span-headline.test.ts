@@ -11,6 +11,7 @@ import { visibleVerdicts } from '../../../src/app/store/playback/visible-verdict
 import { createRaftarium, type Raftarium } from '../../../src/app/store/store.js';
 import { visibleClientRequests } from '../../../src/core/history/tracked-client-requests.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
+import type { Origin } from '../../../src/core/simulation/world.js';
 import { en } from '../../../src/i18n/en/words.js';
 import { returningVisitorPreferences } from '../../support/preferences.js';
 import { actionPattern, factPattern, outcomePattern, spanPattern } from '../../support/words.js';
@@ -40,8 +41,8 @@ const send = (command: string, to = 'leader') => ({ do: 'request', to, command }
 const timeOut = (node: string) => ({ do: 'time-out', node }) as const;
 const beat = (node: string) => ({ do: 'beat', node }) as const;
 
-function openByHand(nodes: number): Raftarium {
-  const page = createRaftarium({ seed: 1, nodes }, returningVisitorPreferences);
+function openByHand(nodes: number, capabilities: Origin['capabilities'] = []): Raftarium {
+  const page = createRaftarium({ seed: 1, nodes, capabilities }, returningVisitorPreferences);
   startManualMode(page);
   return page;
 }
@@ -123,6 +124,49 @@ describe('After Deliver all', () => {
     page.dispatch(beat('S1'));
     deliverAll(page);
     expect(headlineOf(page).title).toBe('S2 and S3 store entries 1 to 2 from S1.');
+  });
+
+  it.each<[string, () => Raftarium, readonly SimulationCommand[], string, string]>([
+    [
+      'two candidates’ requests to one voter',
+      () => openByHand(3),
+      [timeOut('S1'), timeOut('S2')],
+      'S3 votes for S1 in term 1.',
+      'S2 asked too, but S1’s request reached S3 first.',
+    ],
+    [
+      'two candidates’ requests to three voters',
+      () => openByHand(5),
+      [timeOut('S1'), timeOut('S2')],
+      'S3, S4 and S5 vote for S1 in term 1.',
+      'S2 asked too, but S1’s request reached S3, S4 and S5 first.',
+    ],
+    [
+      'two candidates’ requests for pre-votes',
+      () => openByHand(3, ['pre-vote']),
+      [timeOut('S1'), timeOut('S2')],
+      'S1 and S3 would vote for S2.',
+      'S3 also said yes to S1.',
+    ],
+    [
+      'two forwarded writes',
+      ledByS1,
+      [send('SET a = 1', 'S2'), send('SET b = 2', 'S3')],
+      'S1 stores b = 2 at index 2.',
+      'a = 1 reached S1 first',
+    ],
+    [
+      'two AppendEntries with different entries',
+      () => settle(ledByS1(), crash('S3'), send('SET a = 1'), restart('S3')),
+      [send('SET b = 2'), beat('S1')],
+      'S3 stores entries 1 to 2.',
+      'S2 stores a different range of entries.',
+    ],
+  ])('the reason names what the title leaves out of %s', (_, open, commands, title, why) => {
+    const page = open();
+    for (const command of commands) page.dispatch(command);
+    deliverAll(page);
+    expect(headlineOf(page)).toMatchObject({ title, why: expect.stringContaining(why) as string });
   });
 
   it('nothing is highlighted if the messages brought no news', () => {

@@ -43,7 +43,7 @@ describe('Votes for several candidates', () => {
 });
 
 it('The reason is about the title, and not about other news of the span', () => {
-  const { title, why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S3']);
+  const { title, why } = headlineOf(RIVALS, ['S1 → S3', 'S1 → S4', 'S2 → S1']);
   expect(title).toBe('S3 and S4 vote for S1 in term 1.');
   expect(why).toBe(en.facts.texts['voters-rule']);
 });

@@ -13,6 +13,7 @@ const decisionOf = (fact: object, refusesSecondVotes = false): object => ({
   changes: [{ fact, facts: [fact], nodes: ['S2'], refusesSecondVotes }],
   event: { restraints: [] },
   obstacle: null,
+  otherFacts: [],
 });
 
 it.each([

@@ -26,7 +26,7 @@ import { isLogBehind, termIn } from '../paper-rules.js';
 import { playRandomMoves } from './random-moves.js';
 import { changesIn, hasMajority, reachesMajority, type ChangeName } from './state-changes.js';
 
-type Names = Record<'node' | 'candidate' | 'leader', string>;
+type Names = Record<'node' | 'candidate' | 'leader' | 'rival', string>;
 type Numbers = Record<
   | 'term'
   | 'to'
@@ -47,7 +47,8 @@ type Numbers = Record<
 >;
 type Values = Names &
   Numbers &
-  Record<'nodes' | 'repliers' | 'unheard', string[]> & {
+  Record<'nodes' | 'repliers' | 'unheard' | 'voters' | 'rivals' | 'others', string[]> & {
+    entries: { command: string; index: number }[];
     range: Phrase<string, { first: number; last: number }>;
   };
 
@@ -312,6 +313,44 @@ const CLAIMS: Record<string, (server: Subject, values: Values) => boolean> = {
       ({ request }, _, was) => 'leaderCommit' in request && request.leaderCommit > was.commitIndex,
     ),
 
+  'asked-first'({ worlds }, { candidate, term, voters, rivals }) {
+    const askedLate = (rival: string, voter: string) =>
+      new Subject(worlds, voter).answered(
+        ({ path, from }, _, was) =>
+          path === '/request_vote' &&
+          from === rival &&
+          was.currentTerm === term &&
+          was.votedFor === candidate,
+      );
+    return (
+      rivals.every((rival) => voters.some((voter) => askedLate(rival, voter))) &&
+      voters.every((voter) => rivals.some((rival) => askedLate(rival, voter)))
+    );
+  },
+  'yes-to-several': ({ worlds }, values) =>
+    values.voters.every((voter) =>
+      preVotes(true)(new Subject(worlds, voter), { ...values, candidate: values.rival }),
+    ),
+  'stores-other-range'({ worlds, states }, { leader, others }) {
+    const growthOf = (id?: string) => String([0, -1].map((i) => states(id).at(i)!.log.length));
+    return others.every(
+      (id) =>
+        new Subject(worlds, id).did('stores') &&
+        new Subject(worlds, id).answered(({ from }) => from === leader) &&
+        growthOf(id) !== growthOf(),
+    );
+  },
+  'arrived-first': ({ states }, { node, entries }) =>
+    entries.every(({ command, index }) =>
+      states(node).some(
+        ({ log }, i, all) =>
+          i > 0 &&
+          all[i - 1]!.log.length < index &&
+          log.last()?.command === command &&
+          log.length < all.at(-1)!.log.length,
+      ),
+    ),
+
   'no-news': changesNothing,
   'nothing-changes': changesNothing,
   'only-timers-reset': (server, { nodes }) =>
@@ -367,6 +406,14 @@ const withCauses = (item: Phrase): readonly Phrase[] => [
     .flatMap(withCauses),
 ];
 
+/** A single event has these reasons only if its step has other events. */
+const OTHER_REQUESTS = new Set([
+  'asked-first',
+  'yes-to-several',
+  'stores-other-range',
+  'arrived-first',
+]);
+
 const used = new Set<string>();
 const failures: string[] = [];
 
@@ -408,6 +455,10 @@ function checkMove(run: string, page: Raftarium, worlds: readonly World[]) {
       'node' in obstacle ? obstacle.node : 'S1',
     );
   else if (reason?.kind === 'heartbeats-prevent-election') check(reasons, 'S1');
+  else if (reason !== null && OTHER_REQUESTS.has(reason.kind)) {
+    const { fact } = subject.events[0]!;
+    check(reasons, ('node' in fact && fact.node) || '');
+  }
 }
 
 /** Random runs rarely have three kinds of fault at once, or a request to a frozen server. */
@@ -496,6 +547,8 @@ beforeAll(() => {
   );
   checkStepsAfter('Later logs', [timeOut('S1')], originOfLogs('1,1/1,2/1,2'));
   checkStepsAfter('Conflicting logs', [timeOut('S1'), 15], originOfLogs('1,3/1,2/1,2'));
+  checkStepsAfter('Two pre-votes', [timeOut('S1'), timeOut('S2')], { capabilities: ['pre-vote'] });
+  checkStepsAfter('Two forwarded writes', [timeOut('S1'), 50, write(1, 'S2'), write(2, 'S3')], {});
   checkRivals();
   checkOneWayCuts([cutOneWay('S1', 'S2'), cutOneWay('S1', 'S3')]);
   checkOneWayCuts([cutOneWay('S2', 'S1'), cutOneWay('S3', 'S1')]);

@@ -64,6 +64,14 @@ export const enStepReasons = {
   'vote-rule': 'Each of them has already voted, and a server votes only once per term.',
   'voters-rule':
     'A server votes once per term, and only for a log at least as up to date as its own.',
+  'asked-first':
+    '{rivals} asked too, but {candidate}’s request reached {voters} first. A server votes only once per term.',
+  'yes-to-several':
+    '{voters} also said yes to {rival}. Unlike a vote, a pre-vote may go to several candidates.',
+  'stores-other-range':
+    '{leader} tracks each follower’s log separately. {others} {count|stores|store} a different range of entries.',
+  'arrived-first':
+    '{names} reached {node} first, so {count|it comes|they come} earlier in the log.',
   'pre-vote-rule':
     'A server may say yes only if it hears from no leader, and the candidate’s log is up to date.',
   'follow-rule': 'Only a leader sends AppendEntries, so a server follows the sender.',

@@ -46,6 +46,11 @@ export const zhStepReasons = {
     '条目 {index} 来自任期 {term}，不是任期 {currentTerm}，所以不能靠数副本来提交。',
   'vote-rule': '这些服务器都已经投过票，而每个任期只能投一票。',
   'voters-rule': '服务器在一个任期内只投一票，而且只投给日志至少和自己一样新的候选人。',
+  'asked-first':
+    '{rivals} 也请求了投票，但 {candidate} 的请求先到达 {voters}。服务器在一个任期内只投一票。',
+  'yes-to-several': '{voters} 也同意了 {rival}。预投票与正式投票不同，可以同意多个候选人。',
+  'stores-other-range': '{leader} 分别记录每个跟随者的复制进度。{others} 存储的条目范围不同。',
+  'arrived-first': '{names} 先到达 {node}，所以在日志中排在前面。',
   'pre-vote-rule': '只有最近没收到领导者的消息，且候选人的日志够新，服务器才可以同意。',
   'follow-rule': '只有领导者才会发送 AppendEntries，所以服务器会跟随发送者。',
   'followers-store-rule': '只有前一个条目与领导者的一致，跟随者才会存下新条目。',

@@ -9,7 +9,7 @@ import { because, entryRange } from '../reason.js';
 /** The ordinary reasons that may be replaced, because they state only a rule. */
 const RULES = {
   learns: ['apply-rule', 'followers-learn-rule'],
-  stores: ['logs-agree', 'followers-store-rule'],
+  stores: ['logs-agree', 'followers-store-rule', 'stores-other-range'],
 };
 
 /**

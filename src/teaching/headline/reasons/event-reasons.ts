@@ -15,6 +15,7 @@ import { findTimerResult } from '../../episodes/timer-result.js';
 import { isCorrectFixedMemberCluster } from '../../explain/entry-status.js';
 import type { EventSummary, Restart } from '../../explain/event-summary.js';
 import type { Restraint } from '../../explain/restraints.js';
+import { deletesSameEntry } from '../../spans/span-changes.js';
 import { because, entryRange, namedEntries } from '../reason.js';
 import type { SubjectOf } from '../subject.js';
 import { listBugReasons } from './bug-reasons.js';
@@ -29,6 +30,7 @@ import { listCommitReasons } from './commit-reasons.js';
 import { listFactReasons } from './fact-reasons.js';
 import { listLostDiskReasons } from './fault-reasons.js';
 import { listObstacleReasons, majorityReason } from './obstacle-reasons.js';
+import { listOtherRequestReasons } from './other-request-reasons.js';
 import { listOutageReasons } from './client-reasons.js';
 
 /** Lists the reasons for what one server did in one event. */
@@ -41,12 +43,16 @@ export const listEventReasons = (subject: SubjectOf<'event'>, moment: Moment) =>
   ...(subject.event.mainFact.kind === 'term-adopted'
     ? []
     : subject.event.restraints.map(restraintReason)),
+  ...listOtherRequestReasons(subject.event.mainFact, actorsOf(subject), subject.otherFacts),
   ...listContextReasons(subject, moment),
   ...listFactReasons(subject.event.mainFact),
 ];
 
+const actorsOf = ({ event: { mainFact } }: SubjectOf<'event'>): readonly NodeId[] =>
+  'node' in mainFact && mainFact.node !== null ? [mainFact.node] : [];
+
 /** Lists the reasons that need more than the event's main fact. */
-function listContextReasons({ event, otherDeleters }: SubjectOf<'event'>, moment: Moment) {
+function listContextReasons({ event, otherFacts }: SubjectOf<'event'>, moment: Moment) {
   const { mainFact: fact, facts } = event;
   switch (fact.kind) {
     case 'election-started':
@@ -83,7 +89,7 @@ function listContextReasons({ event, otherDeleters }: SubjectOf<'event'>, moment
     case 'append-refused':
       return [event.needsSnapshot && because('needs-snapshot', fact)];
     case 'entries-deleted':
-      return listOverwriteReasons(fact, otherDeleters, moment);
+      return listOverwriteReasons(fact, otherFacts, moment);
     case 'append-accepted':
       return listAcceptanceReasons(fact, event, moment);
     case 'append-acknowledged':
@@ -173,15 +179,19 @@ export function listFirstCopyReasons(fact: FactOfKind<'append-accepted'>, { worl
   return [fact.from === 1 && fact.stored > 0 && isOwn && because('awaits-copies', fact)];
 }
 
-/** `others` have deleted the same entry, but are not in the title. */
+/** `otherFacts` are left out of the title. In them, other servers may delete the same entry. */
 export function listOverwriteReasons(
   fact: FactOfKind<'entries-deleted'>,
-  others: readonly NodeId[],
+  otherFacts: readonly Fact[],
   moment: Moment,
 ) {
   const deletion = findDeletion(moment, fact);
   if (!deletion?.isUncommitted || !deletion.hadConflict) return [];
   const entry = namedEntries([deletion.first]);
+  const deleters = otherFacts.flatMap((one) =>
+    one.kind === fact.kind && deletesSameEntry(fact, one) ? one.node : [],
+  );
+  const others = [...new Set(deleters)].toSorted();
   return [
     others.length > 0 && because('overwritten-too', { ...entry, others }),
     because('overwrites-uncommitted', entry),

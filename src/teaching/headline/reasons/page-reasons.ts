@@ -12,7 +12,6 @@ import { because } from '../reason.js';
 import type { HeadlineSubject } from '../subject.js';
 import { recentFacts } from '../../explain/recent-facts.js';
 import { findClusterResult } from '../../episodes/cluster-result.js';
-import { deletesSameEntry } from '../../spans/span-changes.js';
 import { listOverwriteReasons } from './event-reasons.js';
 import { majorityReason } from './obstacle-reasons.js';
 import { outcomesSince } from '../../../core/history/record/run-record.js';
@@ -81,7 +80,7 @@ export function listCoveringReasons(
       return [isPlain && others.length > 0 && because('restarted-too', { ...fact, others })];
     }
     case 'entries-deleted': {
-      const others = othersWith((_, timed) => deletesSameEntry(fact, timed.fact));
+      const others = unseen.map((timed) => timed.fact);
       return own === 'overwrites-uncommitted' ? listOverwriteReasons(fact, others, moment) : [];
     }
     case 'election-started': {

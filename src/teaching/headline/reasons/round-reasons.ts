@@ -13,13 +13,16 @@ import { listFirstCopyReasons, listOverwriteReasons, restraintReason } from './e
 import { listFactReasons } from './fact-reasons.js';
 import { listRejectionReasons } from './log-reasons.js';
 import { listObstacleReasons, lossReason } from './obstacle-reasons.js';
+import { listOtherRequestReasons } from './other-request-reasons.js';
 
 /** Lists the reasons for a decision that was made in several events, usually by several servers. */
 export function listDecisionReasons(subject: SubjectOf<'decision'>, moment: Moment) {
-  const { changes, event, otherDeleters, obstacle } = subject;
+  const { changes, event, otherFacts, obstacle } = subject;
   const [{ fact, facts, nodes, refusesSecondVotes }] = changes;
   if (refusesSecondVotes) return [because('vote-rule')];
   const restraints = event.restraints.map(restraintReason);
+  // A title with the votes for several candidates has named every request.
+  const otherRequests = changes.length > 1 ? [] : listOtherRequestReasons(fact, nodes, otherFacts);
   switch (fact.kind) {
     case 'vote-refused':
     case 'pre-vote-refused':
@@ -29,18 +32,29 @@ export function listDecisionReasons(subject: SubjectOf<'decision'>, moment: Mome
     case 'election-started':
       return [...listRetryReasons(moment), because('candidate-rule')];
     case 'vote-granted':
-      return [...listObstacleReasons(obstacle), because('voters-rule'), ...listFactReasons(fact)];
+      return [
+        ...listObstacleReasons(obstacle),
+        ...otherRequests,
+        because('voters-rule'),
+        ...listFactReasons(fact),
+      ];
     case 'pre-vote-granted':
-      return [...listObstacleReasons(obstacle), because('pre-vote-rule'), ...listFactReasons(fact)];
+      return [
+        ...listObstacleReasons(obstacle),
+        ...otherRequests,
+        because('pre-vote-rule'),
+        ...listFactReasons(fact),
+      ];
     case 'term-adopted':
       return [because('new-term-rule')];
     case 'leader-recognised':
       return [because('follow-rule')];
     case 'entries-deleted':
-      return [...listOverwriteReasons(fact, otherDeleters, moment), ...listFactReasons(fact)];
+      return [...listOverwriteReasons(fact, otherFacts, moment), ...listFactReasons(fact)];
     case 'append-accepted':
       return [
         ...restraints,
+        ...otherRequests,
         ...listFirstCopyReasons(fact, moment),
         because(fact.from === 1 ? 'first-entry-rule' : 'followers-store-rule'),
       ];
