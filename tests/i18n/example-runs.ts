@@ -4,6 +4,7 @@ import type { Fact } from '../../src/core/simulation/facts.js';
 import type { LoggedFact } from '../../src/core/simulation/logged-fact.js';
 import type { Origin } from '../../src/core/simulation/world.js';
 import { OUTAGE_RUNS } from '../support/outage-runs.js';
+import { YIELDING_CANDIDATE } from '../truth/yielding-candidate.js';
 import {
   lose,
   setClock,
@@ -52,6 +53,7 @@ export const EXAMPLE_RUNS: Readonly<Record<string, readonly [readonly Move[], Pa
       { capabilities: ['pre-vote'] },
     ],
     'two forwarded writes': [[...LED_BY_S1, write(1, 'S2'), write(2, 'S3'), 25]],
+    'a candidate that sees a later term': [YIELDING_CANDIDATE, { nodes: 5 }],
     'two timers set to the same time': [[setTimer('S1', 20), setTimer('S2', 20), crash('S3'), 60]],
     'two timers set close together': [[setTimer('S1', 20), setTimer('S2', 22), crash('S3'), 60]],
     'a race between two timers': [[setTimer('S1', 20), setTimer('S2', 22), 80]],

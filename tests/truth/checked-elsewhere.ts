@@ -44,6 +44,7 @@ const LOSS_KEYS = [
   'lost-has-leader',
   'lost-already-voted',
   'lost-stale-term',
+  'lost-later-term',
   'lost-no-replies',
   'lost-no-majority',
   'lost-too-few-votes',

@@ -13,7 +13,7 @@ import type { HeadlinePhrase } from '../../src/i18n/format-headlines.js';
 import { findLostElection } from '../../src/teaching/episodes/lost-election.js';
 import { returningVisitorPreferences } from '../support/preferences.js';
 import { SEED } from '../support/seed.js';
-import { cutOneWay } from '../support/short-runs.js';
+import { cutOneWay, momentsOfMoves } from '../support/short-runs.js';
 import { outcomePattern } from '../support/words.js';
 import { ClaimChecker } from './claim-checker.js';
 import { isConnected, leads, losesReplies, sendsToMajority } from './outcomes.js';
@@ -21,6 +21,7 @@ import { configurationIn, isLogBehind, isQuorum, termIn } from './paper-rules.js
 import { createPhraseClaimer } from './phrase-claims.js';
 import { randomRuns } from './runs.js';
 import { scenesOf, type Scene } from './scene.js';
+import { YIELDING_CANDIDATE } from './yielding-candidate.js';
 
 const claim = createPhraseClaimer<HeadlinePhrase>();
 
@@ -94,6 +95,14 @@ function claimsAbout(since: readonly Scene[]) {
         absent.some((id) => since.some(({ is }) => !isLogBehind(logEndOf(candidate), is(id).log))),
     ),
     claim('lost-too-few-votes', hasNotWon),
+    claim('lost-later-term', (_, { candidate, term }) =>
+      since.some(
+        ({ was, is }) =>
+          was(candidate).candidacy?.term === term &&
+          is(candidate).candidacy === null &&
+          is(candidate).currentTerm > term,
+      ),
+    ),
   ];
 }
 
@@ -204,7 +213,15 @@ describe('The headline about a lost election', () => {
   it('is true in every event', { tags: 'slow' }, () => {
     const since: Scene[] = [];
     const checker = new ClaimChecker(claimsAbout(since), enHeadlines);
-    const losses = LOSSES.map(([name, start]) => ({ name, worlds: worldsOf(start()) }));
+    const losses: { name: string; worlds: readonly World[] }[] = LOSSES.map(([name, start]) => ({
+      name,
+      worlds: worldsOf(start()),
+    }));
+    const yielding = Array.from(
+      momentsOfMoves(YIELDING_CANDIDATE, { nodes: 5 }),
+      ({ world }) => world,
+    );
+    losses.push({ name: 'lost-later-term', worlds: yielding });
     // In this run, a server's second pre-vote succeeds, but its election has no chance.
     const retried = randomRuns(20_018, 1);
     for (const { name, worlds } of [...losses, ...retried, ...randomRuns(SEED * 10_000, 20)]) {

@@ -1,4 +1,4 @@
-/* Checks what Votes says about a candidate that crashes or freezes, against the servers' states. */
+/* Checks what Votes says about a candidate that crashes, freezes or sees a later term, against the servers' states. */
 import { expect, it } from 'vitest';
 import { explainUnwonTerm, unwonTermPhrases } from '../../src/app/diagrams/log/vote-outcomes.js';
 import type { Moment } from '../../src/core/history/moment.js';
@@ -9,6 +9,7 @@ import { runCount } from '../support/sample-size.js';
 import { SEED } from '../support/seed.js';
 import {
   crash,
+  isolate,
   playMoves,
   restart,
   timeOut,
@@ -51,34 +52,78 @@ it.each<[string, readonly Move[], string]>([
   },
 );
 
-it('Votes says that a candidate crashed or is frozen only if that is so', { tags: 'slow' }, () => {
+const slowOneWay = (from: string, to: string): Move => ({
+  do: 'link',
+  from,
+  to,
+  latency: [400, 400],
+  loss: null,
+});
+
+/** S5's requests take 400 ms, so the others hear nothing of its election. */
+const UNHEARD = [...['S1', 'S2', 'S3', 'S4'].map((to) => slowOneWay('S5', to)), timeOut('S5')];
+const S1_WINS_TERM_2: readonly Move[] = [timeOut('S1'), timeOut('S1'), 25];
+const S5_HEARS_S1_LATE = slowOneWay('S1', 'S5');
+
+it.each<[string, readonly Move[], string]>([
+  ['steps down for a later term', [...S1_WINS_TERM_2, crash('S5')], 'lost-later-term'],
+  ['crashes after a later win', [S5_HEARS_S1_LATE, ...S1_WINS_TERM_2, crash('S5')], 'lost-crashed'],
+  [
+    'is cut off after a later win',
+    [S5_HEARS_S1_LATE, ...S1_WINS_TERM_2, isolate('S5')],
+    'lost-no-majority',
+  ],
+  [
+    'times out after a later win',
+    [S5_HEARS_S1_LATE, ...S1_WINS_TERM_2, timeOut('S5')],
+    'lost-too-few-votes',
+  ],
+])('Votes gives the reason when a candidate with slow requests %s', (_, moves, text) => {
+  const [first] = readVotes(playMoves([...UNHEARD, ...moves], { nodes: 5 }));
+  expect(first?.phrases.find(({ values }) => values.candidate === 'S5')?.text).toBe(text);
+});
+
+it('Votes says how each candidacy has ended, and only if that is so', { tags: 'slow' }, () => {
   const failures: string[] = [];
   const seen = new Set<string>();
-  const moves = [timeOut('S5'), 15, freeze, ...S1_WINS, crash('S5')];
-  const staged = {
+  const staged = [
+    [timeOut('S5'), 15, freeze, ...S1_WINS, crash('S5')],
+    [...UNHEARD, ...S1_WINS_TERM_2, crash('S5')],
+  ].map((moves) => ({
     name: 'staged',
     worlds: Array.from(momentsOfMoves(moves, { nodes: 5 }), ({ world }) => world),
-  };
-  for (const { name, worlds } of [staged, ...randomRuns(SEED * 10_000, runCount(40, 400))]) {
-    const crashed = new Set<string>();
+  }));
+  for (const { name, worlds } of [...staged, ...randomRuns(SEED * 10_000, runCount(40, 400))]) {
+    const ends = new Map<string, string>();
     for (const { before, after, moment } of scenesOf(worlds)) {
-      if (startsNewCluster(after)) crashed.clear();
-      for (const { id, status, node } of before.servers)
-        if (status !== 'down' && findServer(after, id)?.status === 'down' && node.candidacy)
-          crashed.add(`${id} ${node.candidacy.term}`);
-      for (const { term, phrases } of readVotes(moment!))
+      if (startsNewCluster(after)) ends.clear();
+      for (const { id, status, node } of before.servers) {
+        const now = findServer(after, id);
+        if (!now || status === 'down' || node.candidacy?.term !== node.currentTerm) continue;
+        const key = `${id} ${node.currentTerm}`;
+        if (now.status === 'down') ends.set(key, `${ends.get(key) ?? ''} crash`);
+        else if (now.node.currentTerm > node.currentTerm && now.node.candidacy === null)
+          ends.set(key, `${ends.get(key) ?? ''} yield`);
+      }
+      for (const { term, label, phrases } of readVotes(moment!)) {
+        if (label === 'over' && phrases.length === 0)
+          failures.push(`${name}, event ${after.events}: no reason for term ${term}`);
         for (const { text, values } of phrases) {
+          const end = ends.get(`${values.candidate} ${term}`) ?? '';
           const server = findServer(after, values.candidate);
           const isTrue = {
-            'lost-crashed': crashed.has(`${values.candidate} ${term}`),
+            'lost-crashed': end.includes('crash'),
+            'lost-later-term': end.includes('yield'),
+            'lost-too-few-votes': end === '',
             'candidate-is-frozen':
               server?.status === 'paused' && server.node.candidacy?.term === term,
           }[text];
           if (isTrue !== undefined) seen.add(text);
           if (isTrue === false) failures.push(`${name}, event ${after.events}: ${text}`);
         }
+      }
     }
   }
   expect(failures.slice(0, 5)).toEqual([]);
-  expect(seen.size).toBe(2);
+  expect(seen.size).toBe(4);
 });

@@ -6,7 +6,7 @@ import {
   type TermVotes,
 } from '../../../core/history/vote-history.js';
 import type { RunOutcome } from '../../../core/history/record/outcome-types.js';
-import { formatPhrase, formatPhrases, phrase } from '../../../i18n/phrases.js';
+import { formatPhrases } from '../../../i18n/phrases.js';
 import { mayMiscountVotes } from '../../../teaching/explain/counting-lines.js';
 import {
   useApp,
@@ -135,13 +135,6 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
     const unwon = explainUnwonTerm(votes, outcomes, moment.world);
     return { label: unwon.label, reasons: formatPhrases(facts, unwonTermPhrases(unwon)) };
   });
-  // An election has no outcome if a later term was won first.
-  const candidates = [...new Set(votes.ballots.map(({ candidate }) => candidate))].toSorted();
-  const fallback =
-    label === 'over' && unseenWin === null
-      ? formatPhrase(facts, phrase('lost-too-few-votes', { candidate: candidates }))
-      : '';
-  const reason = reasons || fallback;
   return (
     <>
       <tr className={termColorClass(votes.term)}>
@@ -157,10 +150,10 @@ function TermRows({ votes, outcomes, unseenWin }: TermProps) {
           <ElectionOutcome {...{ votes, outcomes, unseenWin, label }} nodes={ids.length} />
         </td>
       </tr>
-      {votes.leader === null && !isServerLog && reason !== '' && (
+      {votes.leader === null && !isServerLog && reasons !== '' && (
         <tr className="loss-reason">
           <td className="caption" colSpan={ids.length + 2}>
-            {reason}
+            {reasons}
           </td>
         </tr>
       )}

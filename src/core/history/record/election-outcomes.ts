@@ -27,6 +27,10 @@ import { itemsSince } from './latest-items.js';
 export interface OpenElection extends Candidacy {
   /** True if it only repeats earlier failures. */
   readonly isFolded: boolean;
+  /** Set once a later term has been won. After that, its end is no news, and only explains its term. */
+  readonly isOvertaken?: true;
+  /** Set once the candidate has seen a later term, and has become a follower. */
+  readonly hasYielded?: true;
 }
 
 type Candidacy = Pick<LostElection, 'candidate' | 'term' | 'isPreVote' | 'refusals' | 'start'>;
@@ -72,7 +76,8 @@ export function updateElections(
     const isNewSplit =
       outcome.kind === 'split-election' &&
       findSplitOfTerm({ record: known, votes: context.votes }, outcome.term - 1) === null;
-    (elections.every(({ isFolded }) => isFolded) && !isNewSplit ? folded : ended).push(outcome);
+    const isNews = elections.some((one) => !one.isOvertaken && (isNewSplit || !one.isFolded));
+    (isNews ? ended : folded).push(outcome);
     open = open.filter((one) => !elections.includes(one));
   }
   for (const fact of context.world.event.facts) {
@@ -96,17 +101,23 @@ export function updateElections(
       open = [...open.filter((one) => one !== last), started];
     } else if (fact.kind === 'became-leader') {
       ended.push(winOf(fact, known, context, now));
-      // The win also ends the elections of its rivals. A frozen candidate can still count the votes of an earlier term.
+      // The win also ends the elections of its rivals, and pre-votes. An earlier term still needs its own outcome.
       open = open.flatMap((one) => {
         if (one.term > fact.term) return one;
-        const isFrozen = findServer(context.world, one.candidate)?.status === 'paused';
-        return isFrozen && one.term < fact.term ? { ...one, isFolded: true } : [];
+        return one.term < fact.term && !one.isPreVote ? { ...one, isOvertaken: true } : [];
       });
+    } else if (fact.kind === 'term-adopted') {
+      open = open.map((one) =>
+        one.candidate === fact.node && !one.isPreVote ? { ...one, hasYielded: true } : one,
+      );
     } else if (isRefusedVote(fact)) open = open.map((one) => withRefusal(one, fact, now.event));
   }
   // The crash itself is the news, so the loss only explains its term.
   for (const election of open.filter((one) => isDown(one, context.world))) {
-    folded.push({ ...lossOf(election, context, now), reason: 'crashed', refusals: [], absent: [] });
+    const loss = lossOf(election, context, now);
+    folded.push(
+      election.hasYielded ? loss : { ...loss, reason: 'crashed', refusals: [], absent: [] },
+    );
     open = open.filter((one) => one !== election);
   }
   for (const election of open)
@@ -176,16 +187,20 @@ function findLoss(
 function hasFailed({ candidate, term, refusals }: OpenElection, world: World): boolean {
   const server = findServer(world, candidate);
   if (server?.node.candidacy?.term !== term)
-    return refusals.length > 0 || !isAskingForVotes(world, candidate);
+    return refusals.length > 0 || !isAskingForVotes(world, candidate, term);
   if (server.status === 'paused') return false;
   const outlook = majorityOutlookOf(world, candidate, { refusedBy: votersOf(refusals) });
   // A server with a higher term is certain to refuse, but the loss has no reason to show until it does.
   return outlook === 'out-of-reach' || (outlook === 'refused' && refusals.length > 0);
 }
 
-const isAskingForVotes = ({ exchanges }: World, candidate: NodeId): boolean =>
+const isAskingForVotes = ({ exchanges }: World, candidate: NodeId, term: number): boolean =>
   exchanges.some(
-    (one) => one.from === candidate && isPendingRequest(one) && one.path.endsWith('vote'),
+    (one) =>
+      one.from === candidate &&
+      isPendingRequest(one) &&
+      (one.path === '/request_vote' || one.path === '/pre_vote') &&
+      one.request.term === term,
   );
 
 const votersOf = (refusals: readonly VoteRefusal[]): readonly NodeId[] =>
@@ -224,7 +239,8 @@ function lossOf(election: OpenElection, context: EventContext, now: EventTime): 
     refusals: refusals.filter((refusal) => refusal.reason === reason),
   }));
   const main = byReason.toSorted((a, b) => b.refusals.length - a.refusals.length)[0]!;
-  if (main.refusals.length === 0) return { ...loss, reason: 'too-few-votes', absent: [] };
+  if (main.refusals.length === 0)
+    return { ...loss, reason: election.hasYielded ? 'later-term' : 'too-few-votes', absent: [] };
   if (!canStillWin) return { ...loss, ...main };
   // A server is missed only if its vote could have changed the result.
   const opposed = world.servers

@@ -62,6 +62,7 @@ export interface LostElection extends EventTime, Started {
     | Exclude<VoteRefusal['reason'], 'not-a-voter'>
     | MissingMajority
     | 'too-few-votes'
+    | 'later-term'
     | 'crashed';
   /** The refusals for this reason. Those that come after the loss is certain are added later. */
   readonly refusals: readonly VoteRefusal[];

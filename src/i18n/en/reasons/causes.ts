@@ -101,6 +101,8 @@ export const enCauseReasons = {
     '{leader}’s heartbeats need {ms} ms to reach {node}, so {node} times out first.',
   'lost-already-voted': '{voters} had already voted in term {term}.',
   'lost-has-leader': '{voters} refused, because a leader might still be active.',
+  'lost-later-term':
+    '{candidate} saw a later term, and gave up before it had counted enough votes.',
   'lost-log-behind': '{voters} refused, because {candidate}’s log was less up to date.',
   'lost-stale-term': '{voters} refused, because {candidate}’s term was out of date.',
   'equal-timeouts': 'Every election timeout is {min} ms, so servers tend to time out together.',

@@ -72,6 +72,7 @@ export const zhCauseReasons = {
   'again-by-slow-heartbeat': '{leader} 的心跳要 {ms} 毫秒才能到达 {node}，所以 {node} 会先超时。',
   'lost-already-voted': '{voters} 在任期 {term} 已经投过票。',
   'lost-has-leader': '{voters} 认为领导者仍在工作，所以拒绝投票。',
+  'lost-later-term': '{candidate} 还没有收到足够的选票就看到了更高的任期，于是转为跟随者。',
   'lost-log-behind': '{candidate} 当时的日志不够新，所以 {voters} 拒绝投票。',
   'lost-stale-term': '{candidate} 当时的任期已过期，所以 {voters} 拒绝投票。',
   'equal-timeouts': '选举超时都是 {min} 毫秒，所以服务器容易同时超时。',

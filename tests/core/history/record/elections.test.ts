@@ -304,7 +304,7 @@ describe('A candidate that learns of a higher term', () => {
       10,
     ];
     expect(lossesOf(playWithLeader(moves, FIVE))).toMatchObject([
-      { at: 70, candidate: 'S3', reason: 'too-few-votes' },
+      { at: 70, candidate: 'S3', reason: 'later-term' },
     ]);
   });
 });
