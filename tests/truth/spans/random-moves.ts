@@ -65,7 +65,7 @@ export function* playRandomMoves(
     playback() {
       page.play();
       for (let frames = 5 + below(60); frames > 0; frames--) page.tick(FRAME_MS, (now += FRAME_MS));
-      page.pause();
+      page.forPrograms.pause();
     },
   };
 
