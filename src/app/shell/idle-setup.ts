@@ -13,6 +13,7 @@ import { loadShare } from '../features/sharing/share/lazy.js';
 import { loadEmbed } from '../features/sharing/embed/lazy.js';
 import { loadComparison } from '../features/course/comparison/lazy.js';
 import { loadScenarios } from '../features/course/scenarios/lazy.js';
+import { loadGallery } from '../features/explore/gallery/lazy.js';
 import { syncRunWithBrowser } from '../navigation/index.js';
 import { startScreenReaderNarration } from './screen-reader-narration.js';
 
@@ -46,8 +47,10 @@ export async function finishSetupWhenIdle(
     // Outside a frame, the page works without the console.
     await consoleApi.catch(console.error);
   }
-  // Prefetch Share's code, so that the menu opens at once. Do this last, so that it delays nothing that the page needs.
+  // Prefetch Share and Scenarios, so that they open at once. Do this last, so that it delays nothing that the page needs.
   void loadShare();
+  // If the prefetch fails, the sheet itself reports that.
+  if (!isEmbedded()) loadGallery().catch(() => {});
 }
 
 async function installConsoleApi(raftarium: Raftarium): Promise<ConsoleApi> {

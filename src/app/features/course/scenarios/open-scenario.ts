@@ -10,9 +10,7 @@ import { descriptionWithOutline } from '../../../../teaching/story/scenario-outl
 import { BUILT_IN_TRACE_NAMES } from '../../../../teaching/scenarios/built-in-trace-loaders.js';
 import { openRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
-import { textDraftKey } from '../../../store/state/drafts.js';
-
-export const SCENARIO_SEARCH_DRAFT_KEY = textDraftKey('scenarios.search');
+import { SCENARIO_SEARCH_DRAFT_KEY } from './search-draft-key.js';
 
 /** Opens a scenario from the library, paused. */
 export function openScenario(raftarium: Raftarium, name: ScenarioName): void {

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { Suspense, useState, type ReactNode } from 'react';
 import { CAPABILITY_NAMES, type CapabilityName } from '../../../../core/raft/capabilities.js';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
@@ -7,14 +7,16 @@ import { capitalizeName, termColorClass } from '../../../ui/formatting.js';
 import { isEmbedded } from '../../../ui/is-embedded.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import { Card } from './card.js';
-import { ImplementerGuideDownloads, TraceRecorderDownloads } from './trace-recorder-downloads.js';
+import {
+  ImplementerGuideDownloads,
+  openFromGallery,
+  TraceRecorderDownloads,
+} from './lazy-destinations.js';
 import { REAL_SYSTEMS, type RealSystem } from './gallery-sections.js';
 import {
   STARTER_SCENARIOS,
   type NonChallengeScenarioName,
 } from '../../course/scenarios/scenario-order.js';
-import { openBundledRecording } from '../../course/scenarios/open-recording.js';
-import { openScenario } from '../../course/scenarios/open-scenario.js';
 import { COMPARISON_THUMBNAILS, SCENARIO_THUMBNAILS, type Thumbnail } from './thumbnails.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 
@@ -47,7 +49,11 @@ function ScenarioCard({
   const { title } = useScenarioWords().descriptions[name];
   const isCurrent = useAppState(({ runDescription }) => runDescription?.name === name);
   return (
-    <Card title={title} isCurrent={isCurrent} onClick={() => openScenario(raftarium, name)}>
+    <Card
+      title={title}
+      isCurrent={isCurrent}
+      onClick={() => void openFromGallery(raftarium, { start: name })}
+    >
       {children}
     </Card>
   );
@@ -136,9 +142,9 @@ export function RealSystemCards() {
   const [showsGuide, setShowsGuide] = useState(false);
   function open(name: RealSystem): void {
     if (name === 'own') return setShowsGuide(!showsGuide);
+    if (name !== 'connect') return void openFromGallery(raftarium, { recording: name });
     raftarium.toggleSheet(null);
-    if (name === 'connect') raftarium.offerToAttach('');
-    else void openBundledRecording(raftarium, name);
+    raftarium.offerToAttach('');
   }
   return (
     <>
@@ -166,10 +172,14 @@ export function RealSystemCards() {
             {share.ownRaft.watch} <code>raftarium cluster -- ./your-server</code>
           </p>
           <p>{share.ownRaft.record}</p>
-          <TraceRecorderDownloads />
+          <Suspense>
+            <TraceRecorderDownloads />
+          </Suspense>
           <div className="row">
             <OpenFileButton>{gallery.openRecording}</OpenFileButton>
-            <ImplementerGuideDownloads />
+            <Suspense>
+              <ImplementerGuideDownloads />
+            </Suspense>
           </div>
         </div>
       )}

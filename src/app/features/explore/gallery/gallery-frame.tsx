@@ -10,6 +10,7 @@ export interface CardSection {
   readonly name: string;
   readonly title: string;
   readonly note?: string | undefined;
+  /** If it is null, only the index lists the section. */
   readonly content: ReactNode;
 }
 
@@ -59,15 +60,17 @@ export function GalleryFrame(props: Props): Markup {
   }
 
   const current = details?.name ?? (renderResults === undefined ? sectionInView : null);
-  const cards = sections.map(({ name, title, note, content }) => (
-    <section key={name} data-section={name} aria-label={title} tabIndex={-1}>
-      <header>
-        <h2 className="section-title">{title}</h2>
-        {note !== undefined && <p className="note">{note}</p>}
-      </header>
-      {content}
-    </section>
-  ));
+  const cards = sections
+    .filter(({ content }) => content !== null)
+    .map(({ name, title, note, content }) => (
+      <section key={name} data-section={name} aria-label={title} tabIndex={-1}>
+        <header>
+          <h2 className="section-title">{title}</h2>
+          {note !== undefined && <p className="note">{note}</p>}
+        </header>
+        {content}
+      </section>
+    ));
   return (
     <div className={`gallery gallery-frame ${className}`} data-has-details={details !== undefined}>
       <label className="gallery-search">

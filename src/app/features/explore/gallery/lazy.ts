@@ -1,5 +1,7 @@
-import { lazyComponent } from '../../../ui/lazy-component.js';
+import { lazyModule } from '../../../ui/lazy-component.js';
 
-export const ScenarioGallery = lazyComponent(
-  async () => (await import('./scenario-gallery.js')).ScenarioGallery,
-);
+const gallery = lazyModule(() => import('./scenario-gallery.js'));
+
+export const loadGallery = gallery.load;
+
+export const ScenarioGallery = gallery.component((module) => module.ScenarioGallery);

@@ -7,6 +7,7 @@ import {
   type ScenarioStopRef,
 } from '../../../../teaching/scenarios/learner-questions.js';
 import type { LessonName } from '../../../../teaching/scenarios/lesson-names.js';
+import type { ScenarioName } from '../../../../teaching/scenarios/scenario-names.js';
 import { questionAnsweredByRun } from '../../../store/modes/mode-stack.js';
 import { activeStops } from '../../../store/playback/scenario-stops.js';
 import type { Raftarium } from '../../../store/store.js';
@@ -15,9 +16,10 @@ import { loadLesson } from '../../course/lesson/lazy.js';
 import { openBundledRecording } from '../../course/scenarios/open-recording.js';
 import { openScenario } from '../../course/scenarios/open-scenario.js';
 
-/** A place to which a search result leads. */
+/** A place to which a card or a search result leads. */
 export type SearchDestination =
   | ScenarioStopRef
+  | { readonly start: ScenarioName }
   | { readonly question: QuestionName }
   | { readonly lesson: LessonName }
   | { readonly comparison: CapabilityName }
@@ -47,7 +49,9 @@ export async function openSearchDestination(
   raftarium: Raftarium,
   place: SearchDestination,
 ): Promise<void> {
-  if ('scenario' in place) {
+  if ('start' in place) {
+    openScenario(raftarium, place.start);
+  } else if ('scenario' in place) {
     openStop(raftarium, place);
   } else if ('question' in place) {
     showAnswer(raftarium, place.question);

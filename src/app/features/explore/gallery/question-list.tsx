@@ -8,7 +8,7 @@ import {
 } from '../../../../teaching/scenarios/learner-questions.js';
 import { useApp, useAppState, useLocalizedCatalog } from '../../../ui/app-context.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
-import { showAnswer } from './open-search-destination.js';
+import { openFromGallery } from './lazy-destinations.js';
 
 /** The questions that are listed at first. Any more would push the scenarios below the first screen. */
 const COMMON_QUESTIONS = QUESTION_NAMES.slice(0, 8);
@@ -65,7 +65,11 @@ function Question({ name }: { readonly name: QuestionName }) {
         <div className="answer stack" ref={reveal}>
           <p>{withNonBreakingPhrases(answer)}</p>
           {SCENARIO_STOP_BY_QUESTION[name] !== null && (
-            <button type="button" className="primary" onClick={() => showAnswer(raftarium, name)}>
+            <button
+              type="button"
+              className="primary"
+              onClick={() => void openFromGallery(raftarium, { question: name })}
+            >
               {words.showMe} <ArrowRight size="1.1em" aria-hidden="true" />
             </button>
           )}

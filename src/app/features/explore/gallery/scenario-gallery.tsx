@@ -2,6 +2,7 @@ import { useDeferredValue } from 'react';
 import { questionWords } from '../../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../../teaching/scenarios/scenario-names.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
+import { LoadFailedNotice } from '../../../ui/lazy-component.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { OpenFileButton } from '../open-files/open-file-button.js';
 import {
@@ -12,11 +13,14 @@ import {
 } from './gallery-cards.js';
 import { GalleryFrame } from './gallery-frame.js';
 import { GALLERY_SECTIONS, type GallerySection } from './gallery-sections.js';
-import { SCENARIO_SEARCH_DRAFT_KEY } from '../../course/scenarios/open-scenario.js';
+import { SCENARIO_SEARCH_DRAFT_KEY } from '../../course/scenarios/search-draft-key.js';
 import { QuestionList } from './question-list.js';
-import { SearchResults } from './search-results.js';
+import { SearchResults, usePrefetchedDestinations } from './lazy-destinations.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import './scenario-gallery.css';
+
+/** The number of sections that fill a phone's or a laptop's window. */
+const SECTIONS_IN_VIEW = 2;
 
 /** Learners' questions, and all scenarios, comparisons and real systems as cards, with a search and an index. */
 export function ScenarioGallery() {
@@ -26,15 +30,18 @@ export function ScenarioGallery() {
   const query = useDeferredValue(typed.trim());
   const notes: Readonly<Partial<Record<GallerySection, string>>> = gallery.notes;
   const isSearching = query !== '' && typed !== '';
+  // The first frame has only the sections that are in view. The others follow without blocking input.
+  const sectionCount = useDeferredValue(GALLERY_SECTIONS.length, SECTIONS_IN_VIEW);
+  if (usePrefetchedDestinations()) return <LoadFailedNotice />;
   return (
     <GalleryFrame
       className="scenario-gallery"
       labels={{ index: gallery.index, search: words.search, placeholder: words.searchExample }}
-      sections={GALLERY_SECTIONS.map((name) => ({
+      sections={GALLERY_SECTIONS.map((name, i) => ({
         name,
         title: { ...topics, ...gallery.sections }[name],
         note: notes[name],
-        content: <SectionContent name={name} />,
+        content: i < sectionCount ? <SectionContent name={name} /> : null,
       }))}
       query={typed}
       onQuery={setTyped}
