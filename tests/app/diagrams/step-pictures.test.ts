@@ -1,6 +1,7 @@
 // @module-tag slow
-import { cross, scaleLinear } from 'd3';
+import { cross } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { createLinearScale } from '../../../src/app/diagrams/timeline/linear-scale.js';
 import {
   placeSpaceTimeElements,
   withoutConnectionErrors,
@@ -200,7 +201,7 @@ describe.each(CASES)('After a step about a message, with $nodes servers on $name
         partOf: createMessageRoleLookup(step, discussedExchangesOf(step.before, step.after)),
         causeLabel: formatCauseLabelWithRoute(step, en, 'usual'),
       };
-      const x = scaleLinear(window, [0, layout.width]);
+      const x = createLinearScale(window, [0, layout.width]);
       const { flights, events } = placeSpaceTimeElements(
         traffic,
         layout,

@@ -1,5 +1,5 @@
-import { scaleLinear } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { createLinearScale } from '../../../src/app/diagrams/timeline/linear-scale.js';
 import { describeOtherDecisions } from '../../../src/app/diagrams/headline/screen-reader-announcements.js';
 import { currentHeadline } from '../../../src/app/diagrams/headline/current-headline.js';
 import { headlineForMoment } from '../../../src/app/diagrams/headline/headline-content.js';
@@ -189,7 +189,7 @@ describe('Space-time', () => {
   it('leaves out a text rather than a bar', () => {
     const intervals = clientIntervalsOf(scenarioAt('follower-read', 1000).branch());
     const layout = layOutSpaceTime(['S1'], { width: 900, height: 400 }, 14, 2);
-    const x = scaleLinear([0, 1000], [0, layout.width]);
+    const x = createLinearScale([0, 1000], [0, layout.width]);
     expect(intervals.length).toBeGreaterThan(3);
     expect(
       placeClientIntervals(intervals, layout, x, () => 'a long text '.repeat(9), 0),

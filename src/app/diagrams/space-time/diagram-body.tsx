@@ -1,4 +1,3 @@
-import { scaleLinear } from 'd3';
 import { Suspense, useCallback, useMemo, useRef } from 'react';
 import type { Branch } from '../../../core/history/run-source.js';
 import { messageKeyOf, type MessageFlight } from '../../../teaching/explain/message-flights.js';
@@ -27,6 +26,7 @@ import { isLongWindow, nextRenderTime } from './visible-window.js';
 import { useSpaceTimeWords } from './diagram-words.js';
 import type { SpaceTimeView } from './space-time-view.js';
 import { withEarlierMessagesUnrelated } from './earlier-messages.js';
+import { createLinearScale } from '../timeline/linear-scale.js';
 import { bendsWithin } from '../timeline/timeline-layout.js';
 import { useSpaceTimeLayers } from './space-time-layers.js';
 
@@ -89,7 +89,8 @@ export function DiagramBody({
 
   const { shown, shownAt, folding } = view;
   const x = useMemo(
-    () => folding.copy().range(folding.range().map(scaleLinear(shown, [0, width]))),
+    () =>
+      createLinearScale(folding.domain, folding.range.map(createLinearScale(shown, [0, width]))),
     [folding, shown, width],
   );
   const bends = useMemo(() => bendsWithin(folding, drawn), [drawn, folding]);

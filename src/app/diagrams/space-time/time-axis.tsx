@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ScaleLinear } from 'd3';
+import type { TimeScale } from '../timeline/timeline-layout.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
 import { formatMs } from '../../ui/formatting.js';
 import type { SpaceTimeLayout } from './space-time-layout.js';
@@ -27,7 +27,7 @@ export const TimeAxis = memo(function TimeAxis({
   readonly bands: readonly TimeWindow[];
   readonly layout: SpaceTimeLayout;
   readonly window: TimeWindow;
-  readonly x: ScaleLinear<number, number>;
+  readonly x: TimeScale;
   /** The left limit for numbers, in px. */
   readonly labelsLeft: number;
 }) {

@@ -1,4 +1,4 @@
-import { range, scaleLinear, type ScaleLinear } from 'd3';
+import { range } from 'd3';
 import type { NodeId, RaftNode, Timer } from '../../../core/raft/node.js';
 import { isReachedByLeader } from '../../../core/simulation/reachable-nodes.js';
 import { DEFAULT_SETTINGS } from '../../../core/simulation/settings.js';
@@ -100,8 +100,8 @@ export function longestTimeoutOf({ settings, oddities, servers }: World): number
  * Creates the scale from remaining ms to a fraction of a circle. All arcs use the same scale, so the shortest arc
  * expires first.
  */
-export function createTimerArcScale(longestTimeout: number): ScaleLinear<number, number> {
-  return scaleLinear([0, longestTimeout], [0, 1]).clamp(true);
+export function createTimerArcScale(longestTimeout: number): (ms: number) => number {
+  return (ms) => Math.max(0, Math.min(1, ms / longestTimeout));
 }
 
 /** The remaining fraction of a timer, from 0 to 1. */

@@ -1,13 +1,13 @@
-import { scaleLinear, type ScaleLinear } from 'd3';
 import type { RunAxis } from '../../../core/history/run-axis.js';
 import type { Fold } from '../../store/playback/folds.js';
+import { createLinearScale, type LinearScale } from './linear-scale.js';
 
 /**
  * Maps a position on the run's axis to its offset, which is its distance from the start in a folded drawing.
  *
  * Folds never change the positions themselves, so a zoom or a clip's range stays valid while the run grows.
  */
-export type Folding = ScaleLinear<number, number>;
+export type Folding = LinearScale;
 
 /** A range of positions that is drawn with another length, usually a shorter one. */
 export interface ShortenedRange {
@@ -31,7 +31,7 @@ export function createFolding(ranges: readonly ShortenedRange[]): Folding {
     saved += to - from - length;
   }
   const end = (ranges.at(-1)?.to ?? -1) + 1;
-  return scaleLinear([...positions, end], [...offsets, end - saved]);
+  return createLinearScale([...positions, end], [...offsets, end - saved]);
 }
 
 export const NO_FOLDING: Folding = createFolding([]);

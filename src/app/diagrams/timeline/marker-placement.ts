@@ -134,7 +134,7 @@ export function placeTicks(
   for (const { label } of placed) {
     if (label !== null) labels.add(label.x, textWidth(label.text, fontSize, 'bold') / 2);
   }
-  const [from = 0, to = 0] = extent(scale.domain());
+  const [from = 0, to = 0] = extent(scale.domain);
   return timeTicks(axis, [from, to], scale, TICK_GAP_EM * fontSize)
     .map(({ time, position }) => ({ text: `${formatMs(time)} ms`, x: scale(position) }))
     .filter(claim);
@@ -146,7 +146,7 @@ function itemsInView<Item extends StoryItem>(
   axis: RunAxis,
 ): readonly Item[] {
   const byPosition = bisector((item: StoryItem) => storyItemPosition(item, axis));
-  const [from = 0, to = 0] = extent(scale.domain());
+  const [from = 0, to = 0] = extent(scale.domain);
   return items.slice(byPosition.left(items, from), byPosition.right(items, to));
 }
 

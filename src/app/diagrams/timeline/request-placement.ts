@@ -66,7 +66,7 @@ function listSpacedPositions(
 ): readonly number[] {
   const positionOf = ({ at, event }: EventTime): number => axis.positionOf(at, event);
   const byPosition = bisector(positionOf);
-  const [from = 0, to = 0] = extent(scale.domain());
+  const [from = 0, to = 0] = extent(scale.domain);
   const end = byPosition.right(requests, to);
   const positions: number[] = [];
   for (let i = byPosition.left(requests, from); i < end;) {

@@ -126,7 +126,7 @@ function violationFlagEdges(
   scale: TimeScale,
   fontSize: number,
 ): HorizontalBounds | null {
-  const [left = 0, right = 0] = extent(scale.range());
+  const [left = 0, right = 0] = extent(scale.range);
   if (violationAt === null) return null;
   const at = scale(violationAt);
   if (at < left || at > right) return null;

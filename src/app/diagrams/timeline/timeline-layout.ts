@@ -1,12 +1,12 @@
-import { scaleLinear, type ScaleLinear } from 'd3';
 import { SMALL_TEXT_EM } from '../../ui/text-width.js';
 import type { TimeWindow } from '../../store/state/app-state.js';
 
 import type { Size } from '../../ui/use-element-size.js';
 import { NO_FOLDING, type Folding } from './folding.js';
+import { createLinearScale, type LinearScale } from './linear-scale.js';
 
 /** Converts positions on the run's axis to px, and back. */
-export type TimeScale = ScaleLinear<number, number>;
+export type TimeScale = LinearScale;
 
 /** The left and right edge of a drawing, in px. */
 export type HorizontalBounds = readonly [left: number, right: number];
@@ -56,7 +56,7 @@ export function layOutTimeline({ width, height }: Size, em: number): TimelineLay
 
 /** Lists the positions inside a window where a scale changes its slope. The window's ends are left out. */
 export const bendsWithin = (scale: TimeScale, [from, to]: TimeWindow): readonly number[] =>
-  scale.domain().filter((position) => from < position && position < to);
+  scale.domain.filter((position) => from < position && position < to);
 
 /** Returns the scale that fits a window between two edges. Its first and last points are the window's ends. */
 export function createTimeScale(
@@ -64,9 +64,9 @@ export function createTimeScale(
   edges: HorizontalBounds,
   folding: Folding = NO_FOLDING,
 ): TimeScale {
-  const x = scaleLinear([folding(from), folding(to)], edges);
+  const x = createLinearScale([folding(from), folding(to)], edges);
   const bends = bendsWithin(folding, [from, to]);
-  return scaleLinear(
+  return createLinearScale(
     [from, ...bends, to],
     [edges[0], ...bends.map((at) => x(folding(at))), edges[1]],
   );

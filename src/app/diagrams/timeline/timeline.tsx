@@ -18,6 +18,7 @@ import {
 import { TermBand, TermLabels } from './term-band.js';
 import { fullTimelineLength, timelineFoldingOf } from './time-window.js';
 import { describeTimeline } from './timeline-description.js';
+import { scaleClamped } from './linear-scale.js';
 import {
   createTimeScale,
   layOutTimeline,
@@ -174,7 +175,7 @@ function pleatsPath(
   scale: TimeScale,
   { bandTop, bandHeight }: TimelineLayout,
 ): string {
-  const x = scale.copy().clamp(true);
+  const x = (position: number): number => scaleClamped(scale, position);
   const zigzag = `l2,${bandHeight / 4}l-2,${bandHeight / 4}`.repeat(2);
   return folds
     .flatMap(({ from, to }) => {
@@ -187,7 +188,7 @@ function pleatsPath(
 
 /** Returns a line above each visible part of the band in which the clock stood still. */
 function standstillsPath(axis: RunAxis, scale: TimeScale, { bandTop }: TimelineLayout): string {
-  const x = scale.copy().clamp(true);
+  const x = (position: number): number => scaleClamped(scale, position);
   return axis.standstills.map(({ from, to }) => `M${x(from)},${bandTop - 3}H${x(to)}`).join('');
 }
 
