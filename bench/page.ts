@@ -330,7 +330,7 @@ async function measureDownloadSizes({
     path: join('assets', name),
   }));
   return [
-    { name: 'page.gzip_kb', value: kilobytes(initialFiles(pageFiles)), unit: 'kB' },
+    { name: 'page.gzip_kb', value: kilobytes(initialFiles(pageFiles)), unit: 'kB', atMost: 410 },
     { name: 'frame.gzip_kb', value: kilobytes(initialFiles(frameFiles)), unit: 'kB' },
     { name: 'page.gzip_at_rest_kb', value: kilobytes(pageFiles), unit: 'kB' },
     { name: 'page.gzip_all_kb', value: kilobytes(allFiles), unit: 'kB' },

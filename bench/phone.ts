@@ -30,6 +30,12 @@ const TAPS = {
 
 type TapName = keyof typeof TAPS;
 
+/** The targets for the time until a tap's result is drawn, as a share of that time in the release. */
+const MAX_RESULT_PER_RELEASE: Readonly<Partial<Record<TapName, number>>> = {
+  send: 0.5,
+  sheet: 0.5,
+};
+
 /** The times in ms from lifting the finger to the next paint, and to the paint that shows the result. */
 type TapTime = Readonly<Record<'answer' | 'result', number>>;
 
@@ -53,6 +59,7 @@ export async function measurePhone(
       median(taps[side].flatMap((times) => times[tap].map((time) => time[until])));
     const [page, release] = [medianOf('page'), medianOf('release')];
     const name = `${tap}.${until}`;
+    const maxRatio = until === 'result' ? MAX_RESULT_PER_RELEASE[tap] : undefined;
     return [
       {
         name: `phone.${name}_ms`,
@@ -61,7 +68,12 @@ export async function measurePhone(
         ...(until === 'answer' && { atMost: MAX_ANSWER_MS }),
       },
       { name: `phone.release.${name}_ms`, value: release, unit: 'ms' },
-      { name: `phone.${name}.per_release`, value: page / release, unit: '×' },
+      {
+        name: `phone.${name}.per_release`,
+        value: page / release,
+        unit: '×',
+        ...(maxRatio !== undefined && { atMost: maxRatio }),
+      },
     ];
   };
   const countLongFrames = (side: keyof typeof frames) =>
