@@ -112,12 +112,13 @@ export function createCommandActions(
       spanLength,
       ...(startsHighlight && { highlightProgress: 0 }),
     };
-    set({ showsGreeting: false });
-    const requestFact = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
-    if (requestFact !== undefined) {
-      const { call, node } = requestFact;
-      set({ clientRequest: { call, command: requestFact.command, node, answer: null } });
-    }
+    const asked = moment.world.event.facts.find((fact) => fact.kind === 'client-asked');
+    set({
+      showsGreeting: false,
+      ...(asked && {
+        clientRequest: { call: asked.call, command: asked.command, node: asked.node, answer: null },
+      }),
+    });
     controller.recordMoment(moment, before);
     if (options.defersResult !== true) controller.publish();
     if (forked) controller.publishBranches();
