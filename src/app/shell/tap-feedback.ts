@@ -22,8 +22,9 @@ export function installTapFeedback(tap: WaitingTap, view: Window = window): () =
     click.stopPropagation();
     button.toggleAttribute('data-tapped', true);
     const act = tap.start(() => {
-      button.toggleAttribute('data-tapped', false);
       button.dispatchEvent(new MouseEvent('click', click));
+      // Do this last, because a listener that moves the focus would have to lay out the page again.
+      button.toggleAttribute('data-tapped', false);
     });
     // The frame has been painted by the time the next task runs.
     view.requestAnimationFrame(() => void yieldToBrowser().then(act));
