@@ -30,17 +30,7 @@ export function fitHeadline(container: HTMLElement, extraShare = 0): string {
     Object.assign(style, { fontSize: '', columns: '' });
   container.removeAttribute('data-dense');
   headline.style.removeProperty('--title-size');
-  headline.style.whiteSpace = 'nowrap';
-  const scale = headline.clientWidth / headline.scrollWidth;
-  if (scale < 1) {
-    const largest = Number.parseFloat(
-      getComputedStyle(container).getPropertyValue('--headline-size'),
-    );
-    const size = largest * scale * LINE_SHARE;
-    const fitted = size < MIN_ONE_LINE_REM ? Math.min(largest, WRAPPED_REM) : size;
-    headline.style.setProperty('--title-size', `${fitted}rem`);
-  }
-  headline.style.whiteSpace = '';
+  if (!fitsOnOneLine(headline)) shrinkTitle(headline);
   const { minHeight } = getComputedStyle(container.parentElement ?? container);
   const usualHeight = Number.parseFloat(minHeight) - 1;
   const isTooHigh = (): boolean => container.offsetHeight > usualHeight;
@@ -52,6 +42,23 @@ export function fitHeadline(container: HTMLElement, extraShare = 0): string {
   if (container.matches('.with-line-breaks') || container.textContent.length > LONG_TEXT_LENGTH)
     fitLongText(container, [headline, explanation]);
   return hidden;
+}
+
+/** Measures the title as it is. Most titles fit, and then the page needs no further layout. */
+const fitsOnOneLine = (title: HTMLElement): boolean =>
+  title.clientHeight < 2 * Number.parseFloat(getComputedStyle(title).fontSize) &&
+  title.scrollWidth <= title.clientWidth;
+
+function shrinkTitle(title: HTMLElement): void {
+  title.style.whiteSpace = 'nowrap';
+  const scale = title.clientWidth / title.scrollWidth;
+  if (scale < 1) {
+    const largest = Number.parseFloat(getComputedStyle(title).getPropertyValue('--headline-size'));
+    const size = largest * scale * LINE_SHARE;
+    const fitted = size < MIN_ONE_LINE_REM ? Math.min(largest, WRAPPED_REM) : size;
+    title.style.setProperty('--title-size', `${fitted}rem`);
+  }
+  title.style.whiteSpace = '';
 }
 
 const windowHeightOf = ({ ownerDocument }: Element): number =>
