@@ -9,6 +9,7 @@ import { TabList } from '../../ui/tab-list.js';
 import { InspectTab } from './inspect-tab.js';
 import { PanelButton } from './panel-button.js';
 import { StoryTab } from './story-tab.js';
+import { useIsPanelDisplayed } from './use-is-panel-displayed.js';
 import { useStoryFilter } from './use-story-filter.js';
 import { useTabNames } from './use-tab-names.js';
 
@@ -27,10 +28,11 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
   const tool = useActivePanelToolName();
   const tab = useAppState((state) => state.tab);
   const { filter, isPicked, pick } = useStoryFilter();
+  const [body, isDisplayed] = useIsPanelDisplayed();
   return (
     <div className="details-panel">
       <PanelButton controls={`${id}-body`} />
-      <div className="panel-body" id={`${id}-body`}>
+      <div className="panel-body" id={`${id}-body`} ref={body}>
         <div className="panel-head">
           <TabList
             label={words.title}
@@ -58,7 +60,9 @@ export function DetailsPanel({ canHide }: { readonly canHide: boolean }) {
           aria-labelledby={`${id}-${tab}`}
         >
           <Suspense>
-            {tab === 'story' && <StoryTab filter={filter} isFilterPicked={isPicked} />}
+            {tab === 'story' && (
+              <StoryTab filter={filter} isFilterPicked={isPicked} hasRows={isDisplayed} />
+            )}
             {tab === 'inspect' && <InspectTab />}
             {tab === 'votes' && <VoteTable />}
             {tab === 'roles' && <RoleDiagram />}

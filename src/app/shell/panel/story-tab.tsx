@@ -21,10 +21,12 @@ interface Props {
   readonly filter: StoryFilter;
   /** True if the user has chosen the filter, and so wants to see the rows. */
   readonly isFilterPicked: boolean;
+  /** False while nobody can see the rows, so that they do not slow down playback. */
+  readonly hasRows: boolean;
 }
 
 /** Shows the active tool, or else the run's description above its stops or events. */
-export function StoryTab({ filter, isFilterPicked }: Props) {
+export function StoryTab({ filter, isFilterPicked, hasRows }: Props) {
   const hasChoices = useAppState(storyNeedsUserInput);
   const isAmongStops = useAppState(({ lastStop }) => lastStop?.place === 'between');
   const showsVerdict = useIsRecorded() && !isAmongStops;
@@ -36,7 +38,9 @@ export function StoryTab({ filter, isFilterPicked }: Props) {
     <>
       <StoryCard />
       <Suspense>
-        <StoryList filter={filter} follows={isFilterPicked || !(hasChoices || showsVerdict)} />
+        {hasRows && (
+          <StoryList filter={filter} follows={isFilterPicked || !(hasChoices || showsVerdict)} />
+        )}
       </Suspense>
     </>
   );
