@@ -75,13 +75,20 @@ export function useScreenReaderState(): AppState {
   const { store } = useApp().raftarium;
   const subscribe = useCallback(
     (onChange: () => void) => {
-      let notifiedAt = -Infinity;
-      return store.subscribe(({ playing }) => {
-        const next = performance.now();
-        if (playing && next - notifiedAt < SCREEN_READER_UPDATE_MS) return;
-        notifiedAt = next;
+      let timer: ReturnType<typeof setTimeout> | undefined;
+      function notify(): void {
+        clearTimeout(timer);
+        timer = undefined;
         onChange();
+      }
+      const unsubscribe = store.subscribe(({ playing }) => {
+        if (playing) timer ??= setTimeout(notify, SCREEN_READER_UPDATE_MS);
+        else notify();
       });
+      return () => {
+        unsubscribe();
+        clearTimeout(timer);
+      };
     },
     [store],
   );

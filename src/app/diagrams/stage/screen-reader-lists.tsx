@@ -1,3 +1,5 @@
+import { memo } from 'react';
+import { shallow } from 'zustand/vanilla/shallow';
 import { isInFlight } from '../../../core/simulation/exchange.js';
 import type { RaftServer } from '../../../core/server/raft-server.js';
 import { rulesOf, type World } from '../../../core/simulation/world.js';
@@ -18,8 +20,22 @@ import { MessageList } from './messages/message-list.js';
 import { isConnectionError } from './messages/messages-in-flight.js';
 import { displayedTimerOf, formatTimeLeft } from './timer-display.js';
 
-/** Nodes, their groups, clients and messages in flight as text lists for screen readers. */
-export function StageScreenReaderLists({ groups }: { readonly groups: readonly ServerGroup[] }) {
+interface Props {
+  readonly groups: readonly ServerGroup[];
+}
+
+/**
+ * Nodes, their groups, clients and messages in flight as text lists for screen readers. They do not render with the
+ * stage, because they follow playback more slowly.
+ */
+export const StageScreenReaderLists = memo(ScreenReaderLists, (before, next) =>
+  shallow(descriptionsOf(before), descriptionsOf(next)),
+);
+
+const descriptionsOf = ({ groups }: Props): readonly string[] =>
+  groups.map(({ description }) => description);
+
+function ScreenReaderLists({ groups }: Props) {
   const words = useWords();
   const clientText = words.clientStatus;
   const appState = useScreenReaderState();
