@@ -29,6 +29,7 @@ import {
   leaderVoteGivesMajority,
   serversWithElectionTimers,
 } from './time-out-all.js';
+import './more-actions.css';
 
 interface Props {
   readonly draft: ClientRequestDraft;
