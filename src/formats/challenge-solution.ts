@@ -10,7 +10,7 @@ import { textInFirstLanguage } from '../teaching/scenarios/localized-text.js';
 import { loadScenario } from '../teaching/scenarios/load-scenario.js';
 import { playScenario } from '../teaching/scenarios/play-scenario.js';
 import type { ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
-import { isBuiltInChallenge } from '../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../teaching/scenarios/challenge-names.js';
 import { resultChecksum, type LessonResult } from './lesson-result.js';
 import { decodeRunLink } from './run-link.js';
 

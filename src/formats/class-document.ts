@@ -7,11 +7,8 @@ import {
 } from '../teaching/log-questions/log-sheet.js';
 import { LESSON_NAMES, type LessonName } from '../teaching/scenarios/lesson-names.js';
 import { scenarioToJson, type ScenarioDocument } from '../teaching/scenarios/scenario-document.js';
-import {
-  SCENARIO_NAMES,
-  isBuiltInChallenge,
-  type ScenarioName,
-} from '../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../teaching/scenarios/scenario-names.js';
 import { parseLogSheetHash } from './parse-logs-link.js';
 import { parseScenario } from './run-file.js';
 

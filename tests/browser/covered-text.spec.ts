@@ -1,11 +1,8 @@
 import { randomLcg, range, shuffler } from 'd3';
 import { factPriority } from '../../src/core/history/fact-priority.js';
 import { LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
-import {
-  isBuiltInChallenge,
-  SCENARIO_NAMES,
-  type ScenarioName,
-} from '../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { watchLoading } from '../views/loading.js';
 import { visitLesson, visitScenario } from '../views/stop-views.js';
 import { WINDOWS, type Camera } from '../views/tour.js';

@@ -1,5 +1,6 @@
 /* oxlint-disable unicorn/consistent-function-scoping -- A function that runs in the page cannot use this file's scope. */
-import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { shareUnlessSoak } from '../support/sample-size.js';
 import { findCoveredEntries } from './support/covered-entries.js';
 import { hideDrawings } from './support/cut-off-parts.js';

@@ -1,11 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { parseScenario } from '../../src/formats/run-file.js';
-import {
-  FEWEST_STEPS_BY_CHALLENGE,
-  SCENARIO_NAMES,
-  type ScenarioName,
-} from '../../src/teaching/scenarios/scenario-names.js';
+import { FEWEST_STEPS_BY_CHALLENGE } from '../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES, type ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import { playScenario } from '../../src/teaching/scenarios/play-scenario.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { IS_SOAK } from '../support/sample-size.js';

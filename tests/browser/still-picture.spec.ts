@@ -1,4 +1,5 @@
-import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { shareUnlessSoak } from '../support/sample-size.js';
 import { words } from '../support/words.js';
 import { boundingBoxOf } from './support/bounding-box.js';

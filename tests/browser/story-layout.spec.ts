@@ -1,6 +1,7 @@
 import { QUESTION_SET_LOADERS } from '../../src/teaching/scenarios/lesson-loaders.js';
 import { INTRODUCTION_NAME, LESSON_NAMES } from '../../src/teaching/scenarios/lesson-names.js';
-import { isBuiltInChallenge, SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES } from '../../src/teaching/scenarios/scenario-names.js';
 import { IS_SOAK, shareUnlessSoak } from '../support/sample-size.js';
 import { factPattern, lessonActionLabel, words } from '../support/words.js';
 import { expectNoAxeViolations } from './support/axe.js';

@@ -1,4 +1,4 @@
-import type { ChallengeName } from '../../src/teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../src/teaching/scenarios/challenge-names.js';
 import type { SimulationCommand } from '../../src/core/simulation/command.js';
 
 /** The commands that solve a challenge with their times in ms, and the time by which it is solved. */

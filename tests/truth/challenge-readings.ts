@@ -1,6 +1,6 @@
 import { roleOf } from '../../src/core/raft/node.js';
 import type { World } from '../../src/core/simulation/world.js';
-import type { ChallengeName } from '../../src/teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../src/teaching/scenarios/challenge-names.js';
 
 type History = readonly World[];
 

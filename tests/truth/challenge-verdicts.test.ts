@@ -8,7 +8,7 @@ import { CHALLENGE_GOALS } from '../../src/teaching/scenarios/challenge-goals.js
 import { judgeChallengeAttempt } from '../../src/teaching/scenarios/challenge-verdict.js';
 import { ExpectationTracker } from '../../src/teaching/scenarios/expectation-tracker.js';
 import { loadScenario } from '../../src/teaching/scenarios/load-scenario.js';
-import type { ChallengeName } from '../../src/teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../src/teaching/scenarios/challenge-names.js';
 import { enScenarios } from '../../src/i18n/en/scenarios.js';
 import {
   CHALLENGE_SOLUTIONS,

@@ -1,10 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import {
-  isBuiltInChallenge,
-  type ScenarioName,
-} from '../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../src/teaching/scenarios/challenge-names.js';
+import type { ScenarioName } from '../../src/teaching/scenarios/scenario-names.js';
 import type { Tour } from './tour.js';
 
 const DEVICES = ['projector', 'laptop', 'phone'] as const;

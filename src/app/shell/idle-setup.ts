@@ -1,4 +1,4 @@
-import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/challenge-names.js';
 import type { ConsoleApi } from '../store/console-api.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';

@@ -1,6 +1,6 @@
 import type { Words } from '../../i18n/en/words.js';
 import { lessonNumberOf } from '../../teaching/scenarios/lesson-names.js';
-import { hasChallengeGoal } from '../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../teaching/scenarios/challenge-names.js';
 import type { AppState } from '../store/state/app-state.js';
 import { currentPageMode } from '../store/modes/page-modes.js';
 

@@ -1,4 +1,5 @@
-import type { ChallengeName, ScenarioName } from '../../teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../teaching/scenarios/challenge-names.js';
+import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 import type { MissingJointQuorum } from '../../teaching/scenarios/missing-joint-quorums.js';
 import {
   comparisonScenarioDescriptions,

@@ -2,7 +2,8 @@ import { scenarioTitle, scenarioWords } from '../../i18n/catalogs/scenarios.js';
 import { enScenarios, type ScenarioWords } from '../../i18n/en/scenarios.js';
 import type { Language } from '../../i18n/languages.js';
 import type { BuiltInTraceName } from '../../teaching/scenarios/built-in-trace-loaders.js';
-import { isBuiltInChallenge, type ScenarioName } from '../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../teaching/scenarios/challenge-names.js';
+import type { ScenarioName } from '../../teaching/scenarios/scenario-names.js';
 
 /** The page's description for search engines and link previews. */
 export const DESCRIPTION_META_PATTERN = /<meta\s+name="description"\s+content="([^"]*)"\s*\/>/;

@@ -23,7 +23,8 @@ import { expectationsFromMetadata } from '../../teaching/scenarios/load-scenario
 import { actionsLeadingTo } from '../../core/history/run-commands.js';
 import { CHALLENGE_GOALS } from '../../teaching/scenarios/challenge-goals.js';
 import { judgeChallengeAttempt } from '../../teaching/scenarios/challenge-verdict.js';
-import { isBuiltInChallenge, SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES } from '../../teaching/scenarios/scenario-names.js';
 import { expectationsOfStops } from '../../teaching/scenarios/scenario-stops.js';
 import type { LoadWarnings } from '../../teaching/scenarios/load-warnings.js';
 import { playScenario, type ScenarioOutcome } from '../../teaching/scenarios/play-scenario.js';

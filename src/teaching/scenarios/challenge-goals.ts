@@ -6,7 +6,7 @@ import { FACT_COUNTER_PREDICATES } from './claim.js';
 import type { Goal, GoalInCode } from './expectation.js';
 import { expectationsFromMetadata } from './load-scenario.js';
 import type { RunDescription } from './run-description.js';
-import { isBuiltInChallenge, type ChallengeName } from './scenario-names.js';
+import { isBuiltInChallenge, type ChallengeName } from './challenge-names.js';
 
 /** The goals of a challenge. A link cannot replace those of a built-in challenge. */
 export function goalsOfChallenge(description: RunDescription): readonly Goal[] {

@@ -3,7 +3,8 @@ import type { UserCommandAtEvent } from '../../core/history/run-source.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { ExpectationStatuses } from './expectation.js';
 import { loadScenario } from './load-scenario.js';
-import { isBuiltInChallenge, type ChallengeName, type ScenarioName } from './scenario-names.js';
+import { isBuiltInChallenge, type ChallengeName } from './challenge-names.js';
+import type { ScenarioName } from './scenario-names.js';
 
 /** Why an attempt at a built-in challenge does not count. */
 export type VoidAttemptReason = 'bug' | 'rules' | 'cluster' | 'disk' | 'steps';

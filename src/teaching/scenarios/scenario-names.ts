@@ -1,4 +1,5 @@
 import type { CapabilityName } from '../../core/raft/capabilities.js';
+import { FEWEST_STEPS_BY_CHALLENGE, type ChallengeName } from './challenge-names.js';
 import type { LessonName } from './lesson-names.js';
 
 /**
@@ -90,30 +91,6 @@ const UNLISTED_SCENARIOS = [
   'add-first',
 ] as const;
 
-/** The number of steps in each challenge's shortest known solution. These are not proven minimums. */
-export const FEWEST_STEPS_BY_CHALLENGE = {
-  'two-leaders': 1,
-  'three-splits': 1,
-  'lost-write': 4,
-  'lost-and-found': 3,
-  'term-ten': 2,
-  'make-figure-8': 2,
-  'own-fault': 2,
-  'two-in-one-term': 3,
-  'missing-entry': 2,
-  'two-answers': 5,
-  'change-the-members': 1,
-  'crash-the-most': 3,
-  'split-in-two': 3,
-  'stored-not-applied': 2,
-  'leader-without-write': 2,
-  'delete-two': 2,
-  'forgotten-vote': 4,
-  'replace-a-write': 4,
-  'vote-twice': 3,
-  'majority-not-enough': 3,
-} as const;
-
 /** The challenge that a lesson offers as its goal, after the closing question. */
 export const GOAL_BY_LESSON = {
   majority: 'crash-the-most',
@@ -142,7 +119,6 @@ export const isGoalReached = (
 ): boolean => name in scores || (EARLIER_GOALS[name] ?? name) in scores;
 
 export type ScenarioTopic = keyof typeof SCENARIOS_BY_TOPIC;
-export type ChallengeName = keyof typeof FEWEST_STEPS_BY_CHALLENGE;
 export type ScenarioName =
   | (typeof SCENARIOS_BY_TOPIC)[ScenarioTopic][number]
   | (typeof UNLISTED_SCENARIOS)[number]
@@ -153,15 +129,3 @@ export const SCENARIO_NAMES: readonly ScenarioName[] = [
   ...UNLISTED_SCENARIOS,
   ...(Object.keys(FEWEST_STEPS_BY_CHALLENGE) as ChallengeName[]),
 ];
-
-export function isBuiltInChallenge(name: ScenarioName | null): name is ChallengeName {
-  return name !== null && Object.hasOwn(FEWEST_STEPS_BY_CHALLENGE, name);
-}
-
-/** True for a built-in challenge, and for one from a file. */
-export function hasChallengeGoal(runDescription: {
-  readonly name: ScenarioName | null;
-  readonly challenge?: object;
-}): boolean {
-  return runDescription.challenge !== undefined || isBuiltInChallenge(runDescription.name);
-}

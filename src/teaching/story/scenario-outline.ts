@@ -11,7 +11,7 @@ import { loadScenario } from '../scenarios/load-scenario.js';
 import { findSettleTimeAfter } from '../scenarios/outcome-time.js';
 import type { RunDescription } from '../scenarios/run-description.js';
 import type { ScenarioDocument } from '../scenarios/scenario-document.js';
-import { hasChallengeGoal } from '../scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../scenarios/challenge-names.js';
 import { mainEventsOf, type MainEvents } from './main-events.js';
 import {
   storyEventOf,

@@ -13,7 +13,7 @@ import { loadScenario } from '../../../src/teaching/scenarios/load-scenario.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
-} from '../../../src/teaching/scenarios/scenario-names.js';
+} from '../../../src/teaching/scenarios/challenge-names.js';
 import { openRunDocument } from '../../../src/app/store/runs/run-document.js';
 import { createRaftarium } from '../../../src/app/store/store.js';
 import {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { whyMoveIsImpossible } from '../../../src/teaching/scenarios/goal-turn.js';
 import { LESSON_GOALS } from '../../../src/teaching/scenarios/lesson-goals.js';
+import { FEWEST_STEPS_BY_CHALLENGE } from '../../../src/teaching/scenarios/challenge-names.js';
 import {
-  FEWEST_STEPS_BY_CHALLENGE,
   isGoalReached,
   type LessonGoalName,
 } from '../../../src/teaching/scenarios/scenario-names.js';

@@ -11,8 +11,8 @@ import {
   expectationsFromMetadata,
   loadScenario,
 } from '../../../src/teaching/scenarios/load-scenario.js';
+import { FEWEST_STEPS_BY_CHALLENGE } from '../../../src/teaching/scenarios/challenge-names.js';
 import {
-  FEWEST_STEPS_BY_CHALLENGE,
   SCENARIO_NAMES,
   type ScenarioName,
 } from '../../../src/teaching/scenarios/scenario-names.js';

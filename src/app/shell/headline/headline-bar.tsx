@@ -1,5 +1,5 @@
 import { Suspense } from 'react';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import {
   LiveActionErrorNotice,
   LiveClusterButtons,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import { currentStop } from '../../store/playback/scenario-stops.js';
 import { activePanelToolName, type AppState } from '../../store/state/app-state.js';
 import { panelVisibilityOf } from '../../store/modes/story-layout.js';

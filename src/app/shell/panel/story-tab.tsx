@@ -1,5 +1,5 @@
 import { Suspense } from 'react';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import type { StoryFilter } from '../../../teaching/story/story-filter.js';
 import { ManualModePanel } from '../../features/controls/faults/lazy.js';
 import { StoryList } from '../../features/panels/story/story-list.js';

@@ -1,4 +1,4 @@
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import type { StoreApi } from 'zustand/vanilla';
 import type { RunDescription } from '../../../teaching/scenarios/run-description.js';
 import type { ValidationProblem } from '../../../core/history/validation-problem.js';

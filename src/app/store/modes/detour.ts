@@ -1,5 +1,5 @@
 import type { Branch } from '../../../core/history/run-source.js';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import { findMode, isFreePlay, withMode, withoutModes } from './mode-stack.js';
 import type { Playhead } from '../state/playhead.js';
 import {

@@ -1,4 +1,4 @@
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import type { AppState } from '../state/app-state.js';
 import { showsReplication } from './authored-picture.js';
 

@@ -5,7 +5,7 @@
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Activity, QuietStretch } from '../../../core/history/activity.js';
 import { binarySearch } from '../../../core/util/binary-search.js';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import type { AppState } from '../state/app-state.js';
 import { activeStops, departureFromScript, outlineOf } from './scenario-stops.js';
 

@@ -1,6 +1,6 @@
 import type { Moment } from '../../../core/history/moment.js';
 import { descriptionToSave } from '../../../teaching/scenarios/run-description.js';
-import { hasChallengeGoal } from '../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../teaching/scenarios/challenge-names.js';
 import { isOnDetour } from '../modes/detour.js';
 import type { AppState } from '../state/app-state.js';
 

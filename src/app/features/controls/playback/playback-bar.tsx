@@ -1,4 +1,4 @@
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import { Timeline } from '../../../diagrams/timeline/timeline.js';
 import { isClockHeld } from '../../../store/playback/clock-hold.js';

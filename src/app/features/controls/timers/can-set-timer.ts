@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../core/raft/node.js';
 import { findServer } from '../../../../core/simulation/world.js';
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import {
   areElectionsScripted,
   awaitedLessonAction,

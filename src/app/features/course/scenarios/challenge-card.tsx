@@ -12,7 +12,7 @@ import { CHALLENGE_GOALS } from '../../../../teaching/scenarios/challenge-goals.
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
-} from '../../../../teaching/scenarios/scenario-names.js';
+} from '../../../../teaching/scenarios/challenge-names.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { openRunDocument } from '../../../store/runs/run-document.js';

@@ -1,4 +1,4 @@
-import type { ChallengeName } from '../../../../teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../../../teaching/scenarios/challenge-names.js';
 
 /** All challenges by group, the easiest first. Challenges with nearly the same goal share one entry. */
 export const CHALLENGE_GROUPS = {

@@ -1,8 +1,6 @@
 import type { ChallengeDescription, ScenarioWords } from '../../../../i18n/en/scenarios.js';
-import {
-  isBuiltInChallenge,
-  type ScenarioName,
-} from '../../../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
+import type { ScenarioName } from '../../../../teaching/scenarios/scenario-names.js';
 
 /** Tells the user how to begin a challenge. Every challenge opens paused, so the instruction always names Play. */
 export function firstInstructionOf(

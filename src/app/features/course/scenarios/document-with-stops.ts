@@ -5,7 +5,7 @@ import { inAllLanguages } from '../../../../i18n/catalogs/in-all-languages.js';
 import { scenarioWords } from '../../../../i18n/catalogs/scenarios.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
-import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
 import type {
   ScenarioEnd,
   ScenarioStop,

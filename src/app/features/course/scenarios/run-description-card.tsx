@@ -1,7 +1,7 @@
 import type { ScenarioDescription } from '../../../../i18n/comparison-descriptions.js';
 import { comparedCapabilityOf } from '../../../../teaching/scenarios/capability-comparisons.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { formatMs } from '../../../ui/formatting.js';

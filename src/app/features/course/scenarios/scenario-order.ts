@@ -1,6 +1,6 @@
+import type { ChallengeName } from '../../../../teaching/scenarios/challenge-names.js';
 import {
   SCENARIOS_BY_TOPIC,
-  type ChallengeName,
   type ScenarioName,
   type ScenarioTopic,
 } from '../../../../teaching/scenarios/scenario-names.js';

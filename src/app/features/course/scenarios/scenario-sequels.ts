@@ -1,7 +1,7 @@
 import type { CapabilityName } from '../../../../core/raft/capabilities.js';
 import { comparedCapabilityOf } from '../../../../teaching/scenarios/capability-comparisons.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
 import {
-  isBuiltInChallenge,
   SCENARIOS_BY_TOPIC,
   type ScenarioName,
 } from '../../../../teaching/scenarios/scenario-names.js';

@@ -4,7 +4,7 @@ import type { Language } from '../../../../i18n/languages.js';
 import { localizeText } from '../../../../i18n/localized-text.js';
 import type { Headline } from '../../../../i18n/phrases.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
 import { currentHeadline } from '../../../diagrams/headline/current-headline.js';
 import type { HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';

@@ -1,5 +1,5 @@
 import { shallow } from 'zustand/vanilla/shallow';
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import type { HeadlineContent } from '../../../diagrams/headline/headline-content.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { WhyButton } from '../../../diagrams/headline/why-button.js';

@@ -3,7 +3,7 @@ import type { BugName } from '../../../../core/edits/bugs.js';
 import {
   FEWEST_STEPS_BY_CHALLENGE,
   type ChallengeName,
-} from '../../../../teaching/scenarios/scenario-names.js';
+} from '../../../../teaching/scenarios/challenge-names.js';
 import { SHOWN_RULES_DRAFT_KEY } from '../../../store/state/rule-draft-keys.js';
 import { useApp, useWords } from '../../../ui/app-context.js';
 import { capitalizeName } from '../../../ui/formatting.js';

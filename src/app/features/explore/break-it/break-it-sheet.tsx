@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { BUG_EDITS, type BugName } from '../../../../core/edits/bugs.js';
 import { EDITABLE_LINES, type EditableLineName } from '../../../../core/edits/editable-lines.js';
 import { BUG_GROUPS, type BugGroupName } from '../../../../teaching/bug-lab/repros.js';
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import { findMode } from '../../../store/modes/mode-stack.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import {

@@ -6,7 +6,7 @@ import { loadedWords, type Language } from '../../../../i18n/languages.js';
 import type { SearchItemTexts } from '../../../../i18n/search/entry-texts.js';
 import type { BugSymptom } from '../../../../teaching/bug-lab/repro-builders.js';
 import { BUG_REPROS } from '../../../../teaching/bug-lab/repros.js';
-import type { ChallengeName } from '../../../../teaching/scenarios/scenario-names.js';
+import type { ChallengeName } from '../../../../teaching/scenarios/challenge-names.js';
 import { capitalizeName } from '../../../ui/formatting.js';
 
 /**

@@ -2,7 +2,7 @@ import { Suspense, useEffect, type ReactNode } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import { PAPER_SECTION_BY_PROPERTY } from '../../../../teaching/explain/violations/violation-proof.js';
 import { PAPER_SAFETY_PROPERTIES } from '../../../../core/safety/check-safety.js';
-import { isBuiltInChallenge } from '../../../../teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../teaching/scenarios/challenge-names.js';
 import { useApp, useWords, useAppState } from '../../../ui/app-context.js';
 import { useHeadlineContent } from '../../../diagrams/headline/use-headline-content.js';
 import { HeadlineText } from '../../../diagrams/headline/headline-text.js';

@@ -7,7 +7,7 @@ import {
 } from '../../../../formats/class-document.js';
 import { LESSON_LOADERS } from '../../../../teaching/scenarios/lesson-loaders.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import { loadWithProgress } from '../../../store/runs/load-with-progress.js';
 import { DEFAULT_RUN_ORIGIN } from '../../../store/runs/default-run.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';

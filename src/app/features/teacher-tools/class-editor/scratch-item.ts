@@ -8,7 +8,7 @@ import {
   type RunItem,
 } from '../../../../formats/class-document.js';
 import { localizeText } from '../../../../i18n/localized-text.js';
-import { hasChallengeGoal } from '../../../../teaching/scenarios/scenario-names.js';
+import { hasChallengeGoal } from '../../../../teaching/scenarios/challenge-names.js';
 import {
   type StopExplanation,
   STOP_TEXT_LIMITS,

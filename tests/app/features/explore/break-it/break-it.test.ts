@@ -12,7 +12,7 @@ import {
   CHALLENGE_GROUPS,
   listedChallenges,
 } from '../../../../../src/app/features/course/scenarios/challenge-groups.js';
-import { FEWEST_STEPS_BY_CHALLENGE } from '../../../../../src/teaching/scenarios/scenario-names.js';
+import { FEWEST_STEPS_BY_CHALLENGE } from '../../../../../src/teaching/scenarios/challenge-names.js';
 import { loadScenario } from '../../../../../src/teaching/scenarios/load-scenario.js';
 import { BUG_EDITS } from '../../../../../src/core/edits/bugs.js';
 import { EDITABLE_LINES } from '../../../../../src/core/edits/editable-lines.js';

@@ -10,10 +10,8 @@ import { activeStops, currentStop } from '../../../../../src/app/store/playback/
 import type { Raftarium } from '../../../../../src/app/store/store.js';
 import { parseScenario } from '../../../../../src/formats/run-file.js';
 import { scenarioToJson } from '../../../../../src/teaching/scenarios/scenario-document.js';
-import {
-  isBuiltInChallenge,
-  SCENARIO_NAMES,
-} from '../../../../../src/teaching/scenarios/scenario-names.js';
+import { isBuiltInChallenge } from '../../../../../src/teaching/scenarios/challenge-names.js';
+import { SCENARIO_NAMES } from '../../../../../src/teaching/scenarios/scenario-names.js';
 import type { StoryStop } from '../../../../../src/teaching/scenarios/story-items.js';
 import {
   openAsItem,
