@@ -217,9 +217,10 @@ describe('the imports in src', () => {
   });
 });
 
-function listInitialFiles(): readonly string[] {
+/** Lists the files that are loaded together with an entry file. */
+function listInitialFiles(entry = 'src/main.tsx'): readonly string[] {
   // A set also visits what is added during the loop.
-  const loaded = new Set(['src/main.tsx']);
+  const loaded = new Set([entry]);
   const staticImports = imports.filter(({ isDynamic, typesOnly }) => !isDynamic && !typesOnly);
   for (const file of loaded) {
     for (const { target } of staticImports.filter((one) => one.file === file)) loaded.add(target);
@@ -229,6 +230,17 @@ function listInitialFiles(): readonly string[] {
 
 it('the initial bundle does not have the validators of run files', () => {
   expect(listInitialFiles()).not.toContain('src/core/history/json-validators.ts');
+});
+
+it('the initial bundle has neither the scales nor the selections of D3', () => {
+  const large = /import \{[^}]*\b(?:scale\w+|select\w*|pointer)\b[^}]*\} from 'd3'/;
+  const sources = listInitialFiles().filter((file) => files.includes(file));
+  expect(sources.filter((file) => large.test(codeOf(file)))).toEqual([]);
+});
+
+it('the Scenarios sheet waits neither for the scenarios nor for its search', () => {
+  const loaded = listInitialFiles('src/app/features/explore/gallery/scenario-gallery.tsx');
+  expect(loaded.filter((file) => /load-scenario|gallery-search/.test(file))).toEqual([]);
 });
 
 /** For each folder of migrations, the only files that may import from it. */

@@ -172,3 +172,10 @@ test('A link whose file is missing stays in the address until its notice is dism
   await expect(app.entries('S1').last()).toContainText('mine');
   await expect(page.locator('.banner')).toHaveCount(0);
 });
+
+test('Scenarios offers Try again when its runs cannot be loaded', async ({ app, page }) => {
+  await page.route('**/assets/scenario-library-*.js', (route) => route.fulfill({ status: 503 }));
+  await app.openPaused();
+  const sheet = await app.openScenarioList();
+  await expect(sheet.getByRole('button', { name: words.page.missing.again })).toBeVisible();
+});

@@ -212,3 +212,16 @@ test('With five servers, the cluster is 200 px high and every log is in view', a
     await expectRoom();
   }
 });
+
+test('The Story has rows only while it can be seen', async ({ app, page }) => {
+  const rows = page.locator('.story-row');
+  await app.openPaused();
+  await app.advance(600);
+  await expect(rows).toHaveCount(0);
+  await page.locator('.panel-button').tap();
+  await expect(rows.last()).toBeVisible();
+  await page.locator('.panel-button').tap();
+  await expect(rows).toHaveCount(0);
+  await page.setViewportSize({ width: 1366, height: 900 });
+  await expect(rows.last()).toBeVisible();
+});
