@@ -235,7 +235,7 @@ it('the initial bundle does not have the validators of run files', () => {
 it('the initial bundle has neither the scales nor the selections of D3', () => {
   const large = /import \{[^}]*\b(?:scale\w+|select\w*|pointer)\b[^}]*\} from 'd3'/;
   const sources = listInitialFiles().filter((file) => files.includes(file));
-  expect(sources.filter((file) => large.test(codeOf(file)))).toEqual([]);
+  expect(sources.filter((file) => large.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
 it('the Scenarios sheet waits neither for the scenarios nor for its search', () => {
