@@ -1,4 +1,4 @@
-import { useDeferredValue } from 'react';
+import { startTransition, useDeferredValue, useEffect, useState } from 'react';
 import { questionWords } from '../../../../i18n/catalogs/questions.js';
 import { SCENARIOS_BY_TOPIC } from '../../../../teaching/scenarios/scenario-names.js';
 import { useLocalizedCatalog } from '../../../ui/app-context.js';
@@ -19,7 +19,7 @@ import { SearchResults, usePrefetchedDestinations } from './lazy-destinations.js
 import { useScenarioWords } from '../../course/scenarios/words.js';
 import './scenario-gallery.css';
 
-/** The number of sections that fill a phone's or a laptop's window. */
+/** The number of sections that fill a phone's window. */
 const SECTIONS_IN_VIEW = 2;
 
 /** Learners' questions, and all scenarios, comparisons and real systems as cards, with a search and an index. */
@@ -31,7 +31,13 @@ export function ScenarioGallery() {
   const notes: Readonly<Partial<Record<GallerySection, string>>> = gallery.notes;
   const isSearching = query !== '' && typed !== '';
   // The first frame has only the sections that are in view. The others follow without blocking input.
-  const sectionCount = useDeferredValue(GALLERY_SECTIONS.length, SECTIONS_IN_VIEW);
+  const [hasAllSections, setHasAllSections] = useState(false);
+  useEffect(() => startTransition(() => setHasAllSections(true)), []);
+  function changeQuery(text: string): void {
+    // A click in the index needs its section at once.
+    setHasAllSections(true);
+    setTyped(text);
+  }
   if (usePrefetchedDestinations()) return <LoadFailedNotice />;
   return (
     <GalleryFrame
@@ -41,10 +47,10 @@ export function ScenarioGallery() {
         name,
         title: { ...topics, ...gallery.sections }[name],
         note: notes[name],
-        content: i < sectionCount ? <SectionContent name={name} /> : null,
+        content: hasAllSections || i < SECTIONS_IN_VIEW ? <SectionContent name={name} /> : null,
       }))}
       query={typed}
-      onQuery={setTyped}
+      onQuery={changeQuery}
       renderResults={
         isSearching ? (all) => <SearchResults query={query} otherwise={all} /> : undefined
       }
