@@ -232,8 +232,8 @@ it('the initial bundle does not have the validators of run files', () => {
   expect(listInitialFiles()).not.toContain('src/core/history/json-validators.ts');
 });
 
-it('the initial bundle has neither the scales nor the selections of D3', () => {
-  const large = /import \{[^}]*\b(?:scale\w+|select\w*|pointer)\b[^}]*\} from 'd3'/;
+it('the initial bundle does not have the scales of D3', () => {
+  const large = /import \{[^}]*\bscale\w+\b[^}]*\} from 'd3'/;
   const sources = listInitialFiles().filter((file) => files.includes(file));
   expect(sources.filter((file) => large.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -18,14 +18,14 @@ export function CurrentEventHeadline() {
   const isRecorded = useIsRecorded();
   const note = useAppState((state) => pendingMessageNoteOf(state, words, isRecorded));
   const isWarning = useAppState((state) => timerResetToWarnOf(state, isRecorded) !== null);
-  const isAuthored = useAppState(
+  const mayShorten = useAppState(
     (state) => headlineSourceOf(state).kind === 'edited-stop' && !showsWholeExplanation(state),
   );
   return (
     <HeadlineText
       title={title}
       why={pausedWhileHidden ? words.playback.hidden : (note ?? why)}
-      isAuthored={isAuthored}
+      mayShorten={mayShorten}
       isAnnounced={isWarning}
       cite={citationOf(headline, words)}
     >

@@ -21,15 +21,15 @@ const LAST_WORD =
 export function HeadlineText({
   title,
   why = '',
-  isAuthored = false,
+  mayShorten = false,
   cite,
   isAnnounced = false,
   children,
 }: {
   readonly title: string;
   readonly why?: string | undefined;
-  /** True if an author wrote `why`. Only such a text can be too long, and be shortened. */
-  readonly isAuthored?: boolean;
+  /** True if `why` is an author's text whose last sentences may move under Why?. */
+  readonly mayShorten?: boolean;
   /** The section of the paper. */
   readonly cite?: string | undefined;
   /**
@@ -68,7 +68,7 @@ export function HeadlineText({
   const [titleLines, whyLines] = [splitLines(title, direction), splitLines(why, direction)];
   const hasLineBreaks = titleLines.length > 1 || whyLines.length > 1;
   // A list, such as the answers to a question, makes sense only as a whole.
-  const canShorten = isAuthored && extraShare !== null && !hasLineBreaks;
+  const canShorten = mayShorten && extraShare !== null && !hasLineBreaks;
   return (
     <div
       className={hasLineBreaks ? 'headline with-line-breaks' : 'headline'}

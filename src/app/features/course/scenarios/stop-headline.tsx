@@ -27,7 +27,7 @@ export function ScenarioHeadline() {
   const words = useWords();
   const { title, why, section } = useShownHeadline();
   const stop = useAppState(currentStop);
-  const isAuthored = useAppState(
+  const mayShorten = useAppState(
     (state) => hasAuthoredExplanation(state) && !showsWholeExplanation(state),
   );
   const scenarioWords = useScenarioWords();
@@ -42,7 +42,7 @@ export function ScenarioHeadline() {
     <HeadlineText
       title={title}
       why={text}
-      isAuthored={isAuthored}
+      mayShorten={mayShorten}
       cite={section && words.sections(section)}
       isAnnounced
     >
