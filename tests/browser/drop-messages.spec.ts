@@ -68,7 +68,7 @@ test('In By hand mode, the list starts scrolled to the top, even after a long St
   await page.keyboard.press('h');
   for (let i = 0; i < 6; i++) {
     await app.advance(400);
-    await app.sendButton.click();
+    await app.sendCommand(`SET x = ${i}`);
   }
   await expect
     .poll(() => page.locator('.panel').evaluate((panel) => panel.scrollTop))

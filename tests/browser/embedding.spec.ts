@@ -219,7 +219,9 @@ test.describe('In a frame with sandbox="allow-scripts"', () => {
     const send = frame.locator('.client-form').getByRole('button');
     await send.click();
     expect(await entriesLater()).toBe(before + 1);
-    await frame.locator('.client-form').getByRole('textbox').press('Enter');
+    const field = frame.locator('.client-form').getByRole('textbox');
+    await field.fill('SET y = 1');
+    await field.press('Enter');
     expect(await entriesLater()).toBe(before + 2);
     await send.press('r');
     expect(await entriesLater()).toBe(before + 3);
