@@ -77,18 +77,18 @@ describe('A reload', () => {
   });
 });
 
-describe('A detour that is chosen again from the branches', () => {
-  function leaveDetour(open: Move): readonly [Raftarium, number] {
-    const { page } = new BrowserTab();
-    open(page);
-    crashS1(page);
-    page.seekBy(40);
-    const { id } = page.branch();
-    page.exit();
-    goToNextStop(page);
-    return [page, id];
-  }
+function leaveDetour(open: Move): readonly [Raftarium, number] {
+  const { page } = new BrowserTab();
+  open(page);
+  crashS1(page);
+  page.seekBy(40);
+  const { id } = page.branch();
+  page.exit();
+  goToNextStop(page);
+  return [page, id];
+}
 
+describe('A detour that is chosen again from the branches', () => {
   it.each([stopOfScenario, stopOfBug])('leads back to the stop that was left (%#)', (open) => {
     const [page, detour] = leaveDetour(open);
     const { lastStop } = stateOf(page);

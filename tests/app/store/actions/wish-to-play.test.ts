@@ -18,6 +18,7 @@ type Move = (page: Raftarium) => void;
 
 const drag: Move = (page) => [290, 280].forEach((position) => page.seekPosition(position));
 const crashLeader: Move = (page) => page.dispatch(crash('S3'));
+const explain: Move = (page) => explainEntry(page, 'S3', 1);
 const undo: Move = (page) => page.undo();
 const reopenFirst: Move = (page) => page.reopenBranch(0);
 const setS1Timer: Move = (page) => page.dispatch(setTimer('S1', 5));
@@ -84,7 +85,7 @@ describe('A run that was playing before a drag of the timeline', () => {
 });
 
 it.each<[string, Move]>([
-  ['a click on an entry', (page) => explainEntry(page, 'S3', 1)],
+  ['a click on an entry', explain],
   ['Why?', explainCurrentEvent],
   ['a hidden tab', (page) => page.pauseWhileHidden()],
   ['a dot under the timeline', (page) => page.seekStep(3)],
@@ -101,7 +102,6 @@ it.each<[string, Move]>([
 });
 
 it('Escape continues a run that was paused only to explain an entry', () => {
-  const explain: Move = (page) => explainEntry(page, 'S3', 1);
   expect(playsAfter(explain, explain, handleEscapeKey)).toBe(true);
   expect(playsAfter(drag, explain, handleEscapeKey)).toBe(false);
 });
