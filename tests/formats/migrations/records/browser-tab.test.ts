@@ -11,8 +11,8 @@ it.each([
   ['votes', 'votes'],
   ['code', 'rules'],
 ])('returns from a detour that left the panel’s tab %s to the tab %s', (stored, tab) => {
-  const [, , , , detour] = upgradeBrowserTab([false, '{}', '', null, { events: 3, tab: stored }]);
-  expect(detour).toEqual({ events: 3, tab });
+  const [, , , , modes] = upgradeBrowserTab([false, '{}', '', null, { events: 3, tab: stored }]);
+  expect(modes).toEqual([{ mode: 'detour', events: 3, tab }]);
 });
 
 it.each([
