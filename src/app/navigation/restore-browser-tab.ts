@@ -89,7 +89,7 @@ export async function restoreSavedBrowserTab(
   const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN_DRAFT_KEY) === true;
   if (runDescription?.lesson !== undefined && !wasEditing) {
     (await loadLesson()).resumeLesson(raftarium, runDescription);
-    // The lesson opens its step anew, without the branch of a detour.
+    // The lesson opens its step again, without the branch of a detour.
     await restoreModes(
       raftarium,
       modes.filter(({ mode }) => mode !== 'detour'),

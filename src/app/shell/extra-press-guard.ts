@@ -70,7 +70,7 @@ export function installExtraPressGuard(view: Window, options: AddEventListenerOp
     click.stopImmediatePropagation();
   }
 
-  /** Whoever types, or moves the focus, has chosen what to press next. */
+  /** After typing or moving the focus, the next press is deliberate. */
   function forgetPresses(event: Event): void {
     if (!('key' in event && (event.key === 'Enter' || event.key === ' ')))
       [last, lastAccepted] = [null, null];
