@@ -125,12 +125,6 @@ export function createCommandActions(
     if (startsDetour) lessonToolOf(tool)?.onDetourStart?.();
   }
 
-  /** Pauses a run that was playing only to show the result of Make leader. */
-  function endPlayingToResult(): void {
-    controller.pause();
-    controller.stayPaused();
-  }
-
   /**
    * Carries out commands as one undoable action. If Make leader is in progress, it is planned again from the new state
    * where possible.
@@ -147,7 +141,7 @@ export function createCommandActions(
         : resumePlanToElectServer(controller.playhead.moment.world, attempt.node);
       if (plan !== null) scheduleMakeLeaderAttempt(controller, attempt.node, plan);
       if (stopPolicy.pausesAtElectionResult && pendingMakeLeaderAttempt(controller) === null)
-        endPlayingToResult();
+        controller.pauseUntilPlay();
     });
   }
 
@@ -211,7 +205,7 @@ export function createCommandActions(
       resumeForAction();
       recorder.asOneAction('make-leader', () => {
         if (cancelMakeLeaderAttempt(controller) !== null && stopPolicy.pausesAtElectionResult)
-          endPlayingToResult();
+          controller.pauseUntilPlay();
         startAttempt(node);
       });
       // In manual mode, jump to the result instead of playing, because playing would end that mode.

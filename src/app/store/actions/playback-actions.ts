@@ -122,15 +122,10 @@ export function createPlaybackActions(
     return isOutOfTime() ? { moment, interruptedBy: 'time-slice' } : { moment };
   }
 
-  function pauseUntilPlay(isByUser = false): void {
-    controller.pause(isByUser);
-    controller.stayPaused();
-  }
-
   function arriveAtStop(stop: StoryStop): void {
     controller.playhead = { moment: controller.playhead.moment, time: stop.at };
     controller.lingerAtStop(stop, stopReadingTimeMs(stop, get().preferences.language));
-    if (stops.pausesAt(stop)) pauseUntilPlay();
+    if (stops.pausesAt(stop)) controller.pauseUntilPlay();
     else controller.publish();
   }
 
@@ -196,7 +191,7 @@ export function createPlaybackActions(
       const hasCaughtUp = isPastEnd && liveSource !== null && speed >= 1;
       if (hasCaughtUp && !followsLive) set({ followsLive: true });
       const hasEnded = isPastEnd && liveSource === null;
-      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) pauseUntilPlay();
+      if (hasEnded || PAUSING_REASONS.has(interruptedBy)) controller.pauseUntilPlay();
       else redrawPanels(now, visiblePlayhead);
     },
 
@@ -269,7 +264,7 @@ export function createPlaybackActions(
     },
 
     togglePlayback(): void {
-      if (get().playing) pauseUntilPlay(true);
+      if (get().playing) controller.pauseUntilPlay(true);
       else play();
     },
 

@@ -136,6 +136,12 @@ export class PlayheadController {
     if (this.store.getState().wantsToPlay) this.store.setState({ wantsToPlay: false });
   }
 
+  /** Pauses playback, and keeps it paused after the user's next action. */
+  pauseUntilPlay(isByUser = false): void {
+    this.pause(isByUser);
+    this.stayPaused();
+  }
+
   /** Continues a simulated run if the user still wants it to play. */
   resume(): void {
     const { playing, wantsToPlay } = this.store.getState();
