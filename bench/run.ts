@@ -21,7 +21,7 @@ import { measureDamagedInputs } from './damaged-inputs.js';
 import { measureTraces } from './trace-loading.js';
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, against: { type: 'string', default: '20c96e38' } },
+  options: { json: { type: 'string' }, against: { type: 'string', default: 'de04fa86' } },
   allowPositionals: true,
 });
 
