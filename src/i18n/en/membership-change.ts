@@ -30,6 +30,8 @@ export const enMembershipChange = {
       `${count} of ${size} ${size === 1 ? 'copy' : 'copies'}`,
     enough: 'enough',
     needs: (needed: number) => `needs ${needed}`,
+    enoughFor: (id: string) => `enough for ${id}`,
+    neededBy: (id: string, needed: number) => `${id} needs ${needed}`,
     votesFor: (id: string) => `for ${id}`,
     majority: (needed: number, size: number) => `needs ${needed} of ${size}`,
     unusedBy: (id: string): readonly [string, string] => ['not used', `by ${id}`],

@@ -22,6 +22,8 @@ export const zhMembershipChange: MembershipChangeWords = {
     copies: (count, size) => `${count}/${size} 份副本`,
     enough: '已过半数',
     needs: (needed) => `需要 ${needed} 台`,
+    enoughFor: (id) => `对 ${id} 已足够`,
+    neededBy: (id, needed) => `${id} 需要 ${needed} 台`,
     votesFor: (id) => `支持 ${id}`,
     majority: (needed, size) => `需要 ${needed}/${size}`,
     unusedBy: (id) => [`${id} 未采用`, ''],

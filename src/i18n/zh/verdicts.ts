@@ -69,7 +69,7 @@ export const zhVerdicts = defineChineseTemplates<VerdictPhrase>()({
   'skips-entry': '跳过：不是新请求',
   'read-awaits-majority': '先确认身份，再读',
   'read-awaits-commit': '先等提交，再读',
-  'reads-confirmed': '读取：{heard}/{clusterSize} 已确认',
+  'reads-confirmed': '读取：{heard}/{clusterSize} 仍在跟随',
   'reads-by-lease': '凭租约直接读取',
   'reads-locally': '不经确认就读取',
 

@@ -1,12 +1,14 @@
 import { isSameNodeSet, type NodeIds } from '../../../../teaching/explain/members/node-sets.js';
 import type { VoterChange } from '../../../../teaching/explain/members/voter-change.js';
 import { quorumProgressIn } from '../../../../teaching/explain/members/quorum-progress.js';
-import type { Moment } from '../../../../core/history/moment.js';
+import { findHighlightedCommit } from '../../../../teaching/annotations/highlighted-commit.js';
 import type { MembershipChangeWords } from '../../../../i18n/en/membership-change.js';
 import { configurationOf } from '../../../../core/raft/node.js';
 import { tallyVoterSet } from '../../../../core/raft/quorum.js';
 import { findLeader } from '../../../../core/simulation/world.js';
 import { hasOpenLessonQuestion } from '../../../store/modes/is-awaiting-quiz-answer.js';
+import { visibleHighlight } from '../../../store/playback/visible-highlight.js';
+import type { AppState } from '../../../store/state/app-state.js';
 import { useAppState, useUnrecordedFields } from '../../../ui/app-context.js';
 import {
   measureNoteLayout,
@@ -33,7 +35,7 @@ export function useVoterSetGroups(
   const knowsCopies = !useUnrecordedFields().has('matchIndex');
   // Hide the counts during a lesson's question, because they reveal which set the leader uses.
   const hidesCounts = useAppState(hasOpenLessonQuestion);
-  return useDeepEqualSlice(({ moment }) =>
+  return useDeepEqualSlice((state) =>
     (change ?? []).map((set, i): ServerGroup => {
       const name = i === 0 ? words.sets.old : words.sets.new;
       const title = name + words.counts.servers(set);
@@ -44,7 +46,7 @@ export function useVoterSetGroups(
         );
         return { ids: set, tone, forms, description: title };
       }
-      const [count, ending] = describeVoterSetCount(set, choice, moment, knowsCopies, words);
+      const [count, ending] = describeVoterSetCount(set, choice, state, knowsCopies, words);
       const { confirmed, votes, majority } = words.counts;
       const later = [confirmed, votes, majority].map((format) => format(set.length, set.length));
       const formOf = (heading: string, countLine: typeof strongLine) => {
@@ -74,14 +76,18 @@ export function useVoterSetGroups(
 /**
  * Returns the two parts of a voter set's label: a count of votes or copies, and an ending, such as how many are needed.
  * If nothing is being counted, the label gives the size of a majority, or says that the leader does not use this set.
+ *
+ * While a commit is highlighted, the label has that commit's count, as the logs and the headline do. The leader may
+ * have received more replies since then, or may already be counting a later entry.
  */
 export function describeVoterSetCount(
   set: NodeIds,
   choice: MemberSelection,
-  moment: Moment,
+  state: AppState,
   knowsCopies: boolean,
   { counts: words }: MembershipChangeWords,
 ): readonly [count: string, ending: string] {
+  const { moment } = state;
   const progress = choice === null ? quorumProgressIn(set, moment) : null;
   const leader = choice === null && progress === null ? findLeader(moment.world) : null;
   if (leader && !configurationOf(leader.node).voters.some((used) => isSameNodeSet(used, set)))
@@ -89,13 +95,22 @@ export function describeVoterSetCount(
   const isKnown = progress !== null && (knowsCopies || progress.index === null);
   const knownIds = isKnown ? progress.ids : null;
   const ids = choice?.kind === 'guess' ? choice.chosen : knownIds;
-  const tally = tallyVoterSet(set, ids ?? []);
-  if (ids === null) return [words.majority(tally.needed, tally.size), ''];
+  const { size, needed, count: currentCount } = tallyVoterSet(set, ids ?? []);
+  const commit = progress?.index == null ? null : findHighlightedCommit(visibleHighlight(state));
+  const atCommit = commit?.sets.find(({ voters }) => isSameNodeSet(voters, set));
+  if (ids === null) return [words.majority(needed, size), ''];
+  const count = atCommit?.count ?? currentCount;
   const formatCopies = progress === null ? words.copies : words.confirmed;
   const formatCount = progress?.index === null ? words.votes : formatCopies;
-  const counted = formatCount(tally.count, tally.size);
+  const counted = formatCount(count, size);
   // Omit the ending until the guess is checked, because the ending says whether the count is enough.
   if (choice?.kind === 'guess' && !choice.isChecked) return [counted, ''];
   if (progress?.index === null) return [counted, words.votesFor(progress.by)];
-  return [counted, tally.count >= tally.needed ? words.enough : words.needs(tally.needed)];
+  // Name the leader that is counting, if the highlighted commit is another leader's.
+  if (progress !== null && commit !== null && atCommit === undefined)
+    return [
+      counted,
+      count >= needed ? words.enoughFor(progress.by) : words.neededBy(progress.by, needed),
+    ];
+  return [counted, count >= needed ? words.enough : words.needs(needed)];
 }

@@ -135,7 +135,7 @@ describe('A membership draft', () => {
     const { voters } = await finishChange(raftarium);
     expect(
       voters.map((set) =>
-        describeVoterSetCount(set, null, raftarium.playhead().moment, true, words.members),
+        describeVoterSetCount(set, null, raftarium.store.getState(), true, words.members),
       ),
     ).toEqual([
       ['2 of 3 confirmed', 'enough'],
@@ -147,8 +147,8 @@ describe('A membership draft', () => {
     const raftarium = ledCluster('no-op', 'single-server');
     startAddServerDraft(raftarium);
     await finishChange(raftarium);
-    const { moment } = raftarium.playhead();
-    expect(describeVoterSetCount(['S1', 'S2', 'S3'], null, moment, true, words.members)).toEqual([
+    const state = raftarium.store.getState();
+    expect(describeVoterSetCount(['S1', 'S2', 'S3'], null, state, true, words.members)).toEqual([
       'not used',
       'by S1',
     ]);
