@@ -233,6 +233,25 @@ test('On a phone, the main button leads through every item to the end of the cla
   }).toPass({ intervals: [20] });
 });
 
+test('The editor shows both runs of a prepared comparison, and of a compared run', async ({
+  app,
+  page,
+}) => {
+  const run = { raftarium: 17, seed: 1, compare: { capabilities: ['check-quorum'] } };
+  const items = [{ comparison: 'pre-vote' }, { title: 'What if', run }];
+  await page.route('**/week.json', (route) =>
+    route.fulfill({ json: { raftarium: 17, name: 'Week 4', items } }),
+  );
+  await app.open('/?lesson=week.json');
+  for (const name of [words.page.top.menu, classes.edit]) await button(page, name).click();
+  const picture = page.locator('.class-editor-picture iframe').contentFrame();
+  for (const [i, setup] of [/pre-vote/i, /CheckQuorum/].entries()) {
+    await page.locator('.class-editor-item').nth(i).click();
+    await expect(picture.locator('.comparison')).toContainText(setup);
+    await expect(picture.locator('.comparison')).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('On a phone, adding a run closes ☰ and shows the run’s picture', async ({ app, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await app.openPaused();

@@ -67,7 +67,14 @@ export function ItemEditor({
     [scratch, root],
   );
   const hasStops = useStore(scratch.store, (state) => editableStopsOf(state).length > 0);
-  const { problems } = scratch.store.getState();
+  const { problems, comparison } = scratch.store.getState();
+  if (comparison !== null)
+    return (
+      <AppProvider value={app}>
+        <LivePicture />
+        <p className="class-editor-fields muted">{withoutStops}</p>
+      </AppProvider>
+    );
   if (!hasStops && !('logs' in item))
     return (
       <p className="class-editor-placeholder muted">

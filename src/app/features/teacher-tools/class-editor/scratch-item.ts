@@ -46,7 +46,7 @@ export function momentsAtEnds(item: Raftarium): readonly [Moment, Moment] | null
   return [momentAtPoint(run, id, first), momentAtPoint(run, id, last)];
 }
 
-/** Opens an item's run or logs in a new store. A lesson is not opened, because that would record progress. */
+/** Opens an item's run, logs or comparison in a new store. A lesson is not opened, because that would record progress. */
 export async function openForEditing(page: Raftarium, item: ClassItem): Promise<Raftarium> {
   const scratch = await openInScratchStore(page, item);
   prepareForEditing(scratch, item);
@@ -83,6 +83,7 @@ async function openInScratchStore(page: Raftarium, item: ClassItem): Promise<Raf
   if (logSheet !== undefined) scratch.showLogSheet(logSheet);
   else if (!('lesson' in item) && document?.runDescription?.lesson === undefined)
     await openClassItem(scratch, item, 1, () => {});
+  if ('comparison' in item) scratch.setComparison(item.comparison);
   return scratch;
 }
 
