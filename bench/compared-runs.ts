@@ -22,18 +22,35 @@ async function crashLeaders(raftarium: ConsoleApi, count: number): Promise<void>
   raftarium.pause();
 }
 
-/** Runs in the page: clicks a button, and returns the ms until both charts have been painted. */
-async function timeUntilCharts(button: HTMLElement): Promise<number> {
+/** The ms from the click until both rows, and then the verdict, have been painted. */
+interface ComparisonTimes {
+  readonly rows: number;
+  readonly verdict: number;
+}
+
+/** Runs in the page: clicks a button, and times the comparison that it opens. */
+async function timeUntilVerdict(button: HTMLElement): Promise<ComparisonTimes> {
   const start = performance.now();
-  button.click();
-  while (document.querySelectorAll('.half .chart > svg').length < 2)
+  async function paintedAfter(isReady: () => boolean): Promise<number> {
+    while (!isReady()) await new Promise(requestAnimationFrame);
     await new Promise(requestAnimationFrame);
-  await new Promise(requestAnimationFrame);
-  return performance.now() - start;
+    return performance.now() - start;
+  }
+  button.click();
+  const rows = await paintedAfter(
+    () => document.querySelectorAll('.half .chart > svg').length === 2,
+  );
+  const verdict = await paintedAfter(
+    () => !document.querySelector('.comparison [aria-busy="true"]'),
+  );
+  return { rows, verdict };
 }
 
 /** Times the first comparison of a visit. */
-async function timeComparison({ browser, url }: BenchBrowser, crashes: number): Promise<number> {
+async function timeComparison(
+  { browser, url }: BenchBrowser,
+  crashes: number,
+): Promise<ComparisonTimes> {
   // The service worker would still be storing the site, which it has long finished when a person has made a run.
   const page = await browser.newPage({
     viewport: { width: 1366, height: 625 },
@@ -45,9 +62,9 @@ async function timeComparison({ browser, url }: BenchBrowser, crashes: number): 
   await page.getByRole('button', { name: en.sheets.setup }).click();
   await page.getByRole('switch', { name: enCapabilities.names['pre-vote'] }).click();
   const button = page.getByRole('button', { name: enCapabilities.compareWithMyRun });
-  const ms = await button.evaluate(timeUntilCharts);
+  const times = await button.evaluate(timeUntilVerdict);
   await page.close();
-  return ms;
+  return times;
 }
 
 /** Measures the time from a click on "Compare with my run" to the comparison. */
@@ -55,17 +72,27 @@ export async function measureComparedRuns(
   bench: BenchBrowser,
   size = FULL_SIZE,
 ): Promise<readonly Measurement[]> {
-  async function medianTime(crashes: number): Promise<number> {
-    const times: number[] = [];
+  async function medianTime(crashes: number): Promise<ComparisonTimes> {
+    const times: ComparisonTimes[] = [];
     for (let round = 0; round < size.rounds; round++)
       times.push(await timeComparison(bench, crashes));
-    return median(times);
+    return {
+      rows: median(times.map(({ rows }) => rows)),
+      verdict: median(times.map(({ verdict }) => verdict)),
+    };
   }
   const ordinary = await medianTime(size.ordinary);
   const [long, longer] = [await medianTime(size.long), await medianTime(size.longer)];
   return [
-    { name: 'what_if.ordinary_ms', value: ordinary, unit: 'ms', atMost: 500 },
-    { name: 'what_if.longer_ms', value: longer, unit: 'ms' },
-    { name: 'what_if.longer_vs_long', value: longer / long, unit: '×', atMost: 12 },
+    { name: 'what_if.ordinary_ms', value: ordinary.rows, unit: 'ms', atMost: 500 },
+    {
+      name: 'what_if.verdict_after_rows_ms',
+      value: ordinary.verdict - ordinary.rows,
+      unit: 'ms',
+      atMost: 1000,
+    },
+    { name: 'what_if.long_verdict_ms', value: long.verdict, unit: 'ms' },
+    { name: 'what_if.longer_ms', value: longer.rows, unit: 'ms' },
+    { name: 'what_if.longer_vs_long', value: longer.rows / long.rows, unit: '×', atMost: 12 },
   ];
 }

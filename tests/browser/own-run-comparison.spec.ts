@@ -8,7 +8,7 @@ import { expectNoAxeViolations } from './support/axe.js';
 import { expect, test } from './support/fixtures.js';
 import type { RaftariumPage } from './support/raftarium-page.js';
 
-const VERDICT = enSetupComparison.verdict('With pre-vote', 'better');
+const VERDICT = 'With pre-vote, the time without a working leader is usually shorter';
 
 /** Starts a cluster, cuts one link of its leader, and plays on for a time in ms. */
 async function cutOneLink(app: RaftariumPage, nodes = 5, ms = 1500): Promise<void> {
@@ -110,6 +110,7 @@ test('The comparison survives a reload, and is shared, printed and presented', a
   await menu.getByRole('button', { name: enPictureExport.handOut.print }).click();
   await expect(page.locator('.hand-out > section')).toHaveCount(1);
   await expect(page.locator('.hand-out')).toContainText('led throughout');
+  await expect(page.locator('.hand-out')).toContainText('In 50 trials');
 
   await page.goto('about:blank');
   await page.goto(link);
@@ -119,6 +120,66 @@ test('The comparison survives a reload, and is shared, printed and presented', a
   await expect(page.locator('.half h2')).toHaveText(titles);
   await page.keyboard.press('PageDown');
   await expect(app.headline).toContainText(enSetupComparison.yourRun);
+});
+
+test('A dot or a seed in Setup chooses the pair in the rows, which a reload keeps', async ({
+  app,
+  page,
+}) => {
+  await cutOneLink(app);
+  await compareWithPreVote(app);
+  const firstTitle = page.locator('.half h2').first();
+  const plot = page.getByRole('slider', { name: enSetupComparison.plot.label });
+  await expect(plot.locator('.dot')).toHaveCount(100);
+  const pointedSeed = async () =>
+    /seed (\d+)/.exec((await plot.getAttribute('aria-valuetext'))!)![1];
+
+  await test.step('by pointer, which leaves the arrow keys to the runs', async () => {
+    await plot.locator('.dot').nth(49).click({ force: true });
+    await expect(firstTitle).toContainText(`seed ${await pointedSeed()}:`);
+    await expect(plot).not.toBeFocused();
+    await expect(app.headline).toHaveText(VERDICT);
+  });
+  await test.step('by keyboard', async () => {
+    const clicked = await pointedSeed();
+    await plot.press('Home');
+    if ((await pointedSeed()) === clicked) await plot.press('ArrowRight');
+    await plot.press('Enter');
+    await expect(firstTitle).toContainText(`seed ${await pointedSeed()}:`);
+    await expect(plot).toBeFocused();
+  });
+  await test.step('in Setup', async () => {
+    const seed = await pointedSeed();
+    const field = (await app.openSetup()).getByRole('spinbutton', { name: enClusterSetup.seed });
+    await expect(field).toHaveValue(seed!);
+    await field.fill('7');
+    await compareButton(page).click();
+    await expect(firstTitle).toContainText('seed 7:');
+  });
+  await page.reload();
+  await expect(firstTitle).toContainText('seed 7:');
+  await page.getByRole('button', { name: enSetupComparison.backToOwnPair }).click();
+  await expect(firstTitle).toContainText(enSetupComparison.yourRun);
+});
+
+test('A scenario is compared from Setup, also after a reload and through its link', async ({
+  app,
+  page,
+}) => {
+  await page.goto('./?play=no#scenario=partial-mesh');
+  await switchOnPreVote(app);
+  await page.getByRole('button', { name: enClusterSetup.compareWithScenario }).click();
+  await expect(app.headline).toHaveText(VERDICT);
+  const shown = page.locator('.comparison :is(.headline, h2)');
+  const texts = await shown.allTextContents();
+  await page.reload();
+  await expect(shown).toHaveText(texts);
+  const link = await (await app.openShare()).getByRole('textbox').inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(shown).toHaveText(texts);
+  await app.exitButton.click();
+  await expect(app.cluster).toBeVisible();
 });
 
 test('A typed timeout stays random, and Setup reopens with the compared change', async ({
@@ -173,6 +234,10 @@ for (const [width, height, nodes] of [
     await compareWithPreVote(app);
     const names = page.locator('.half .lane-name');
     await expect(names).toHaveCount(2 * nodes);
+    await expect(page.locator('.trial-plot')).toBeInViewport({ ratio: 1 });
+    // On a phone, the trials come first, and the second run needs scrolling.
+    if (width < height)
+      await page.locator('.comparison').evaluate((one) => one.scrollTo(0, one.scrollHeight));
     await expect(names.last()).toBeInViewport({ ratio: 0.9 });
     const tops = await names.evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect().top),

@@ -82,9 +82,9 @@ describe('A link', { tags: 'slow' }, () => {
   it('to a comparison keeps the leaders and numbers of both rows', async () => {
     const both = { duration: 1494, confirmedLost: 0, unconfirmedLost: 0 };
     const [own, repeated] = comparedRowsOf(await openLink('compare-pre-vote-over-a-cut-link'));
-    expect(own).toMatchObject({ ...both, elections: 5, blockedMs: 101 });
+    expect(own).toMatchObject({ ...both, elections: 5, leaderlessMs: 101 });
     expect(own!.leaders).toEqual(['S3', 'S1', 'S3', 'S1', 'S3', 'S1']);
-    expect(repeated).toMatchObject({ ...both, leaders: ['S3'], elections: 0, blockedMs: 0 });
+    expect(repeated).toMatchObject({ ...both, leaders: ['S3'], elections: 0, leaderlessMs: 0 });
   });
 });
 
@@ -161,8 +161,8 @@ describe.each<[string, () => Promise<ClassDocument>]>([
     const page = await openItem(1);
     expect(page.store.getState().comparison).toEqual({ capabilities: ['check-quorum'] });
     expect(comparedRowsOf(page)).toMatchObject([
-      { leaders: ['S4', 'S1'], elections: 1, blockedMs: 159 },
-      { leaders: ['S4', 'S1'], elections: 3, blockedMs: 159 },
+      { leaders: ['S4', 'S1'], elections: 1, leaderlessMs: 159 },
+      { leaders: ['S4', 'S1'], elections: 3, leaderlessMs: 159 },
     ]);
   });
 });

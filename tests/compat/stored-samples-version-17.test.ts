@@ -46,7 +46,7 @@ it('repeats a compared run with the same forced timeout, gap and result', () => 
     { at: 146, command: { do: 'time-out', node: 'S5' }, scripted: true },
     { at: 814, command: { do: 'kill', node: 'S5' } },
   ]);
-  expect(repeated.summary).toMatchObject({ leaders: ['S5', 'S3'], blockedMs: 1158 });
+  expect(repeated.summary).toMatchObject({ leaders: ['S5', 'S3'], leaderlessMs: 1158 });
 });
 
 it('keeps the rule of each run in a class', () => {

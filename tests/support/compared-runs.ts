@@ -8,6 +8,8 @@ import {
   compareSetups,
   type SetupComparison,
 } from '../../src/teaching/comparison/compare-setups.js';
+import { runComparisonTrials } from '../../src/teaching/comparison/comparison-trials.js';
+import type { TrialOutcome } from '../../src/teaching/comparison/trial-verdict.js';
 
 export type TimedAction = readonly [at: number, command: SimulationCommand];
 
@@ -40,3 +42,7 @@ export function compareOrThrow(own: BranchOfRun, change: SetupChange): SetupComp
   if (typeof compared === 'string') throw new Error(`not repeatable: ${compared}`);
   return compared;
 }
+
+/** Plays the trials of a comparison, as the page does. */
+export const trialsOf = ({ plan }: SetupComparison): TrialOutcome =>
+  plan === null ? 'by-hand' : runGeneratorToEnd(runComparisonTrials(plan));

@@ -74,9 +74,13 @@ function arbitraryStep(nodes: number): fc.Arbitrary<readonly SimulationCommand[]
     one(fc.record({ do: fc.constant('configure'), settings })),
     one(fc.record({ do: fc.constant('stream'), to, every: fc.constantFrom(90, 250, null) })),
     {
-      weight: 5,
+      weight: 7,
       arbitrary: fc.constantFrom<(readonly SimulationCommand[])[]>(
         [{ do: 'heal-all' }],
+        [{ do: 'cut', from: 'L', to: 'F1', both: true }],
+        [{ do: 'heal', from: 'L', to: 'F1', both: true }],
+        [{ do: 'reconnect', node: 'L', peers: all.slice(1) }],
+        [{ do: 'set-latency', from: 'L', to: 'F1', ms: 60 }],
         [{ do: 'partition', groups: [['L', 'F1']] }],
         [{ do: 'weather', strength: 0.3 }],
         [{ do: 'weather', strength: 0 }],

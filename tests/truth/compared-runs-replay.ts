@@ -5,7 +5,7 @@ import type { RaftServer } from '../../src/core/server/raft-server.js';
 import type { Fact, FactOfKind } from '../../src/core/simulation/facts.js';
 import type { World } from '../../src/core/simulation/world.js';
 import { en } from '../../src/i18n/en/words.js';
-import type { ComparedBranch } from '../../src/teaching/comparison/compare-setups.js';
+import type { ComparedBranch } from '../../src/teaching/comparison/run-pair.js';
 
 /** The last cluster of a run, up to the time `end`. */
 export interface Replay {
@@ -50,27 +50,28 @@ const leadersIn = ({ servers }: World): readonly RaftServer[] =>
 
 export const newestLeaderIn = (world: World): string | undefined => leadersIn(world)[0]?.id;
 
+const areLinked = ({ cuts }: World, one: string, other: string): boolean =>
+  !cuts.includes(`${one}>${other}`) && !cuts.includes(`${other}>${one}`);
+
 /** True if a server can exchange messages with a majority, counting only servers up to a term. */
 function reachesMajority(world: World, { id, node, status }: RaftServer, term: number): boolean {
   const answers = (voter: string): boolean =>
     world.servers.some(
       (other) => other.id === voter && other.status === 'up' && other.node.currentTerm <= term,
-    ) &&
-    !world.cuts.includes(`${id}>${voter}`) &&
-    !world.cuts.includes(`${voter}>${id}`);
+    ) && areLinked(world, id, voter);
   return (
     status === 'up' &&
     configurationOf(node).voters.every((set) => 2 * set.filter(answers).length > set.length)
   );
 }
 
-const workingLeadersIn = (world: World): readonly string[] =>
+export const workingLeadersIn = (world: World): readonly string[] =>
   leadersIn(world)
     .filter((leader) => reachesMajority(world, leader, leader.node.currentTerm))
     .map(({ id }) => id);
 
 /** A time without a working leader, with the worlds in it. */
-export interface BlockedPeriod {
+export interface LeaderlessPeriod {
   readonly ms: number;
   readonly worlds: readonly World[];
   /** False if the user delivered a message by hand in it, which skips the message's delay. */
@@ -80,12 +81,12 @@ export interface BlockedPeriod {
 const hasDelivery = (worlds: readonly World[]): boolean =>
   factsOf(worlds, 'message-delivered').length > 0;
 
-function findBlockedPeriods(
+function findLeaderlessPeriods(
   worlds: readonly World[],
   from: number,
   end: number,
-): readonly BlockedPeriod[] {
-  const periods: BlockedPeriod[] = [];
+): readonly LeaderlessPeriod[] {
+  const periods: LeaderlessPeriod[] = [];
   let open: World[] = [];
   function close(time: number, ...closing: World[]): void {
     const [first, ...later] = open;
@@ -172,6 +173,74 @@ function listDiskLosses(worlds: readonly World[]): ReadonlySet<string> {
   return losses;
 }
 
+/** Lists the running servers to which a leader can send entries, and from which it gets replies. */
+function followersInTouch(world: World, leader: RaftServer | undefined): readonly RaftServer[] {
+  if (leader?.status !== 'up' || leader.node.leadership === null) return [];
+  const members = Object.keys(leader.node.leadership.nextIndex);
+  return world.servers.filter(
+    ({ id, status }) =>
+      id !== leader.id &&
+      members.includes(id) &&
+      status === 'up' &&
+      areLinked(world, leader.id, id),
+  );
+}
+
+const showsMismatch = (fact: Fact): boolean =>
+  fact.kind === 'entries-deleted' ||
+  fact.kind === 'snapshot-installed' ||
+  (fact.kind === 'append-refused' && fact.reason !== 'stale-term');
+
+/**
+ * Returns the longest log repair that ends after an event, in ms. A repair begins when a follower rejects or deletes
+ * entries, or when the leader gets in touch with a follower that lacks some. It ends when every follower in touch has
+ * the entries that it lacked.
+ */
+function findSlowestRepair(worlds: readonly World[], afterEvent: number): number | null {
+  const wholeLog = createLogReader(worlds);
+  const behind = new Map<string, { since: number; length: number; hasStored: boolean }>();
+  const times: number[] = [];
+  for (const [i, world] of worlds.entries()) {
+    const [leader] = leadersIn(world);
+    const { kind, facts } = world.event;
+    if (i === 0 || leader === undefined || (kind !== 'command' && facts.length === 0)) continue;
+    const earlier = serverIn(worlds[i - 1]!, leader.id)!;
+    const known = followersInTouch(worlds[i - 1]!, earlier).map(({ id }) => id);
+    const followers = followersInTouch(world, leader);
+    const isTurningPoint = facts.some((fact) => showsMismatch(fact) || 'by' in fact);
+    const has = (follower: RaftServer, length: number): boolean => {
+      const last = Math.min(length, leader.node.log.length) - 1;
+      return wholeLog(follower)[last]?.term === wholeLog(leader)[last]?.term;
+    };
+    for (const follower of followers) {
+      const { id } = follower;
+      const { length } = earlier.node.log;
+      const own = facts.filter((fact) => 'node' in fact && fact.node === id);
+      const hasSnapshot = own.some((fact) => fact.kind === 'snapshot-installed');
+      // A follower that was in touch before may lag, but its entries must not conflict with the leader's.
+      const lacksEntries = known.includes(id)
+        ? isTurningPoint && !has(follower, follower.node.log.length)
+        : !has(follower, length);
+      const isBehind = own.some(showsMismatch) || lacksEntries;
+      if (isBehind && !behind.has(id))
+        behind.set(id, { since: world.time, length, hasStored: false });
+      if (behind.has(id))
+        behind.get(id)!.hasStored ||=
+          hasSnapshot || own.some((fact) => fact.kind === 'append-accepted' && fact.stored > 0);
+    }
+    const repairs = followers.flatMap((follower) => {
+      const repair = behind.get(follower.id);
+      return repair === undefined ? [] : { ...repair, isDone: has(follower, repair.length) };
+    });
+    if (!repairs.every(({ isDone }) => isDone)) continue;
+    const starts = repairs.filter(({ hasStored }) => hasStored).map(({ since }) => since);
+    if (starts.length > 0 && world.events > afterEvent)
+      times.push(world.time - Math.min(...starts));
+    behind.clear();
+  }
+  return times.length === 0 ? null : Math.max(...times);
+}
+
 /** What happened in the part of a run that a row describes. Times are in ms. */
 export interface Account {
   /** The worlds of that part. The first is the one just before it. */
@@ -183,10 +252,10 @@ export interface Account {
   readonly durationMs: number;
   readonly elections: number;
   readonly won: number;
-  readonly blocked: readonly BlockedPeriod[];
+  readonly leaderless: readonly LeaderlessPeriod[];
   /** It is null if a period is not timed. */
-  readonly blockedMs: number | null;
-  readonly isBlockedAtEnd: boolean;
+  readonly leaderlessMs: number | null;
+  readonly isLeaderlessAtEnd: boolean;
   /** The numbers of lost writes. */
   readonly confirmed: number;
   readonly unconfirmed: number;
@@ -200,18 +269,18 @@ export interface Account {
   readonly refused: number;
   readonly unanswered: number;
   readonly slowestMs: number | null;
-  readonly randomFaults: readonly string[];
+  readonly slowestRepairMs: number | null;
 }
 
 /** Sums up a replay from the time `from`. `start` is the index of the last world before that part. */
-export function accountOf(replay: Replay, start: number, from: number, offset: number): Account {
+export function accountOf(replay: Replay, start: number, from: number): Account {
   const worlds = replay.worlds.slice(start);
   const [first, last, events] = [worlds[0]!, worlds.at(-1)!, worlds.slice(1)];
   const wins = factsOf(events, 'became-leader');
   const termsWithoutWinner = new Set(
     factsOf(events, 'election-started').map(({ term }) => term),
   ).difference(new Set(wins.map(({ term }) => term)));
-  const blocked = findBlockedPeriods(worlds, from, replay.end);
+  const leaderless = findLeaderlessPeriods(worlds, from, replay.end);
   return {
     worlds,
     leaders: [newestLeaderIn(first) ?? [], wins.map(({ node }) => node)]
@@ -227,11 +296,11 @@ export function accountOf(replay: Replay, start: number, from: number, offset: n
     durationMs: replay.end - from,
     elections: wins.length + termsWithoutWinner.size,
     won: wins.length,
-    blocked,
-    blockedMs: blocked.every(({ isTimed }) => isTimed)
-      ? blocked.reduce((sum, { ms }) => sum + ms, 0)
+    leaderless,
+    leaderlessMs: leaderless.every(({ isTimed }) => isTimed)
+      ? leaderless.reduce((sum, { ms }) => sum + ms, 0)
       : null,
-    isBlockedAtEnd: workingLeadersIn(last).length === 0,
+    isLeaderlessAtEnd: workingLeadersIn(last).length === 0,
     ...countLostWrites(replay.worlds),
     diskLosses: listDiskLosses(worlds),
     violated: replay.violated,
@@ -243,13 +312,7 @@ export function accountOf(replay: Replay, start: number, from: number, offset: n
       rule === 'check-quorum' ? node : [],
     ),
     ...countRequests(events),
-    randomFaults: events.flatMap(({ time, event }) => {
-      const isWeather = event.kind === 'command' && event.by === 'weather';
-      const faults = isWeather
-        ? [event.command]
-        : event.facts.filter((fact) => fact.kind === 'message-lost' && fact.loss === 'chance');
-      return faults.map((fault) => JSON.stringify({ ...fault, exchange: 0, at: time - offset }));
-    }),
+    slowestRepairMs: findSlowestRepair(replay.worlds, first.events),
   };
 }
 

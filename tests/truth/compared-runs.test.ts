@@ -39,7 +39,7 @@ function checkRunByHand(): CheckedComparison {
   return checkComparison(compareOrThrow({ run, branch: 0 }, { preset: 'memory-only' }));
 }
 
-describe('The texts of two compared runs', () => {
+describe('The rows of two compared runs', () => {
   it('are true in staged runs, which produce every kind of sentence', () => {
     const kinds = new Set<string>();
     for (const [i, example] of STAGED_COMPARISONS.entries()) {

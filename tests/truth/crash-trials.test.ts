@@ -2,11 +2,13 @@
 import { greatest, median } from 'd3';
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
-  describeTrials,
+  axisEndFor,
   crashTrialsByDuration,
+  describeTrials,
+  dotOfCrash,
 } from '../../src/app/features/controls/setup/describe-trials.js';
-import { layOutTrialDots } from '../../src/app/features/controls/setup/place-dots.js';
 import { scenarioOfTrial } from '../../src/app/features/controls/setup/watch-trial.js';
+import { layOutTrialDots } from '../../src/app/features/controls/trials/place-dots.js';
 import { ETCD_CAPABILITIES } from '../../src/core/raft/capabilities.js';
 import {
   advanceWorldOneEvent,
@@ -23,7 +25,7 @@ import {
   type CrashTrial,
   type Trial,
   withLinksOf,
-} from '../../src/teaching/timeouts/crash-trials.js';
+} from '../../src/teaching/trials/crash-trials.js';
 import { slowLink } from '../support/short-runs.js';
 
 const words = enClusterSetup.newLeader;
@@ -58,12 +60,16 @@ function replay(trial: CrashTrial) {
   const { run, runDescription, from = 0 } = scenarioOfTrial(trial);
   const endAt = runDescription?.end?.at ?? 0;
   const votesByTerm = new Map<number, Map<string, string>>();
+  // A vote is only split between servers that are candidates at the same time.
+  const contestedTerms = new Set<number>();
   let crash = { crashed: '', crashAt: NaN, term: Infinity };
   let won: { successor: string; at: number; term: number } | undefined;
   let world = createWorld(run.origin);
   while (nextEventAt(world) <= endAt) {
     const before = world;
     world = advanceWorldOneEvent(world);
+    const terms = world.servers.flatMap(({ node }) => node.candidacy?.term ?? []);
+    for (const [i, term] of terms.entries()) if (terms.indexOf(term) < i) contestedTerms.add(term);
     for (const [i, { id, status, node }] of world.servers.entries()) {
       const { currentTerm: term, votedFor, leadership } = node;
       const old = before.servers[i]?.node;
@@ -92,7 +98,11 @@ function replay(trial: CrashTrial) {
     successor: won?.successor ?? null,
     duration: (won?.at ?? endAt) - crash.crashAt,
     hasSplitVote: [...votesByTerm].some(
-      ([term, votes]) => term > crash.term && term < (won?.term ?? Infinity) && isSplit(votes),
+      ([term, votes]) =>
+        term > crash.term &&
+        term < (won?.term ?? Infinity) &&
+        contestedTerms.has(term) &&
+        isSplit(votes),
     ),
   };
 }
@@ -130,11 +140,8 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
         expect(givenUp.filter(({ duration }) => duration < ms)).toEqual([]);
         return 'noSuccessor';
       },
-      noLeader(count, ms) {
+      noLeader(count) {
         expect(count).toBe(COUNT - runs.length);
-        expect(trials.filter((trial) => !hasCrash(trial) && trial.leaderlessUntil < ms)).toEqual(
-          [],
-        );
         return 'noLeader';
       },
     });
@@ -144,17 +151,22 @@ describe.each(Object.entries(CLUSTERS))("Setup's plot with %s", (_, cluster) => 
 
   it('draws each dot at its time, or beyond the axis if it takes longer', () => {
     const crashes = crashTrialsByDuration(trials);
-    const { dots, scale, radius } = layOutTrialDots(
-      crashes,
-      { seed: 7, ...cluster },
+    const end = axisEndFor(crashes, { seed: 7, ...cluster });
+    const { strips, scale, radius } = layOutTrialDots(
+      [{ dots: crashes.map(dotOfCrash) }],
+      { end, overflow: words.longer },
       { width: 600, height: 200 },
+      16,
     );
-    const [, end = 0] = scale.domain();
-    const misplaced = dots.filter(({ trial: { successor, duration }, x }) =>
-      x > scale(end) + 2 * radius
+    const dots = new Map(strips[0]!.dots.map((dot) => [dot.seed, dot]));
+    expect(dots.size).toBe(crashes.length);
+    const misplaced = crashes.filter(({ origin, successor, duration, hasSplitVote }) => {
+      const { x, isHollow } = dots.get(origin.seed)!;
+      if (isHollow !== hasSplitVote) return true;
+      return x > scale(end) + 2 * radius
         ? duration < end
-        : successor === null || Math.abs(x - scale(duration)) > 2 * radius,
-    );
+        : successor === null || Math.abs(x - scale(duration)) > 2 * radius;
+    });
     expect(misplaced).toEqual([]);
   });
 });

@@ -5,6 +5,7 @@ import { isSameScenarioOrLesson } from '../store/modes/same-content.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { isOnClassDetour } from '../store/modes/class-item.js';
+import { isSameComparison } from '../store/modes/comparison-mode.js';
 
 /** In these modes, nothing is open over the run. */
 const OUTER_MODES: ReadonlySet<PageMode | null> = new Set([null, 'content', 'presenting']);
@@ -26,7 +27,7 @@ function isEmbeddedContentOnTop(state: AppState, content: EmbeddedContent): bool
     case 'sheet':
       return state.sheet === content.sheet;
     case 'comparison':
-      return state.sheet === null && state.comparison === content.comparison;
+      return state.sheet === null && isSameComparison(state.comparison, content.comparison);
     case 'run':
       return (
         OUTER_MODES.has(currentPageMode(state)) &&

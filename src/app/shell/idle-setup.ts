@@ -16,6 +16,7 @@ import { loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadGallery } from '../features/explore/gallery/lazy.js';
 import { syncRunWithBrowser } from '../navigation/index.js';
 import { startScreenReaderNarration } from './screen-reader-narration.js';
+import { repeatableRunOf } from '../store/modes/comparison-mode.js';
 
 /**
  * Starts everything that the first render does not need, once the page is idle. From then on, the run is saved and
@@ -59,10 +60,10 @@ async function installConsoleApi(raftarium: Raftarium): Promise<ConsoleApi> {
   return api;
 }
 
-/** Setup offers a comparison once the user has acted. If the prefetch fails, the comparison itself reports that. */
+/** Setup may offer a comparison. If the prefetch fails, the comparison itself reports that. */
 function prefetchComparisonInSetup({ store }: Raftarium): void {
-  store.subscribe(({ sheet, branch }, before) => {
-    if (sheet === 'setup' && before.sheet !== sheet && branch.actions.length > 0)
+  store.subscribe((state, before) => {
+    if (state.sheet === 'setup' && before.sheet !== 'setup' && repeatableRunOf(state) !== null)
       loadComparison().catch(() => {});
   });
 }

@@ -33,15 +33,16 @@ export function majorityOutlookOf(
   const server = findServer(world, id);
   if (server === undefined || !mayBeUp(server)) return 'out-of-reach';
   const { node } = server;
-  const isMajority = (...groups: readonly (readonly NodeId[])[]): boolean =>
-    hasQuorum(voterSetsOf(node), [...new Set(groups.flat())], rulesOf(world));
+  const [voters, rules] = [voterSetsOf(node), rulesOf(world)];
   const reachable = world.servers.filter((other) => canReplyTo(world, other, id));
   const refused = [...(node.candidacy?.refused ?? []), ...refusedBy];
   const willing = reachable.filter(
     (other) => other.node.currentTerm <= node.currentTerm && !refused.includes(other.id),
   );
   // In a working cluster, this spares the search through all messages in flight.
-  if (isMajority(idsOf(willing))) return 'possible';
+  if (hasQuorum(voters, idsOf(willing), rules)) return 'possible';
+  const isMajority = (...groups: readonly (readonly NodeId[])[]): boolean =>
+    hasQuorum(voters, [...new Set(groups.flat())], rules);
   const replies = world.exchanges.filter((one) => isReplyOnItsWay(one, node));
   const supporters =
     node.leadership === null

@@ -1,6 +1,7 @@
 /* Repeats the commands of one branch on another, whose rules or settings may differ. If none differ, so does no event. */
 import type { SimulationCommand, TimedCommand } from '../simulation/command.js';
 import { isInFlight } from '../simulation/exchange.js';
+import type { CommandRefusalReason } from '../simulation/facts.js';
 import { findWinnerOf, planWinOf } from '../simulation/planned-win.js';
 import type { World } from '../simulation/world.js';
 import type { NodeId } from '../raft/node.js';
@@ -35,6 +36,9 @@ export interface CommandInRun {
   readonly before: Moment;
   readonly after: World | null;
 }
+
+export const refusalOf = ({ after }: CommandInRun): CommandRefusalReason | null =>
+  after?.event.facts.find((fact) => fact.kind === 'command-refused')?.reason ?? null;
 
 export interface RepeatedCommand {
   readonly command: SimulationCommand;

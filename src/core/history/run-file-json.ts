@@ -28,7 +28,7 @@ import type { Entry } from '../raft/node.js';
 export type { SavedPlaybackPosition };
 
 /** The version of every run, scenario, lesson and class file that is written. `src/formats/migrations/runs` reads older ones. */
-export const RUN_FILE_VERSION = 17;
+export const RUN_FILE_VERSION = 18;
 
 /** A saved run with its view. */
 export interface RunWithSavedView {

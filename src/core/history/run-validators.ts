@@ -38,7 +38,7 @@ import {
   areValidMembers,
   type InitialDisk,
   type Origin,
-  type SetupChange,
+  type ComparisonChoice,
 } from '../simulation/world.js';
 import {
   numberValidator,
@@ -149,10 +149,13 @@ export const capabilitiesValidator: Validator<readonly CapabilityName[]> = (valu
   return areCapabilitiesCompatible(names) ? names : throwUnexpectedValue(path, 'compatible');
 };
 
-export const setupChangeValidator: Validator<SetupChange> = optionalFieldsValidator({
+const seedValidator = integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+
+export const comparisonChoiceValidator: Validator<ComparisonChoice> = optionalFieldsValidator({
   preset: presetValidator,
   capabilities: capabilitiesValidator,
   settings: settingsValidator,
+  seed: seedValidator,
 });
 
 /** Adds the optional `members` to a cluster. */
@@ -267,7 +270,7 @@ const editsValidator: Validator<LineEdits> = (value, path, ctx) => {
 
 /** Validates a run's starting point. */
 export const originValidator = objectValidator({
-  seed: integerRangeValidator(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  seed: seedValidator,
   edits: validatorWithDefault({}, editsValidator),
   cluster: validatorWithDefault<Omit<Origin, 'seed'>>(
     RUN_FILE_DEFAULTS.cluster,

@@ -11,7 +11,8 @@ export const RandomPurpose = {
   duplicate: 4,
   weather: 5,
   exercise: 6,
-  crashTime: 7,
+  trialShift: 7,
+  trialSeeds: 8,
 } as const;
 export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose];
 

@@ -33,6 +33,18 @@ export function isConnectedToMajority(world: World, id: NodeId): boolean {
   );
 }
 
+/** Returns the leader that can exchange messages with a majority that has not moved on to a later term. */
+export function findWorkingLeader(world: World): RaftServer | undefined {
+  const isWorking = (leader: RaftNode): boolean => {
+    const connected = nodesConnectedTo(world, leader.id);
+    const followers = world.servers
+      .filter(({ id, node }) => connected.includes(id) && node.currentTerm <= leader.currentTerm)
+      .map(({ id }) => id);
+    return hasQuorum(voterSetsOf(leader), followers, rulesOf(world));
+  };
+  return world.servers.find(({ node }) => node.leadership !== null && isWorking(node));
+}
+
 export function connectedFollowers(world: World, leader: RaftNode): readonly RaftNode[] {
   const ids = nodesConnectedTo(world, leader.id).filter((id) => followersOf(leader).includes(id));
   return world.servers.filter(({ id }) => ids.includes(id)).map(({ node }) => node);

@@ -149,6 +149,9 @@ export interface Origin {
 /** The parts of a cluster's setup that a comparison replaces. `capabilities` is the whole new list. */
 export type SetupChange = Pick<Origin, 'preset' | 'capabilities' | 'settings'>;
 
+/** A change to compare, and the seed of the pair of runs to show. Without a seed, the run itself is shown. */
+export type ComparisonChoice = SetupChange & { readonly seed?: number };
+
 /** A new cluster at time 0. Throws a RangeError for an invalid number of nodes, members or capabilities. */
 export function createWorld(origin: Origin): World {
   const { seed, nodes = 3, preset = 'figure-2', disks = [], agenda = [] } = origin;

@@ -319,7 +319,7 @@ export const enBugLab: BugLabWords = {
     measuring: 'Measuring …',
     names: {
       elections: 'Elections after the first leader',
-      leaderless: 'Without a leader, ms',
+      leaderless: 'Time without a leader, ms',
       stale: 'Kept leading after a reply from a later term, ms',
       committed: 'Highest commitIndex',
       successors: 'Elections won after the first',

@@ -1,4 +1,4 @@
-import type { CrashTrial } from '../../teaching/timeouts/crash-trials.js';
+import type { CrashTrial } from '../../teaching/trials/crash-trials.js';
 import { formatMs } from '../format-ms.js';
 
 type CrashOutcome = Pick<CrashTrial, 'successor' | 'duration'>;
@@ -35,6 +35,8 @@ export const enClusterSetup = {
   },
   draftNote: 'Nothing changes until you start. Starting replaces your logs.',
   compareNote: 'You can compare a change with your run. Starting replaces your logs.',
+  compareScenarioNote: 'You can compare a change with this scenario. Starting leaves the scenario.',
+  compareWithScenario: 'Compare with this scenario',
   startWithLogs: 'Start with the initial logs',
   applyNote:
     'These changes need no restart. Running timers and messages in flight are not affected.',
@@ -74,8 +76,7 @@ export const enClusterSetup = {
     splits: (count: number, of: number) => `The vote splits in ${count} of ${runs(of)}.`,
     noSuccessor: (count: number, ms: number) =>
       `${runs(count)} ended with no new leader after ${formatMs(ms)} ms or more.`,
-    noLeader: (count: number, ms: number) =>
-      `${runs(count)} ended with no leader to crash after ${formatMs(ms)} ms or more.`,
+    noLeader: (count: number) => `${runs(count)} had no working leader to crash.`,
     withoutSplit: 'no split vote',
     withSplit: 'split vote',
     longer: 'longer',

@@ -1,6 +1,6 @@
 import type { RoleOrStatus } from '../../core/server/raft-server.js';
 import type { NumberRange } from '../../core/simulation/settings.js';
-import type { ComparisonVerdict } from '../../teaching/comparison/compare-summaries.js';
+import type { FigureName } from '../../teaching/comparison/measurements.js';
 import type { DiskLossKind } from '../../teaching/comparison/run-summary.js';
 import { formatMs, formatMsRange } from '../format-ms.js';
 
@@ -8,9 +8,6 @@ const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').
 
 const counted = (count: number, noun: string): string =>
   `${count === 0 ? 'no' : formatMs(count)} ${noun}${count === 1 ? '' : 's'}`;
-
-const insteadOf = (before: number): string =>
-  `instead of ${before === 0 ? 'none' : formatMs(before)}`;
 
 const capitalized = (text: string): string => text.replace(/^./, (first) => first.toUpperCase());
 
@@ -31,13 +28,37 @@ const ROLES: Readonly<Record<RoleOrStatus, string>> = {
   unreachable: 'unreachable',
 };
 
-const RESULTS: Readonly<Record<ComparisonVerdict['result'], string>> = {
-  better: 'this run went better',
-  worse: 'this run went worse',
-  mixed: 'one result is better and another is worse',
-  similar: 'this run went almost the same way',
-  same: 'this run went the same way',
+/** The one name of each figure. */
+const FIGURES: Readonly<Record<FigureName, string>> = {
+  violation: 'safety violations',
+  confirmedLost: 'lost confirmed writes',
+  diskLoss: 'servers that lose data',
+  leaderlessMs: 'time without a working leader',
+  failedRequests: 'failed requests',
+  elections: 'elections',
+  cutOffLeaders: 'leaders left without a majority',
+  unconfirmedLost: 'lost unconfirmed writes',
+  slowestAnswerMs: 'time of the slowest answer',
+  longestRepairMs: 'time of the slowest log repair',
 };
+
+const isTime = (figure: FigureName): boolean => figure.endsWith('Ms');
+
+const amount = (figure: FigureName, value: number): string =>
+  `${formatMs(value)}${isTime(figure) ? ' ms' : ''}`;
+
+/** Names a figure after "the" or "the median". */
+const quantity = (figure: FigureName): string =>
+  isTime(figure) ? FIGURES[figure] : `number of ${FIGURES[figure]}`;
+
+function comparative(figure: FigureName, isHigher: boolean): string {
+  if (isTime(figure)) return isHigher ? 'longer' : 'shorter';
+  return isHigher ? 'higher' : 'lower';
+}
+
+const orNone = (count: number): string => (count === 0 ? 'none' : String(count));
+
+const yesOrNo = (value: number): string => (value > 0 ? 'yes' : 'no');
 
 /** Texts for comparing the user's run with its repetition under other settings. `tests/truth` checks them. */
 export const enSetupComparison = {
@@ -45,7 +66,11 @@ export const enSetupComparison = {
   cancel: 'Cancel',
   notRepeatable: 'This run cannot be repeated',
   yourRun: 'Your run',
-  rows: { without: 'your run', with: 'changed' },
+  originalRun: 'Original run',
+  withSeed: (seed: number) => `Original setup, seed ${seed}`,
+  rows: { without: 'original', with: 'changed' },
+  twoClocks: 'Each run has its own clock, because their leaders were elected at different times.',
+  backToOwnPair: 'Back to the first pair',
   continueHere: 'Continue here',
   continueIn: (label: string) => `Continue here: ${label}`,
   /** Says which run a text is about. */
@@ -73,47 +98,85 @@ export const enSetupComparison = {
     several: (count: number) => `With ${count} changes`,
     sentence: (label: string) => `${label}.`,
   },
-  verdict: (label: string, result: ComparisonVerdict['result']) => `${label}, ${RESULTS[result]}`,
-  noDifference: 'The change made no difference to who led, to the elections or to the requests.',
-  noClearDifference: 'Some details differ, but no figure below is clearly better or worse.',
-  otherRandomFaults: 'The random faults differ too, so chance may be the cause.',
+  /** Counts the trials that remain of those that were played. */
+  trials: (remaining: number, played: number) =>
+    `${counted(remaining, 'trial')}${remaining < played ? ` (${played - remaining} left out)` : ''}`,
+  breaches: { violation: 'safety was violated', confirmedLost: 'a confirmed write was lost' },
+  verdict: {
+    pending: 'Repeating both runs with other seeds, to see what usually happens…',
+    effects: (label: string, clauses: readonly string[]) => `${label}, ${clauses.join(', but ')}`,
+    effect: (figure: FigureName, isHigher: boolean, isUsual: boolean): string => {
+      const often = isUsual ? 'usually' : 'sometimes';
+      return isTime(figure)
+        ? `the ${FIGURES[figure]} is ${often} ${comparative(figure, isHigher)}`
+        : `there are ${often} ${isHigher ? 'more' : 'fewer'} ${FIGURES[figure]}`;
+    },
+    medians: (trials: string | null, figure: FigureName, after: number, before: number): string => {
+      const other =
+        after === before ? ' with both setups' : `, instead of ${amount(figure, before)}`;
+      return `${trials === null ? 'The' : `In ${trials}, the`} median ${quantity(figure)} was ${amount(figure, after)}${other}.`;
+    },
+    /** For a title that has named the figure. */
+    mediansAlone: (trials: string, figure: FigureName, after: number, before: number) =>
+      `In ${trials}, the median was ${amount(figure, after)}, instead of ${amount(figure, before)}.`,
+    agreement: (figure: FigureName, isHigher: boolean, count: number, all: number) =>
+      `The ${isTime(figure) ? 'time' : 'number'} was ${comparative(figure, isHigher)} in ${count === all ? 'all' : count} of them.`,
+    counts: (
+      figure: FigureName,
+      isHigher: boolean,
+      often: number,
+      seldom: number,
+      trials: string,
+    ) =>
+      `The ${quantity(figure)} was ${comparative(figure, isHigher)} in ${often} of ${trials}, and ${comparative(figure, !isHigher)} in ${orNone(seldom)}.`,
+    luck: (cause: string | undefined) =>
+      `The two runs below show the opposite by luck${cause === undefined ? '' : `: ${cause}`}.`,
+    luckIn: (figure: FigureName, isHigher: boolean, cause: string | undefined) =>
+      `By luck, the ${quantity(figure)} is ${comparative(figure, isHigher)} in the second run below${cause === undefined ? '' : `: ${cause}`}.`,
+    unclear: (label: string) => `${label}, there is no clear difference`,
+    same: (trials: string) => `In ${trials}, every figure was the same with both setups.`,
+    mayBeLuck: 'Luck can explain the difference below.',
+    unsafe: (label: string, breach: string, count: number, trials: string) =>
+      `${label}, ${breach} in ${orNone(count)} of ${trials}`,
+    unsafeBefore: (count: number) =>
+      `With the original setup, that happened in ${orNone(count)} of them.`,
+    alsoUnsafe: (breach: string, after: number, before: number) =>
+      `${capitalized(breach)} in ${orNone(after)}, ${after === before ? 'as with the original setup' : `instead of ${orNone(before)}`}.`,
+    rare: (count: number) =>
+      `That is rare: it happened in none of ${count} trials with other seeds.`,
+    none: (label: string) => `${label}: one example, but no verdict`,
+    'too-long': (count: number) =>
+      `This run is too long to repeat with ${count} other seeds, so any difference may be luck.`,
+    'by-hand': (_count: number) =>
+      'A message was chosen by hand, and other seeds do not have it. Any difference may therefore be luck.',
+    tooFew: (remaining: number, played: number, action: string | null) =>
+      `${remaining === 0 ? 'None' : `Only ${remaining}`} of ${played} trials could repeat the actions. Most often, ${action === null ? 'the leader that they need was not elected' : `“${action}” was not possible, or hit another role`}.`,
+  },
+  plot: {
+    label: 'Trials with other seeds. Press Enter to show one.',
+    /** The names of both setups, longest first. */
+    setups: { without: ['Original setup', 'Original'], with: ['Changed setup', 'Changed'] },
+    heading: (name: string, result: string) => `${name}: ${result}`,
+    median: (figure: FigureName, value: number) => `median ${amount(figure, value)}`,
+    share: (count: number, all: number) => `${count} of ${all}`,
+    yesOrNo,
+    axis: (figure: FigureName) =>
+      `${capitalized(FIGURES[figure])}${isTime(figure) ? ', in ms' : ''}. Each dot is a trial.`,
+    shown: 'shown runs',
+    pair: (seed: number, figure: FigureName, after: number, before: number): string => {
+      const [changed, original] = [after, before].map((value) =>
+        figure === 'violation' ? yesOrNo(value) : amount(figure, value),
+      );
+      return `Show seed ${seed}: original ${original}, changed ${changed}`;
+    },
+  },
   otherAction: {
     role: (action: string, node: string, role: RoleOrStatus) =>
-      `Unlike in your run, ${node} was ${ROLES[role]} at “${action}”.`,
-    impossible: (action: string) => `Unlike in your run, “${action}” was not possible.`,
+      `${node} was ${ROLES[role]} at “${action}”`,
+    impossible: (action: string) => `“${action}” was not possible`,
+    sentence: (clause: string) => `In the second run below, ${clause}.`,
   },
-  sentences: (texts: readonly string[]) => texts.join(' '),
-  differences: {
-    violated: (property: string) => `${property} was violated.`,
-    notViolated: (property: string) => `${property} was no longer violated.`,
-    confirmedLost: (after: number, before: number) =>
-      `${capitalized(counted(after, 'confirmed write'))} ${were(after)} lost, ${insteadOf(before)}.`,
-    diskLoss: (after: number, before: number) =>
-      `${capitalized(counted(after, 'server'))} lost data in a crash, ${insteadOf(before)}.`,
-    newDiskLoss: (kind: DiskLossKind, nodes: readonly string[]) =>
-      `${diskLoss(kind, nodes)} after crashing.`,
-    blockedMs: (after: number, before: number): string => {
-      if (after === 0) return `Writes were never blocked, instead of for ${formatMs(before)} ms.`;
-      const other = before === 0 ? 'not at all' : `${formatMs(before)} ms`;
-      return `Writes were blocked for ${formatMs(after)} ms, instead of ${other}.`;
-    },
-    stillBlocked: (after: number, before: number) =>
-      `Writes were still blocked at the end, after ${formatMs(after)} ms in all instead of ${formatMs(before)} ms.`,
-    failedRequests: (after: number, before: number) =>
-      `${capitalized(counted(after, 'request'))} failed, ${insteadOf(before)}.`,
-    elections: (after: number, before: number) =>
-      `There ${were(after)} ${counted(after, 'election')}, ${insteadOf(before)}.`,
-    cutOffLeaders: (after: number, before: number) =>
-      `At the end, there ${were(after)} ${counted(after, 'leader')} without a majority, ${insteadOf(before)}.`,
-    resigned: (node: string) =>
-      `${node} stepped down when it had no majority, instead of still acting as leader.`,
-    unconfirmedLost: (after: number, before: number) =>
-      `${capitalized(counted(after, 'unconfirmed write'))} ${were(after)} lost, ${insteadOf(before)}.`,
-    slowestAnswerMs: (after: number, before: number) =>
-      `The slowest answer took ${formatMs(after)} ms, instead of ${formatMs(before)} ms.`,
-    longestRepairMs: (after: number, before: number) =>
-      `The longest log repair took ${formatMs(after)} ms, instead of ${formatMs(before)} ms.`,
-  },
+  sentences: (texts: readonly (string | undefined)[]) => texts.filter(Boolean).join(' '),
   leaders: {
     none: 'nobody led',
     throughout: (node: string) => `${node} led throughout`,
@@ -124,16 +187,16 @@ export const enSetupComparison = {
     join: (ms: number, parts: readonly string[]) => `In ${formatMs(ms)} ms: ${parts.join('; ')}`,
     elections: (count: number, won: number) =>
       `${counted(count, 'election')}${won < count ? ` (${won === 0 ? 'none' : formatMs(won)} won)` : ''}`,
-    neverBlocked: 'writes never blocked',
-    blocked: (ms: number | null, isAtEnd: boolean) =>
-      `writes blocked for ${ms === null ? 'a while' : `${formatMs(ms)} ms`}${isAtEnd ? ', and still at the end' : ''}`,
+    alwaysLed: 'always a working leader',
+    leaderless: (ms: number | null, isAtEnd: boolean) =>
+      `${ms === null ? 'some time' : `${formatMs(ms)} ms`} without a working leader${isAtEnd ? ', and none at the end' : ''}`,
     nothingLost: 'nothing lost',
     confirmedLost: (count: number) => `${counted(count, 'confirmed write')} lost`,
     unconfirmedLost: (count: number) => `${counted(count, 'unconfirmed write')} lost`,
     diskLoss,
-    otherRandomFaults: 'other random faults',
   },
   details: {
+    violated: (property: string) => `${property} was violated.`,
     cutOffLeaders: (nodes: readonly string[]) =>
       `${list(nodes)} still ${nodes.length === 1 ? 'acts' : 'act'} as leader, but cannot reach a majority.`,
     resigned: (node: string) => `${node} stepped down, because it had lost its majority.`,

@@ -20,6 +20,8 @@ export const zhClusterSetup: ClusterSetupWords = {
   },
   draftNote: '启动之前，这里的修改不会生效。启动会替换现有日志。',
   compareNote: '修改设置后，可以与你的运行对比。启动会替换现有日志。',
+  compareScenarioNote: '修改设置后，可以与这个场景对比。启动会离开这个场景。',
+  compareWithScenario: '与这个场景对比',
   startWithLogs: '用初始日志启动',
   applyNote: '这些修改无需重启。已在运行的计时器和在途消息不受影响。',
   start: '启动新集群',
@@ -57,8 +59,7 @@ export const zhClusterSetup: ClusterSetupWords = {
     splits: (count, of) => `${of} 次中有 ${count} 次出现选票分裂。`,
     noSuccessor: (count, ms) =>
       `有 ${count} 次等了至少 ${formatMs(ms)} ms 仍没有新的领导者，已停止模拟。`,
-    noLeader: (count, ms) =>
-      `有 ${count} 次等了至少 ${formatMs(ms)} ms 仍没有第一个领导者，已停止模拟。`,
+    noLeader: (count) => `有 ${count} 次因无可用领导者而无法让它宕机。`,
     withoutSplit: '没有选票分裂',
     withSplit: '有选票分裂',
     longer: '更久',

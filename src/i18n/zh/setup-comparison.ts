@@ -1,14 +1,9 @@
+import type { FigureName } from '../../teaching/comparison/measurements.js';
 import type { SetupComparisonWords } from '../en/setup-comparison.js';
 import { formatMs, formatMsRange } from '../format-ms.js';
 import { spaced } from './spaced.js';
 
 const list = (items: readonly string[]): string => items.join('、');
-
-const earlier = (before: number, unit: string): string =>
-  before === 0 ? '原来没有' : `原来是 ${formatMs(before)} ${unit}`;
-
-const some = (count: number, unit: string): string =>
-  count === 0 ? '没有' : `有 ${formatMs(count)} ${unit}`;
 
 const ROLES = {
   leader: '是领导者',
@@ -18,13 +13,30 @@ const ROLES = {
   unreachable: '无法连接',
 };
 
-const RESULTS = {
-  better: '这次运行的结果更好',
-  worse: '这次运行的结果更差',
-  mixed: '结果有好有坏',
-  similar: '这次运行的结果几乎相同',
-  same: '这次运行的结果相同',
+const FIGURES: Readonly<Record<FigureName, string>> = {
+  violation: '是否违反安全性质',
+  confirmedLost: '丢失的已确认写入数',
+  diskLoss: '丢失数据的服务器数',
+  leaderlessMs: '无可用领导者的时间',
+  failedRequests: '失败的请求数',
+  elections: '选举次数',
+  cutOffLeaders: '失去多数派却未退位的领导者数',
+  unconfirmedLost: '丢失的未确认写入数',
+  slowestAnswerMs: '最慢应答的用时',
+  longestRepairMs: '最慢的日志修复的用时',
 };
+
+const isTime = (figure: FigureName): boolean => figure.endsWith('Ms');
+
+const amount = (figure: FigureName, value: number): string =>
+  `${formatMs(value)}${isTime(figure) ? ' ms' : ''}`;
+
+function comparative(figure: FigureName, isHigher: boolean): string {
+  if (isTime(figure)) return isHigher ? '更长' : '更短';
+  return isHigher ? '更多' : '更少';
+}
+
+const yesOrNo = (value: number): string => (value > 0 ? '是' : '否');
 
 const DISK_LOSSES = { log: '日志', term: '任期', data: '已保存的数据' };
 
@@ -33,7 +45,11 @@ export const zhSetupComparison: SetupComparisonWords = {
   cancel: '取消',
   notRepeatable: '这次运行无法重复',
   yourRun: '你的运行',
-  rows: { without: '你的运行', with: '改动后' },
+  originalRun: '原来的运行',
+  withSeed: (seed) => `原设置，种子 ${seed}`,
+  rows: { without: '改动前', with: '改动后' },
+  twoClocks: '两次运行的领导者当选时间不同，所以各有自己的时钟。',
+  backToOwnPair: '回到最初的两次运行',
   continueHere: '从这里继续',
   continueIn: (label) => `从这里继续：${label}`,
   inRun: (label, text) => `${label}：${text}`,
@@ -55,39 +71,63 @@ export const zhSetupComparison: SetupComparisonWords = {
     several: (count) => `改动 ${count} 项设置时`,
     sentence: (label) => `这是${label}的运行。`,
   },
-  verdict: (label, result) => `${label}，${RESULTS[result]}`,
-  noDifference: '这项改动没有影响领导者、选举和客户端的请求。',
-  noClearDifference: '一些细节不同，但下面的数字没有明显变好或变差。',
-  otherRandomFaults: '两次运行的随机故障也不同，所以差别可能出于偶然。',
+  trials: (remaining, played) =>
+    `${remaining} 次试验${remaining < played ? `（另有 ${played - remaining} 次未计入）` : ''}`,
+  breaches: { violation: '违反了安全性质', confirmedLost: '丢失了已确认的写入' },
+  verdict: {
+    pending: '正在用其他种子重复这两次运行，看看通常会怎样…',
+    effects: (label, clauses) => `${label}，${clauses.join('，但')}`,
+    effect: (figure, isHigher, isUsual) =>
+      `${FIGURES[figure]}${isUsual ? '通常' : '有时'}${comparative(figure, isHigher)}`,
+    medians: (trials, figure, after, before) => {
+      const other = after === before ? '与原来相同' : `原来是 ${amount(figure, before)}`;
+      return `${trials === null ? '' : `在 ${trials}中，`}${FIGURES[figure]}的中位数是 ${amount(figure, after)}，${other}。`;
+    },
+    mediansAlone: (trials, figure, after, before) =>
+      `在 ${trials}中，中位数是 ${amount(figure, after)}，原来是 ${amount(figure, before)}。`,
+    agreement: (figure, isHigher, count, all) =>
+      `${count === all ? '每一次都' : `其中 ${count} 次`}${comparative(figure, isHigher)}。`,
+    counts: (figure, isHigher, often, seldom, trials) =>
+      `在 ${trials}中，${FIGURES[figure]}有 ${often} 次${comparative(figure, isHigher)}，${seldom} 次${comparative(figure, !isHigher)}。`,
+    luck: (cause) =>
+      `下面两次运行的结果相反，这是出于偶然${cause === undefined ? '' : `：${cause}`}。`,
+    luckIn: (figure, isHigher, cause) =>
+      `下面的第二次运行中${FIGURES[figure]}${comparative(figure, isHigher)}，这是出于偶然${cause === undefined ? '' : `：${cause}`}。`,
+    unclear: (label) => `${label}，没有明显差别`,
+    same: (trials) => `在 ${trials}中，两种设置的各项数字都相同。`,
+    mayBeLuck: '下面的差别可能出于偶然。',
+    unsafe: (label, breach, count, trials) => `${label}，${trials}中有 ${count} 次${breach}`,
+    unsafeBefore: (count) => `使用原设置时有 ${count} 次。`,
+    alsoUnsafe: (breach, after, before) => `有 ${after} 次${breach}，原来是 ${before} 次。`,
+    rare: (count) => `这很少见：用其他种子做的 ${count} 次试验中都没有发生。`,
+    none: (label) => `${label}：只有一个例子，不能下结论`,
+    'too-long': (count) => `这次运行太长，无法用另外 ${count} 个种子重复，所以差别可能出于偶然。`,
+    'by-hand': () => '有消息是手动选择的，换了种子就没有这条消息，所以差别可能出于偶然。',
+    tooFew: (remaining, played, action) =>
+      `${played} 次试验中，${remaining === 0 ? '没有一次' : `只有 ${remaining} 次`}能重复这些操作。最常见的原因是${action === null ? '所需的领导者没有当选' : `“${action}”无法执行，或落在了其他角色上`}。`,
+  },
+  plot: {
+    label: '使用其他种子的试验。按 Enter 显示其中一次。',
+    setups: { without: ['原设置'], with: ['改动后的设置', '改动后'] },
+    heading: (name, result) => `${name}：${result}`,
+    median: (figure, value) => `中位数 ${amount(figure, value)}`,
+    share: (count, all) => `${all} 次中有 ${count} 次`,
+    yesOrNo,
+    axis: (figure) => `${FIGURES[figure]}${isTime(figure) ? '（ms）' : ''}。每个点是一次试验。`,
+    shown: '显示的运行',
+    pair: (seed, figure, after, before) => {
+      const [changed, original] = [after, before].map((value) =>
+        figure === 'violation' ? yesOrNo(value) : amount(figure, value),
+      );
+      return `显示种子 ${seed}：改动前 ${original}，改动后 ${changed}`;
+    },
+  },
   otherAction: {
-    role: (action, node, role) => `与你的运行不同，执行“${action}”时 ${node} ${ROLES[role]}。`,
-    impossible: (action) => `与你的运行不同，“${action}”无法执行。`,
+    role: (action, node, role) => `执行“${action}”时 ${node} ${ROLES[role]}`,
+    impossible: (action) => `“${action}”无法执行`,
+    sentence: (clause) => `在下面的第二次运行中，${clause}。`,
   },
-  sentences: (texts) => texts.join(''),
-  differences: {
-    violated: (property) => spaced(`违反了${property}。`),
-    notViolated: (property) => spaced(`不再违反${property}。`),
-    confirmedLost: (after, before) =>
-      `${some(after, '个')}已确认的写入丢失，${earlier(before, '个')}。`,
-    diskLoss: (after, before) =>
-      `${some(after, '台')}服务器在宕机时丢失数据，${earlier(before, '台')}。`,
-    newDiskLoss: (kind, nodes) => `${list(nodes)} 宕机时丢失了${DISK_LOSSES[kind]}。`,
-    blockedMs: (after, before) =>
-      `${after === 0 ? '写入没有受阻' : `写入受阻 ${formatMs(after)} ms`}，${earlier(before, 'ms')}。`,
-    stillBlocked: (after, before) =>
-      `写入到结束时仍未恢复，共受阻 ${formatMs(after)} ms，${earlier(before, 'ms')}。`,
-    failedRequests: (after, before) => `${some(after, '个')}请求失败，${earlier(before, '个')}。`,
-    elections: (after, before) => `${some(after, '次')}选举，${earlier(before, '次')}。`,
-    cutOffLeaders: (after, before) =>
-      `结束时${some(after, '个')}失去多数派的领导者，${earlier(before, '个')}。`,
-    resigned: (node) => `${node} 失去多数派后退位，而不是继续以领导者自居。`,
-    unconfirmedLost: (after, before) =>
-      `${some(after, '个')}未确认的写入丢失，${earlier(before, '个')}。`,
-    slowestAnswerMs: (after, before) =>
-      `最慢的应答用时 ${formatMs(after)} ms，原来是 ${formatMs(before)} ms。`,
-    longestRepairMs: (after, before) =>
-      `最长的日志修复用时 ${formatMs(after)} ms，原来是 ${formatMs(before)} ms。`,
-  },
+  sentences: (texts) => texts.filter(Boolean).join(''),
   leaders: {
     none: '没有领导者',
     throughout: (node) => `${node} 始终是领导者`,
@@ -100,16 +140,16 @@ export const zhSetupComparison: SetupComparisonWords = {
       count === 0
         ? '没有选举'
         : `${formatMs(count)} 次选举${won < count ? `（${formatMs(won)} 次成功）` : ''}`,
-    neverBlocked: '写入没有受阻',
-    blocked: (ms, isAtEnd) =>
-      `写入受阻${ms === null ? '一段时间' : ` ${formatMs(ms)} ms`}${isAtEnd ? '，结束时仍未恢复' : ''}`,
+    alwaysLed: '始终有可用的领导者',
+    leaderless: (ms, isAtEnd) =>
+      `${ms === null ? '一段时间' : `${formatMs(ms)} ms `}无可用领导者${isAtEnd ? '，结束时仍没有' : ''}`,
     nothingLost: '没有丢失数据',
     confirmedLost: (count) => `${formatMs(count)} 个已确认的写入丢失`,
     unconfirmedLost: (count) => `${formatMs(count)} 个未确认的写入丢失`,
     diskLoss: (kind, nodes) => `${list(nodes)} 丢失了${DISK_LOSSES[kind]}`,
-    otherRandomFaults: '随机故障不同',
   },
   details: {
+    violated: (property) => spaced(`违反了${property}。`),
     cutOffLeaders: (nodes) => `${list(nodes)} 仍以领导者自居，但无法与多数派通信。`,
     resigned: (node) => `${node} 因为失去多数派而退位。`,
     failed: (refused, unanswered, all) => {

@@ -66,7 +66,7 @@ export const zhStory: StoryWords = {
       unanswered: (ms) => (ms === null ? '没有应答' : `等了 ${ms} 毫秒，没有应答`),
     },
     last: (end) => `（最后一个请求：${end}）`,
-    leaderless: (ms) => `有 ${ms} 毫秒没有能工作的领导者`,
+    leaderless: (ms) => `有 ${ms} 毫秒无可用领导者`,
     outage: (ms) => `有 ${ms} 毫秒没有任何写入得到确认`,
     outageDetail: (refused) =>
       `从上一次确认到下一次确认${refused === 0 ? '' : `，其间 ${refused} 个写请求被拒绝`}`,

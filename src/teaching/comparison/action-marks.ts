@@ -1,9 +1,14 @@
-import type { CommandInRun, RepeatedCommand } from '../../core/history/repeat-branch.js';
+import {
+  refusalOf,
+  type CommandInRun,
+  type RepeatedCommand,
+} from '../../core/history/repeat-branch.js';
 import type { NodeId } from '../../core/raft/node.js';
 import { roleOrStatusOf, type RoleOrStatus } from '../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { CommandRefusalReason } from '../../core/simulation/facts.js';
 import { findServer } from '../../core/simulation/world.js';
+import { targetsOf } from '../trials/server-mapping.js';
 
 /** How an action differs from what the user did. */
 export type ActionNote =
@@ -18,9 +23,6 @@ export interface ActionMark {
   readonly note: ActionNote | null;
 }
 
-export const refusalOf = ({ after }: CommandInRun): CommandRefusalReason | null =>
-  after?.event.facts.find((fact) => fact.kind === 'command-refused')?.reason ?? null;
-
 /** Lists the marks of one of the two runs, whose times are `offset` ms later than the comparison's. */
 export const listActionMarks = (
   commands: readonly RepeatedCommand[],
@@ -30,13 +32,20 @@ export const listActionMarks = (
   commands.map((repeated) => ({
     at: repeated[side].at - offset,
     command: repeated.command,
-    note: findNote(repeated, repeated[side]),
+    note: findOmission(repeated[side]) ?? findOtherRole(repeated, repeated[side]),
   }));
 
-function findNote({ command, original }: RepeatedCommand, shown: CommandInRun): ActionNote | null {
+/** Returns the note of an action that was not carried out. */
+export function findOmission(shown: CommandInRun): ActionNote | null {
   if (shown.after === null) return { kind: 'left-out' };
   const reason = refusalOf(shown);
-  if (reason !== null) return { kind: 'impossible', reason };
+  return reason === null ? null : { kind: 'impossible', reason };
+}
+
+function findOtherRole(
+  { command, original }: RepeatedCommand,
+  shown: CommandInRun,
+): ActionNote | null {
   const changed = targetsOf(command).flatMap((node) => {
     const [was, role] = [roleBefore(original, node), roleBefore(shown, node)];
     return role === undefined || role === was ? [] : { node, role, was };
@@ -48,11 +57,4 @@ function findNote({ command, original }: RepeatedCommand, shown: CommandInRun): 
 function roleBefore({ before }: CommandInRun, node: NodeId): RoleOrStatus | undefined {
   const server = findServer(before.world, node);
   return server && roleOrStatusOf(server);
-}
-
-/** Lists the servers that a command names. */
-function targetsOf(command: SimulationCommand): readonly NodeId[] {
-  if (command.do === 'partition') return command.groups.flat();
-  const named: Partial<Record<'do' | 'node' | 'from' | 'to', string | null>> = command;
-  return [named.node, named.from, named.to].filter((id) => typeof id === 'string');
 }

@@ -1,46 +1,42 @@
 /* Plays a run a second time with another setup, and prepares both runs for a comparison. */
+import { sum } from 'd3-array';
 import type { Moment } from '../../core/history/moment.js';
 import {
+  refusalOf,
   repeatBranch,
   type BranchOfRun,
   type RepeatedCommand,
 } from '../../core/history/repeat-branch.js';
+import { RUN_FILE_LIMITS } from '../../core/history/run-file-limits.js';
 import { Run } from '../../core/history/run.js';
-import type { SimulationCommand } from '../../core/simulation/command.js';
 import type { SetupChange, World } from '../../core/simulation/world.js';
 import { scaleProgress } from '../../core/util/progress-generators.js';
 import { SCENARIO_LIMITS } from '../scenarios/expectation-validators.js';
-import { listActionMarks, refusalOf, type ActionMark } from './action-marks.js';
-import { haveDifferentRandomFaults, mayHaveRandomFaults } from './random-fault-difference.js';
-import { summarizeRun, type RunSummary } from './run-summary.js';
+import { listActionMarks } from './action-marks.js';
+import { changedCluster, changedCommand } from './apply-change.js';
+import { planComparison, type ComparisonPlan } from './comparison-plan.js';
+import { playPair } from './comparison-trials.js';
+import { momentAt, pairOfRuns, type ComparedBranch, type RunPair } from './run-pair.js';
 
-/** A branch that a comparison draws. Its times are `offset` ms later than those of the comparison's clock. */
-export interface ComparedBranch extends BranchOfRun {
-  readonly offset: number;
-}
-
-export interface SummarizedBranch extends ComparedBranch {
-  readonly marks: readonly ActionMark[];
-  readonly summary: RunSummary;
-  /** The time that the summary covers, in ms. */
-  readonly duration: number;
-}
-
-/** A run and its repetition. The clock is that of the original, and both are shown from `from` to `to`, in ms. */
-export interface SetupComparison {
+/** Two runs that differ in their setup, and the plan for more such pairs. */
+export interface SetupComparison extends RunPair {
   readonly change: SetupChange;
-  /** The user's run. It is a copy, so that playing it on changes nothing for the user. */
-  readonly without: SummarizedBranch;
-  readonly with: SummarizedBranch;
-  readonly from: number;
-  readonly to: number;
-  readonly hasOtherRandomFaults: boolean;
-  /** The shorter of the two setups' intervals, in ms. */
-  readonly heartbeatInterval: number;
+  /** The seed of a trial. It is null for the user's run, which is a copy, so that playing it on changes nothing for the user. */
+  readonly seed: number | null;
+  /** False if only a script has acted, as in a scenario. */
+  readonly hasUserActed: boolean;
+  /** It is null if messages were chosen by hand, because no other seed has those messages. */
+  readonly plan: ComparisonPlan | null;
 }
 
 /** Why a run cannot be repeated. */
-export type RepeatObstacle = 'live' | 'recorded' | 'other-servers' | 'chosen-messages' | 'too-long';
+export type RepeatObstacle =
+  | 'live'
+  | 'recorded'
+  | 'other-servers'
+  | 'chosen-messages'
+  | 'too-long'
+  | 'other-seed';
 
 /** The time for an action's result is this many election timeouts: one until a fault is noticed, and one to react. */
 const TIMEOUTS_FOR_RESULT = 2;
@@ -51,15 +47,48 @@ const MIN_MS_FOR_RESULT = 1100;
 /** The comparison lasts at most this many times as long, if the user has watched on or a result is still open. */
 const MAX_EXTENSION = 3;
 const STEPS_PER_WAIT = 4;
-/** The share of the chart that lies before the first action. */
-const LEAD_IN = 0.04;
+/** After this many events, their rate so far says whether a run will exceed the limit. */
+const EVENTS_FOR_FORECAST = 100_000;
+
+class TooLongError extends Error {}
 
 /** Repeats the last cluster of a branch with a changed setup. Yields its progress from 0 to 1. */
 export function* compareSetups(
   own: BranchOfRun,
   change: SetupChange,
 ): Generator<number, SetupComparison | RepeatObstacle> {
-  if (own.run.isRecorded) return 'recorded';
+  try {
+    return own.run.isRecorded ? 'recorded' : yield* repeatWithChange(own, change);
+  } catch (error) {
+    if (error instanceof TooLongError) return 'too-long';
+    throw error;
+  }
+}
+
+/**
+ * Returns a comparison with the pair of runs that a trial has under a seed. The user's own seed gives the user's run.
+ * Yields its progress from 0 to 1.
+ */
+export function* compareUnderSeed(
+  own: SetupComparison,
+  seed: number | undefined,
+): Generator<number, SetupComparison | RepeatObstacle> {
+  if (seed === undefined || seed === own.without.run.origin.seed) return own;
+  if (own.plan === null) return 'chosen-messages';
+  const work = playPair(own.plan, seed);
+  let step = work.next();
+  for (let events = 0; step.done !== true; step = work.next()) {
+    if (++events > RUN_FILE_LIMITS.events) return 'too-long';
+    yield Math.min(1, events / (own.plan.events + 1));
+  }
+  const pair = step.value;
+  return 'obstacle' in pair ? 'other-seed' : { ...own, ...pair, seed };
+}
+
+function* repeatWithChange(
+  own: BranchOfRun,
+  change: SetupChange,
+): Generator<number, SetupComparison | RepeatObstacle> {
   const original = { run: own.run.copy(), branch: own.branch, offset: 0 };
   const { actions } = own.run.branch(own.branch);
   // The user's first action cancels the script, so only a run without one can have commands to come.
@@ -80,14 +109,14 @@ export function* compareSetups(
     from: original.run.at(own.branch, Math.max(0, begun - 1)),
     end,
     alignsAt: listWinsToAlign(momentAt(original, end), begun, firstAction ?? 0, lastAt),
-    adapt: (command) => withChange(command, change),
+    adapt: (command) => changedCommand(command, change),
   });
-  const { shift, commands } = yield* scaleProgress(repeating, 0.1, 0.8);
+  const { shift, commands } = yield* scaleProgress(limitEvents(repeating, target), 0.1, 0.9);
   if (commands.some(lacksItsMessage)) return 'chosen-messages';
   const repetition = { ...target, offset: shift };
   const branches = [original, repetition] as const;
   const step = Math.ceil(wait / STEPS_PER_WAIT);
-  const to = yield* scaleProgress(playToResults(branches, end, step, limit), 0.8, 0.9);
+  const to = yield* scaleProgress(playToResults(branches, end, step, limit), 0.9, 1);
 
   // Scripted commands before the user's first action only prepare the cluster.
   const shown = commands.filter(
@@ -98,33 +127,24 @@ export function* compareSetups(
     original: { at: time, before: start },
     repetition: { at: time, before: target.run.atTime(target.branch, time) },
   };
-  const summarize = (one: ComparedBranch, side: 'original' | 'repetition'): SummarizedBranch => ({
+  const sideOf = (one: ComparedBranch, side: 'original' | 'repetition') => ({
     ...one,
     marks: listActionMarks(shown, side, one.offset),
-    summary: summarizeRun(first[side], momentAt(one, to), to + one.offset),
-    duration: to + one.offset - first[side].at,
+    start: first[side],
   });
-  const firstAt = Math.min(first.original.at, first.repetition.at - shift);
-  // The chart begins a little earlier, but not during an election that the summaries leave out.
-  const ledSince = first.original.before.record.leaderless.last()?.end?.at ?? time;
-  const from = Math.min(
-    firstAt,
-    Math.max(ledSince, Math.floor(firstAt - LEAD_IN * (to - firstAt))),
+  const sides = [sideOf(original, 'original'), sideOf(repetition, 'repetition')] as const;
+  const events = sum(
+    sides,
+    (side) => momentAt(side, to).world.events - side.start.before.world.events,
   );
-  const hasOtherRandomFaults =
-    mayHaveRandomFaults(start.world, commands) &&
-    (yield* scaleProgress(haveDifferentRandomFaults(branches, firstAt, to), 0.9, 1));
+  const { origin } = own.run;
+  const played = { origin, start, end: momentAt(original, to), to, commands, firstAction, events };
   return {
+    ...pairOfRuns(...sides, to),
     change,
-    without: summarize(original, 'original'),
-    with: summarize(repetition, 'repetition'),
-    from,
-    to,
-    hasOtherRandomFaults,
-    heartbeatInterval: Math.min(
-      tip.world.settings.heartbeatInterval,
-      change.settings?.heartbeatInterval ?? Infinity,
-    ),
+    seed: null,
+    hasUserActed: firstAction !== undefined,
+    plan: planComparison(played, change, wait),
   };
 }
 
@@ -141,33 +161,20 @@ function timeForResult({ settings }: World, change: SetupChange): number {
 function startRepetition(
   { run, branch }: BranchOfRun,
   { world }: Moment,
-  { settings, ...cluster }: SetupChange,
+  change: SetupChange,
 ): BranchOfRun {
   if (world.events === 0) {
     const { agenda: _, ...origin } = run.origin;
-    const changed = { ...origin, ...cluster, settings: { ...origin.settings, ...settings } };
-    return { run: new Run(changed), branch: 0 };
+    return { run: new Run(changedCluster(origin, change)), branch: 0 };
   }
   const copy = run.copy();
   const { id, tip } = copy.fork(branch, world.events - 1);
+  const { settings } = change;
   if (settings !== undefined) {
     const command = { do: 'configure', settings } as const;
     copy.addActionInsteadOfScript(id, tip, { at: world.time, command, scripted: true });
   }
   return { run: copy, branch: id };
-}
-
-/** Keeps a command from undoing the change. Returns null if nothing is left of the command. */
-function withChange(
-  command: SimulationCommand,
-  { settings = {}, ...cluster }: SetupChange,
-): SimulationCommand | null {
-  if (command.do === 'cluster') return { ...command, ...cluster };
-  if (command.do !== 'configure') return command;
-  const all = Object.entries(command.settings);
-  const kept = all.filter(([name]) => !(name in settings));
-  if (kept.length === all.length) return command;
-  return kept.length === 0 ? null : { ...command, settings: Object.fromEntries(kept) };
 }
 
 /**
@@ -190,15 +197,34 @@ function listWinsToAlign(
 const lacksItsMessage = ({ original, repetition }: RepeatedCommand): boolean =>
   refusalOf(repetition) === 'no-such-message' && refusalOf(original) === null;
 
-const momentAt = ({ run, branch, offset }: ComparedBranch, time: number): Moment =>
-  run.atTime(branch, time + offset);
+/** Passes on work that extends a branch. Throws a `TooLongError` once a run's limit on events is in sight. */
+function* limitEvents<Result>(
+  work: Generator<number, Result>,
+  { run, branch }: BranchOfRun,
+): Generator<number, Result> {
+  const countEvents = (): number => run.branch(branch).tip.world.events;
+  const before = countEvents();
+  for (;;) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+    const added = countEvents() - before;
+    if (added >= EVENTS_FOR_FORECAST && before + added / step.value > RUN_FILE_LIMITS.events)
+      throw new TooLongError();
+    yield step.value;
+  }
+}
 
 /** Extends a branch to a time on the comparison's clock. Yields its progress from 0 to 1. */
-function* playTo({ run, branch, offset }: ComparedBranch, time: number): Generator<number, void> {
-  for (let { tip } = run.branch(branch); run.nextAt(branch, tip) <= time + offset;) {
-    tip = run.next(branch, tip);
-    yield tip.world.time / Math.max(1, time + offset);
+function playTo(compared: ComparedBranch, time: number): Generator<number, void> {
+  const { run, branch, offset } = compared;
+  function* play(): Generator<number, void> {
+    let { tip } = run.branch(branch);
+    for (const from = tip.world.time; run.nextAt(branch, tip) <= time + offset;) {
+      tip = run.next(branch, tip);
+      yield (tip.world.time - from + 1) / (time + offset - from + 1);
+    }
   }
+  return limitEvents(play(), compared);
 }
 
 /** Plays on in steps for as long as a result is open in either branch, and returns the time reached. Times in ms. */

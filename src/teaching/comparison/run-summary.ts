@@ -29,8 +29,8 @@ export interface RunSummary {
   readonly elections: number;
   readonly wonElections: number;
   /** The total time without a working leader. It is null if deliveries by hand have stopped the clock meanwhile. */
-  readonly blockedMs: number | null;
-  readonly isBlockedAtEnd: boolean;
+  readonly leaderlessMs: number | null;
+  readonly isLeaderlessAtEnd: boolean;
   /** The writes that a client saw confirmed. */
   readonly confirmed: number;
   /** The confirmed writes that no server has at the end. */
@@ -81,8 +81,8 @@ export function summarizeRun(
     leaders: [findLeader(start.before.world)?.id ?? [], winners].flat(),
     elections: countElections(starts, wins),
     wonElections: winners.length,
-    blockedMs: sumBlockedTime(end, from, { at: to, event: world.events }),
-    isBlockedAtEnd: record.leaderless.last()?.end === null,
+    leaderlessMs: sumLeaderlessTime(end, from, { at: to, event: world.events }),
+    isLeaderlessAtEnd: record.leaderless.last()?.end === null,
     ...countLostWrites(allCalls, end),
     diskLoss: findDiskLoss(
       end,
@@ -119,7 +119,7 @@ function countElections(
   );
 }
 
-function sumBlockedTime(
+function sumLeaderlessTime(
   { record, deliveries }: Moment,
   from: EventTime,
   to: EventTime,

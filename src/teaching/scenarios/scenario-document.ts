@@ -26,8 +26,8 @@ import {
   throwUnexpectedValue,
   type Validator,
 } from '../../core/history/validation.js';
-import { setupChangeValidator } from '../../core/history/run-validators.js';
-import type { SetupChange } from '../../core/simulation/world.js';
+import { comparisonChoiceValidator } from '../../core/history/run-validators.js';
+import type { ComparisonChoice } from '../../core/simulation/world.js';
 import type { Expectation } from './expectation.js';
 import { expectationsValidator, SCENARIO_LIMITS } from './expectation-validators.js';
 import { checkStopTimes, scenarioStopFieldsValidator } from './scenario-stops.js';
@@ -52,7 +52,7 @@ export interface ScenarioDocument extends RunWithSavedView {
   /** How the run was drawn when it was saved. It overrides the choices of its stops. */
   readonly picture?: PictureStyle;
   /** The run opens as a comparison with its repetition under this other setup. */
-  readonly compare?: SetupChange;
+  readonly compare?: ComparisonChoice;
   /** Earliest opening time in ms. Everything before is played first. */
   readonly from?: number;
   /** The number of the last event to play at the time `from`. Default: all events of that millisecond. */
@@ -231,7 +231,7 @@ const descriptionValidator = objectValidator({
   watch: orNull(localizedTextValidator(SCENARIO_LIMITS.watch)),
   says: orNull(boundedStringValidator(SCENARIO_LIMITS.says)),
   picture: orNull(pictureStyleValidator),
-  compare: orNull(setupChangeValidator),
+  compare: orNull(comparisonChoiceValidator),
   version: orNull(boundedStringValidator(SCENARIO_LIMITS.version)),
   challenge: orNull(challengeValidator),
   test: validatorWithDefault(false, booleanValidator),

@@ -3,11 +3,8 @@ import { Run } from '../../../src/core/history/run.js';
 import { isInFlight } from '../../../src/core/simulation/exchange.js';
 import { createWorld, findLeader, type Origin } from '../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../src/core/util/progress-generators.js';
-import {
-  compareSetups,
-  type SummarizedBranch,
-} from '../../../src/teaching/comparison/compare-setups.js';
-import { compareSummaries } from '../../../src/teaching/comparison/compare-summaries.js';
+import { compareSetups } from '../../../src/teaching/comparison/compare-setups.js';
+import type { SummarizedBranch } from '../../../src/teaching/comparison/run-pair.js';
 import { changeForCure } from '../../../src/teaching/comparison/cure-change.js';
 import { compareOrThrow, playOwnRun } from '../../support/compared-runs.js';
 
@@ -39,23 +36,6 @@ describe('a run that is repeated with another setup', () => {
     expect(compared.with.offset).toBeGreaterThan(800);
   });
 
-  it('is no better for a repair that only met an earlier heartbeat', () => {
-    const own = playOwnRun({ seed: 30 }, (_, [node = '']) => [
-      [700, { do: 'kill', node }],
-      [800, WRITE],
-      [1300, { do: 'restart', node }],
-    ]);
-    const compared = compareOrThrow(own, PRE_VOTE);
-    const times = [compared.without, compared.with].map(({ summary }) => summary.longestRepairMs);
-    expect(times).toEqual([107, 3]);
-    expect(compareSummaries(compared).result).toBe('similar');
-    const withQuickHeartbeats = compareOrThrow(own, { settings: { heartbeatInterval: 10 } });
-    expect(compareSummaries(withQuickHeartbeats)).toMatchObject({
-      result: 'better',
-      differences: [{ measure: 'longestRepairMs' }],
-    });
-  });
-
   it('has the same first leader, even if another server would have won', () => {
     const change = { ...PRE_VOTE, settings: { latency: [30, 70] } } as const;
     const forced = Array.from({ length: 12 }, (_, seed) => {
@@ -85,7 +65,7 @@ describe('a run that is repeated with another setup', () => {
     const own = playOwnRun({ seed: 1 }, (node) => [[700, { do: 'kill', node }]]);
     while (own.run.branch(0).tip.world.time < 30_000) own.run.next(0, own.run.branch(0).tip);
     const compared = compareOrThrow(own, LONG_TIMEOUTS);
-    expect(compared.with.summary).toMatchObject({ wonElections: 1, isBlockedAtEnd: false });
+    expect(compared.with.summary).toMatchObject({ wonElections: 1, isLeaderlessAtEnd: false });
     expect(compared.to).toBe(700 + 3 * 4200);
   });
 
@@ -143,10 +123,16 @@ describe('a run that is repeated with another setup', () => {
     expect(compareSetups({ run, branch: 0 }, PRE_VOTE).next().value).toBe('too-long');
   });
 
-  it('says whether the random faults differ', () => {
-    const own = playOwnRun({ seed: 1 }, () => [[700, { do: 'weather', strength: 0.2 }]]);
-    expect(compareOrThrow(own, PRE_VOTE).hasOtherRandomFaults).toBe(true);
-    expect(compareOrThrow(own, { capabilities: ['sessions'] }).hasOtherRandomFaults).toBe(false);
+  it('is refused early if it would have more events than a run may have', { tags: 'slow' }, () => {
+    const settings = { heartbeatInterval: 10_000, electionTimeout: [30_000, 60_000] } as const;
+    const own = playOwnRun({ seed: 3, nodes: 9, settings }, () => [
+      [100_000, WRITE],
+      [12_000_000, WRITE],
+    ]);
+    const work = compareSetups(own, { settings: { heartbeatInterval: 10 } });
+    let [steps, step] = [0, work.next()];
+    for (; step.done !== true && steps < 200_000; steps++) step = work.next();
+    expect(step.value).toBe('too-long');
   });
 });
 
@@ -161,7 +147,7 @@ describe('a cure', () => {
     const change = changeForCure(cure, own.run.branch(0).tip.world)!;
     expect(change).toEqual({ settings: { electionTimeout } });
     const { without, with: cured } = compareOrThrow(own, change);
-    expect(cured.summary.isBlockedAtEnd).toBe(false);
+    expect(cured.summary.isLeaderlessAtEnd).toBe(false);
     expect(cured.summary.elections).toBeLessThan(without.summary.elections / 3);
   });
 

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import type { BranchOfRun } from '../../../src/core/history/repeat-branch.js';
 import { Run } from '../../../src/core/history/run.js';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
-import { compareSummaries } from '../../../src/teaching/comparison/compare-summaries.js';
 import { arbitraryCapabilities } from '../../support/capability-fault-scripts.js';
 import { compareOrThrow } from '../../support/compared-runs.js';
 import { arbitraryMixedScript, playMixedScript } from '../../support/mixed-runs.js';
@@ -27,25 +26,22 @@ function eventsOf({ run, branch }: BranchOfRun, to: number): readonly string[] {
 function repeatUnchanged(own: BranchOfRun): readonly [repetition: object, original: object] {
   const data = own.run.toData();
   const comparison = compareOrThrow(own, {});
-  const { without, with: repeated, to, hasOtherRandomFaults } = comparison;
-  const { marks, offset } = repeated;
-  const { result } = compareSummaries(comparison);
+  const { without, with: repeated, to } = comparison;
+  const { marks, offset, summary } = repeated;
   return [
     {
       data: own.run.toData(),
       events: eventsOf(repeated, to),
       marks,
       offset,
-      result,
-      hasOtherRandomFaults,
+      summary,
     },
     {
       data,
       events: eventsOf(own, to),
       marks: without.marks,
       offset: 0,
-      result: 'same',
-      hasOtherRandomFaults: false,
+      summary: without.summary,
     },
   ];
 }

@@ -6,6 +6,7 @@ import { currentPageMode, type PageMode } from '../modes/page-modes.js';
 import type { createOpenRunActions } from './open-run-actions.js';
 import type { ViewActions } from './view-actions.js';
 import { isClassItem, isOnClassDetour } from '../modes/class-item.js';
+import { isSameComparison } from '../modes/comparison-mode.js';
 
 type Actions = ViewActions &
   BranchActions &
@@ -33,7 +34,8 @@ export function createExitActions({ getState: get }: StoreApi<AppState>, actions
   function exit(): void {
     const mode = currentPageMode(get());
     if (mode === null) return;
-    const closesItem = mode === 'comparison' && get().comparison === get().activeClass?.comparison;
+    const closesItem =
+      mode === 'comparison' && isSameComparison(get().activeClass?.comparison, get().comparison);
     leave[mode]();
     // Sheets and comparisons replace each other, so a class's logs or comparison must be shown again.
     if (!closesItem && currentPageMode(get()) === 'presenting' && isClassItem(get()))

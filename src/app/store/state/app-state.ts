@@ -30,7 +30,7 @@ import type { ScenarioOutline, StoryStop } from '../../../teaching/scenarios/sto
 import type { ClientReply } from '../../../core/server/raft-server.js';
 import type { SimulationCommand } from '../../../core/simulation/command.js';
 import type { Exchange, ExchangeFailure } from '../../../core/simulation/exchange.js';
-import type { SetupChange, World } from '../../../core/simulation/world.js';
+import type { ComparisonChoice, World } from '../../../core/simulation/world.js';
 import type { LogSheet } from '../../../teaching/log-questions/log-sheet.js';
 import type { UserActionName } from '../../../i18n/command-labels.js';
 import type { Preferences } from './preferences.js';
@@ -42,7 +42,7 @@ import type { Headline } from '../../../i18n/phrases.js';
 import type { MomentId, MomentOnBranch } from './moment-id.js';
 
 /** What a comparison is about: a capability's prepared runs, or the open run with a change to its setup. */
-export type ComparisonSubject = CapabilityName | SetupChange;
+export type ComparisonSubject = CapabilityName | ComparisonChoice;
 
 /** The selected element. A message stays selected after its arrival, in its last state. */
 export type DiagramSelection =

@@ -154,9 +154,9 @@ function findSplit(
 ): Failure | null {
   const { world } = context;
   const { term } = election;
-  const elections = [election, ...rivalsOf(election, open)].filter(
-    (one) => !isOutOfReach(one, world),
-  );
+  const rivals = rivalsOf(election, open);
+  if (rivals.length === 0) return null;
+  const elections = [election, ...rivals].filter((one) => !isOutOfReach(one, world));
   const divided =
     elections.length > 1 && elections.includes(election) && findDividedVotes(term, context);
   if (!divided) return null;

@@ -1,8 +1,6 @@
-import type { RaftNode } from '../../raft/node.js';
-import { hasQuorum, voterSetsOf } from '../../raft/quorum.js';
 import type { Fact } from '../../simulation/facts.js';
-import { nodesConnectedTo } from '../../simulation/reachable-nodes.js';
-import { rulesOf, type World } from '../../simulation/world.js';
+import { findWorkingLeader } from '../../simulation/reachable-nodes.js';
+import type { World } from '../../simulation/world.js';
 import { PersistentList } from '../../util/persistent-list.js';
 import type { EventTime } from '../event-age.js';
 import { factTrait } from '../fact-traits.js';
@@ -19,17 +17,7 @@ export interface LeaderlessPeriod {
 
 type Periods = PersistentList<LeaderlessPeriod>;
 
-/** True if a leader can exchange messages with a majority that has not moved on to a later term. */
-function hasWorkingLeader(world: World): boolean {
-  const isWorking = (leader: RaftNode): boolean => {
-    const connected = nodesConnectedTo(world, leader.id);
-    const followers = world.servers
-      .filter(({ id, node }) => connected.includes(id) && node.currentTerm <= leader.currentTerm)
-      .map(({ id }) => id);
-    return hasQuorum(voterSetsOf(leader), followers, rulesOf(world));
-  };
-  return world.servers.some(({ node }) => node.leadership !== null && isWorking(node));
-}
+const hasWorkingLeader = (world: World): boolean => findWorkingLeader(world) !== undefined;
 
 export const firstLeaderlessPeriods = (world: World): Periods =>
   hasWorkingLeader(world) ? PersistentList.empty : PersistentList.of([{ start: null, end: null }]);

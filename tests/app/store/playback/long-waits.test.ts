@@ -13,7 +13,7 @@ import type { SimulationCommand } from '../../../../src/core/simulation/command.
 import type { NumberRange } from '../../../../src/core/simulation/settings.js';
 import type { Origin } from '../../../../src/core/simulation/world.js';
 import { runGeneratorToEnd } from '../../../../src/core/util/progress-generators.js';
-import { hasCrash, runCrashTrials } from '../../../../src/teaching/timeouts/crash-trials.js';
+import { hasCrash, runCrashTrials } from '../../../../src/teaching/trials/crash-trials.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { crash, isolate, timeOut, write } from '../../../support/short-runs.js';
 import { playFramesUntil, stepThrough } from '../../../support/talks.js';

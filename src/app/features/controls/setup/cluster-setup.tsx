@@ -20,7 +20,8 @@ import {
   type SetupDraft,
 } from './setup-draft.js';
 import { TimingFields } from './timing-fields.js';
-import { hasActionsToRepeat, useComparisonOffer } from './use-comparison-offer.js';
+import { useComparisonOffer } from './use-comparison-offer.js';
+import { repeatableRunOf } from '../../../store/modes/comparison-mode.js';
 import { isFreePlay } from '../../../store/modes/mode-stack.js';
 import { openLastVisitRun, readLastVisitRun } from '../../../store/runs/last-visit-run.js';
 import { withInitialLogs } from '../../../store/state/setup-of.js';
@@ -48,9 +49,13 @@ export function ClusterSetupForm() {
     setDraft(isSameSetup(initial, changed) ? undefined : changed);
   }
   const settings = settingsToApply(before, draft);
-  const hasActed = useAppState(hasActionsToRepeat);
+  const repeatable = useAppState(repeatableRunOf);
   const offer = useComparisonOffer(before, draft);
-  const draftNote = hasActed ? words.compareNote : words.draftNote;
+  const draftNote = {
+    own: words.compareNote,
+    scenario: words.compareScenarioNote,
+    none: words.draftNote,
+  }[repeatable ?? 'none'];
   const obstacleId = useId();
   // The black button keeps the user's run if it can.
   const suggested = settings !== null ? 'apply' : offer?.obstacle === null ? 'compare' : 'start';
@@ -103,7 +108,9 @@ export function ClusterSetupForm() {
               title={offer.obstacle ? capabilityTexts.obstacles[offer.obstacle] : undefined}
               onClick={confirmWith(() => raftarium.setComparison(offer.change))}
             >
-              {capabilityTexts.compareWithMyRun}
+              {repeatable === 'scenario'
+                ? words.compareWithScenario
+                : capabilityTexts.compareWithMyRun}
             </button>
           )}
           {settings !== null && (

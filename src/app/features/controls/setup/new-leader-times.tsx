@@ -1,13 +1,11 @@
 import { useId, useMemo } from 'react';
 import type { World } from '../../../../core/simulation/world.js';
-import { withLinksOf } from '../../../../teaching/timeouts/crash-trials.js';
-import { useApp } from '../../../ui/app-context.js';
+import { withLinksOf } from '../../../../teaching/trials/crash-trials.js';
+import { useTrials } from '../trials/use-trials.js';
+import { CrashTrialPlot } from './crash-trial-plot.js';
 import { describeLinks, describeTrials, crashTrialsByDuration } from './describe-trials.js';
 import { useClusterSetupWords } from './number-field.js';
 import { runOriginOfDraft, toleratedFailures, type SetupDraft } from './setup-draft.js';
-import { TrialPlot } from './trial-plot.js';
-import { useCrashTrials } from './use-crash-trials.js';
-import { watchTrial } from './watch-trial.js';
 import './new-leader-times.css';
 
 interface Props {
@@ -33,25 +31,23 @@ export function LeaderFailoverTimePlot({ draft, world }: Props) {
 
 function Trials({ draft, world }: Props) {
   const words = useClusterSetupWords().newLeader;
-  const { raftarium } = useApp();
   const summaryId = useId();
   const origin = useMemo(() => withLinksOf(world, runOriginOfDraft(draft)), [draft, world]);
   const links = describeLinks(origin, words);
-  const latest = useCrashTrials(origin);
-  const isCurrent = latest?.origin === origin;
-  const crashes = crashTrialsByDuration(latest?.trials ?? []);
+  const latest = useTrials('crashes', origin);
+  const isCurrent = latest?.input === origin;
+  const crashes = crashTrialsByDuration(latest?.result ?? []);
   return (
     <>
       <p className="muted" id={summaryId} aria-live="polite" aria-busy={!isCurrent}>
-        {isCurrent ? describeTrials(latest.trials, words) : words.pending}
+        {isCurrent ? describeTrials(latest.result, words) : words.pending}
       </p>
       {latest !== null && crashes.length > 0 && (
-        <TrialPlot
+        <CrashTrialPlot
           trials={crashes}
-          origin={latest.origin}
+          origin={latest.input}
           isStale={!isCurrent}
           summaryId={summaryId}
-          onWatch={(trial, watched) => void watchTrial(raftarium, trial, watched)}
         />
       )}
       {links !== null && <p className="note">{links}</p>}

@@ -24,7 +24,7 @@ import {
   type RulePresetName,
   type SimulationSettings,
 } from '../../../../core/simulation/settings.js';
-import type { Origin, SetupChange, World } from '../../../../core/simulation/world.js';
+import type { ComparisonChoice, Origin, World } from '../../../../core/simulation/world.js';
 import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 
@@ -123,9 +123,9 @@ export function settingsToApply(
   return clusterOf(before) === clusterOf(draft) ? changedSettings(before, draft) : null;
 }
 
-/** Returns the changes that a comparison can try, or null if there are none. The seed always stays that of the run. */
-export function setupChangeOf(before: SetupDraft, draft: SetupDraft): SetupChange | null {
-  const { preset, capabilities } = draft;
+/** Returns the changes that a comparison can try, or null if there are none. A changed seed only chooses the shown pair. */
+export function comparisonChoiceOf(before: SetupDraft, draft: SetupDraft): ComparisonChoice | null {
+  const { preset, capabilities, seed } = draft;
   const settings = changedSettings(before, draft);
   const isSame = capabilities.toSorted().join() === before.capabilities.toSorted().join();
   const change = {
@@ -133,7 +133,8 @@ export function setupChangeOf(before: SetupDraft, draft: SetupDraft): SetupChang
     ...(!isSame && { capabilities }),
     ...(settings !== null && { settings }),
   };
-  return Object.keys(change).length === 0 ? null : change;
+  if (Object.keys(change).length === 0) return null;
+  return seed === before.seed ? change : { ...change, seed };
 }
 
 /** Returns a draft with the change that a comparison of the user's run shows, if one is open. */

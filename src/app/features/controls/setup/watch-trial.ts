@@ -3,7 +3,7 @@ import { clusterSetupWords } from '../../../../i18n/catalogs/cluster-setup.js';
 import { inAllLanguages } from '../../../../i18n/catalogs/in-all-languages.js';
 import type { ClusterSetupWords } from '../../../../i18n/en/cluster-setup.js';
 import type { ScenarioDocument } from '../../../../teaching/scenarios/scenario-document.js';
-import type { CrashTrial } from '../../../../teaching/timeouts/crash-trials.js';
+import type { CrashTrial } from '../../../../teaching/trials/crash-trials.js';
 import { DEFAULT_PLAYBACK_SPEED, PLAYBACK_SPEEDS } from '../../../store/state/playback-speeds.js';
 import { openRunDocumentWithProgress } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';

@@ -1,5 +1,5 @@
 import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
-import { describeActionMark } from './describe-setup-comparison.js';
+import { describeActionMark } from './describe-rows.js';
 import { useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { layOutActionMarks } from './action-mark-layout.js';

@@ -10,7 +10,8 @@ import { openScenario } from '../scenarios/open-scenario.js';
 import { Stage } from '../../../diagrams/stage/stage.js';
 import { ComparisonChart } from './comparison-chart.js';
 import { layOutComparisonChart } from './comparison-chart-layout.js';
-import type { PairedRuns, ComparisonSide } from './paired-runs.js';
+import type { PairedRuns } from './paired-runs.js';
+import type { ComparisonSide } from '../../../../teaching/comparison/run-pair.js';
 import type { ComparisonRowText } from './comparison-text.js';
 import { ComparisonLogs } from './comparison-logs.js';
 

@@ -1,5 +1,5 @@
 import type { ActionMark } from '../../../../teaching/comparison/action-marks.js';
-import type { ComparedBranch } from '../../../../teaching/comparison/compare-setups.js';
+import type { ComparedBranch } from '../../../../teaching/comparison/run-pair.js';
 import type { MessageFlight } from '../../../../teaching/explain/message-flights.js';
 import {
   collectSpaceTimeData,

@@ -170,30 +170,44 @@ function MessageLines({ data, layout }: Props) {
   });
 }
 
+/** A label on a lane moves this far to the right to find a free place. */
+const LABEL_SHIFTS_EM = [0, 0.35, 0.7, 1.4, 2.1, 2.8, 3.5, 4.5, 6];
+/** This much of a leader's bar stays visible before a label. */
+const LEADER_BAR_EM = 1.5;
+
 /** Labels each term where it begins on a lane. If space is short, the newest terms take priority. */
 function TermLabels({ data, layout }: Props) {
-  const { x, em, pitch, thick, middles, window } = layout;
-  const isBelow = pitch - thick >= 0.85 * em;
+  const { x, em, thick, middles, window, hasLabelsBelow: isBelow } = layout;
   const collisions = new CollisionMap({ ...layout, x: 0, y: -em, height: Infinity });
   // A term number that is drawn on its lane must avoid the event markers.
   for (const { at, node } of isBelow ? [] : shownEvents(data, layout)) {
     collisions.addBox(boxCenteredAt({ x: x(at), y: nodeLaneY(layout, node) ?? 0 }, em, 2));
   }
-  return data.lastMoment.timeline.lanes.map((lane, i) =>
-    roleRangesInWindow(lane, window)
+  const lanes = data.lastMoment.timeline.lanes.map((lane) => roleRangesInWindow(lane, window));
+  // It must also leave a candidate's bar visible, and the start of a leader's.
+  for (const [i, ranges] of (isBelow ? [] : lanes).entries()) {
+    for (const { from, to, role } of ranges) {
+      const width = Math.min(x(to) - x(from), role === 'leader' ? LEADER_BAR_EM * em : Infinity);
+      if (role === 'candidate' || role === 'leader')
+        collisions.addBox({ x: x(from), y: middles[i] ?? 0, width, height: 1 });
+    }
+  }
+  return lanes.map((ranges, i) =>
+    ranges
       .filter(({ term }, k, all) => term > 0 && term !== all[k - 1]?.term)
+      .map((start, k, all) => ({ ...start, to: all[k + 1]?.from ?? window[1] }))
       .toReversed()
       .map(({ from, to, term }) => {
         const y = (middles[i] ?? 0) + (isBelow ? thick / 2 + 0.5 * em : 0);
         const box = collisions.claimFirstFree(
-          (isBelow ? [0] : [0, 0.7, 1.4, 2.1])
+          (isBelow ? [0] : LABEL_SHIFTS_EM)
             .map((shift) => ({
               x: x(from) + shift * em,
               y,
               width: textWidth(`t${term} `, SMALL_TEXT_EM * em, 'bold'),
               height: 1,
             }))
-            .filter((one) => one.x < x(to)),
+            .filter((one) => one.x + (isBelow ? 0 : one.width / 2) < x(to)),
         );
         return (
           box && (

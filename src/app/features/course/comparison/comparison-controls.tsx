@@ -13,7 +13,10 @@ import { PlaybackBarContainer } from '../../controls/playback/playback-frame.js'
 import { interceptComparisonKeys, isScreenBlack } from './comparison-shortcuts.js';
 import { createAnimationLoop } from '../../../ui/animation-loop.js';
 import type { ComparisonText } from './comparison-text.js';
-import { COMPARISON_SIDES, type PairedRuns, type ComparisonSide } from './paired-runs.js';
+import type { PairedRuns } from './paired-runs.js';
+import { COMPARISON_SIDES, type ComparisonSide } from '../../../../teaching/comparison/run-pair.js';
+import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
+import { isSameComparison } from '../../../store/modes/comparison-mode.js';
 
 /** Controls the shared clock of both runs, with the same buttons and keys as the page's playback bar. */
 export function ComparisonPlaybackControls({
@@ -26,12 +29,16 @@ export function ComparisonPlaybackControls({
   const pageWords = useWords();
   const { playback } = pageWords;
   const words = useLocalizedCatalog(capabilityWords);
+  const { twoClocks } = useLocalizedCatalog(setupComparisonWords);
+  const { offset } = runs.compared.with;
   const playing = useStore(runs.clock, (state) => state.playing);
   const time = useStore(runs.clock, (state) => Math.floor(state.time));
   useEffect(() => (playing ? startFrameLoop(runs) : undefined), [runs, playing]);
   const presenterWindow = useAppState((state) => state.presenterWindow);
   const activeClass = useAppState((state) =>
-    state.activeClass?.comparison === state.comparison ? presentedClass(state) : null,
+    isSameComparison(state.activeClass?.comparison, state.comparison)
+      ? presentedClass(state)
+      : null,
   );
   const { raftarium, announcer } = useApp();
   useEffect(
@@ -50,8 +57,12 @@ export function ComparisonPlaybackControls({
         toggle={runs.toggle}
         step={runs.step}
       />
-      <p role="timer" aria-label={playback.time}>
-        <b>{formatMs(time)}</b> ms
+      <p role="timer" aria-label={playback.time} title={offset === 0 ? undefined : twoClocks}>
+        {[...new Set([time, time + offset])].map((ms, i) => (
+          <span key={i}>
+            <b>{formatMs(ms)}</b> ms
+          </span>
+        ))}
       </p>
       <div className="both-runs">
         {COMPARISON_SIDES.map((side) => (

@@ -6,9 +6,13 @@ import {
 } from '../../controls/playback/playback-keys.js';
 import type { PairedRuns } from './paired-runs.js';
 import { presentedClass } from '../../../store/modes/class-item.js';
+import { isSameComparison } from '../../../store/modes/comparison-mode.js';
 
 /** Keys that do not act on a run: Exit, Help, presenter mode and the black screen. */
 const PAGE_KEYS = /^(Tab|Escape|[?pb.])$/i;
+
+/** Keys that the plot of trials takes while it has the focus. A clicker's keys are not among them. */
+const PLOT_KEYS = /^(Arrow.*|Home|End|Enter| )$/;
 
 /** True while the presenter has blacked out the screen. The runs wait, and the next key only restores the screen. */
 export const isScreenBlack = (): boolean => document.querySelector('dialog.black') !== null;
@@ -30,7 +34,8 @@ export function interceptComparisonKeys(
     const leavesComparison =
       activeClass !== null && (isAtEdge(direction) || activeClass.slideAt(state) === 'end');
     if (!leavesComparison) runs.step(direction);
-    else if (activeClass.comparison === state.comparison) activeClass.stepToItem(direction);
+    else if (isSameComparison(activeClass.comparison, state.comparison))
+      activeClass.stepToItem(direction);
     // Close the comparison when the user steps past its start or end, because a presentation remote has no key for
     // Exit.
     else raftarium.setComparison(null);
@@ -52,6 +57,7 @@ export function interceptComparisonKeys(
     if (event.shiftKey && key.startsWith('Page') && raftarium.store.getState().activeClass !== null)
       return;
     if (isScreenBlack() || isIn('dialog, [popover], .sheet')) return;
+    if (isIn('.trial-plot') && PLOT_KEYS.test(key)) return;
     event.stopPropagation();
     if (key === ' ' && isIn('button')) return;
     const action = playbackActionForKey(player, key, raftarium.store.getState().presenting);

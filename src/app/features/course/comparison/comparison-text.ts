@@ -1,13 +1,16 @@
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { capabilityComparisonWords } from '../../../../i18n/catalogs/capability-comparisons.js';
 import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
-import { describeSetupComparison } from './describe-setup-comparison.js';
+import { describeRows } from './describe-rows.js';
+import { describeVerdict } from './describe-verdict.js';
+import { COMPARISON_SIDES, type ComparisonSide } from '../../../../teaching/comparison/run-pair.js';
+import type { TrialOutcome } from '../../../../teaching/comparison/trial-verdict.js';
 import type { Words } from '../../../../i18n/en/words.js';
 import type { Language } from '../../../../i18n/languages.js';
 import { localizeText } from '../../../../i18n/localized-text.js';
 import type { Headline } from '../../../../i18n/phrases.js';
 import { headlineForMoment } from '../../../diagrams/headline/headline-content.js';
-import { COMPARISON_SIDES, type ComparisonSide, type PairedRuns } from './paired-runs.js';
+import type { PairedRuns } from './paired-runs.js';
 
 export interface ComparisonRowText extends Headline {
   /** Continues the title. */
@@ -26,6 +29,7 @@ export interface ComparisonText extends Record<ComparisonSide, ComparisonRowText
 
 export function describeComparison(
   { compared }: PairedRuns,
+  trials: TrialOutcome | null,
   page: Words,
   language: Language,
 ): ComparisonText {
@@ -42,14 +46,18 @@ export function describeComparison(
     return { headline: { title, why: texts.setup }, without: row('without'), with: row('with') };
   }
   const words = setupComparisonWords[language];
-  const texts = describeSetupComparison(compared, page, language);
+  const texts = describeRows(compared, page, language);
   const row = (side: ComparisonSide): ComparisonRowText => ({
     ...texts[side],
     shortName: words.rows[side],
     open: words.continueIn(texts[side].label),
     inRun: (title) => words.inRun(texts[side].label, title),
   });
-  return { headline: texts.headline, without: row('without'), with: row('with') };
+  return {
+    headline: describeVerdict(compared, trials, page, language),
+    without: row('without'),
+    with: row('with'),
+  };
 }
 
 /**

@@ -1,10 +1,10 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { capabilityWords } from '../../../../i18n/catalogs/capabilities.js';
 import { setupComparisonWords } from '../../../../i18n/catalogs/setup-comparison.js';
-import type { RepeatObstacle } from '../../../../teaching/comparison/compare-setups.js';
+import { COMPARISON_SIDES } from '../../../../teaching/comparison/run-pair.js';
+import type { TrialOutcome } from '../../../../teaching/comparison/trial-verdict.js';
 import type { ComparisonSubject } from '../../../store/state/app-state.js';
-import { runInTimeSlices } from '../../../store/util/time-slicing.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import {
   AppProvider,
@@ -19,38 +19,12 @@ import { HeadlineText } from '../../../diagrams/headline/headline-text.js';
 import { ComparisonChartLegend } from './comparison-chart.js';
 import { ComparisonPlaybackControls } from './comparison-controls.js';
 import { comparisonStopHeadline, describeComparison } from './comparison-text.js';
-import { COMPARISON_SIDES, loadPairedRuns, type PairedRuns } from './paired-runs.js';
+import type { PairedRuns } from './paired-runs.js';
+import { usePairedRuns } from './use-paired-runs.js';
+import { ComparisonTrialPlot } from './comparison-trial-plot.js';
+import { useTrials } from '../../controls/trials/use-trials.js';
 import { ComparedRunPanel } from './compared-run-panel.js';
 import './comparison.css';
-
-/** Both runs, the reason why there is no second one, or the percentage that has been played. */
-type Loading = PairedRuns | RepeatObstacle | number;
-
-/** Plays both runs in time slices, for as long as the comparison is shown. */
-function usePairedRuns(subject: ComparisonSubject): Loading {
-  const { raftarium } = useApp();
-  const [state, setState] = useState<{ subject: ComparisonSubject; loading: Loading }>();
-  useEffect(() => {
-    let isShown = true;
-    let percent = 0;
-    function show(loading: Loading | null): boolean {
-      if (isShown && loading !== null) setState({ subject, loading });
-      return isShown;
-    }
-    function showProgress(fraction: number): boolean {
-      if (100 * fraction < percent + 1) return isShown;
-      percent = Math.floor(100 * fraction);
-      return show(percent);
-    }
-    const own = { run: raftarium.run(), branch: raftarium.branch().id };
-    const work = loadPairedRuns(subject, own, raftarium.store.getState().preferences);
-    void runInTimeSlices(work, showProgress).then(show);
-    return () => {
-      isShown = false;
-    };
-  }, [raftarium, subject]);
-  return state?.subject === subject ? state.loading : 0;
-}
 
 /** Shows one run under two setups. The user's own run is hidden meanwhile, and does not change. */
 export function Comparison({
@@ -85,6 +59,14 @@ export function Comparison({
   );
 }
 
+/** Returns the trials of a comparison, or null until they are known. A prepared comparison has none. */
+function useComparisonTrials({ compared }: PairedRuns): TrialOutcome | null {
+  const plan = 'plan' in compared ? compared.plan : null;
+  const latest = useTrials('comparison', plan);
+  if (plan === null) return 'plan' in compared ? 'by-hand' : null;
+  return latest?.input === plan ? latest.result : null;
+}
+
 function LoadedComparison({
   runs,
   isPicture,
@@ -101,7 +83,11 @@ function LoadedComparison({
   useEffect(() => {
     for (const side of COMPARISON_SIDES) runs.sides[side].raftarium.store.setState({ preferences });
   }, [runs, preferences]);
-  const text = useMemo(() => describeComparison(runs, page, language), [runs, page, language]);
+  const trials = useComparisonTrials(runs);
+  const text = useMemo(
+    () => describeComparison(runs, trials, page, language),
+    [runs, trials, page, language],
+  );
   const pausedAt = useStore(runs.clock, ({ time, playing }) => (playing ? null : time));
   const stop = pausedAt === null ? null : comparisonStopHeadline(runs, text, page, language);
   const { title, why } = stop ?? text.headline;
@@ -112,7 +98,9 @@ function LoadedComparison({
   useEffect(() => {
     if (isPicture) return runs.toEnd();
     // Move the focus to the results, because the card or button that opened the comparison is no longer on the page.
-    if (mayTakeFocus()) results.current?.focus({ preventScroll: true });
+    const isChoosingPair =
+      results.current?.parentElement?.querySelector('.trial-plot:focus') != null;
+    if (mayTakeFocus() && !isChoosingPair) results.current?.focus({ preventScroll: true });
     // In presenter mode, stay paused, because the lecturer steps through it from the start.
     if (raftarium.store.getState().presenting) return;
     runs.seek(runs.to);
@@ -126,6 +114,9 @@ function LoadedComparison({
           <HeadlineText title={title} why={why} isAnnounced />
         </AppProvider>
       </div>
+      {'plan' in runs.compared && (
+        <ComparisonTrialPlot comparison={runs.compared} trials={trials} />
+      )}
       <section className="difference" aria-label={twice} ref={results} tabIndex={-1}>
         {COMPARISON_SIDES.map((side) => (
           <ComparedRunPanel key={side} runs={runs} side={side} text={text[side]} />

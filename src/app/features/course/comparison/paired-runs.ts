@@ -1,33 +1,30 @@
 import { createStore } from 'zustand/vanilla';
+import type { EventTime } from '../../../../core/history/event-age.js';
+import { factTrait } from '../../../../core/history/fact-traits.js';
 import { Run } from '../../../../core/history/run.js';
-import type { BranchOfRun } from '../../../../core/history/repeat-branch.js';
 import type { CapabilityName } from '../../../../core/raft/capabilities.js';
 import { scaleProgress } from '../../../../core/util/progress-generators.js';
-import {
-  compareSetups,
-  type ComparedBranch,
-  type RepeatObstacle,
-  type SetupComparison,
-} from '../../../../teaching/comparison/compare-setups.js';
+import type { SetupComparison } from '../../../../teaching/comparison/compare-setups.js';
+import type {
+  BothSides,
+  ComparedBranch,
+  ComparisonSide,
+} from '../../../../teaching/comparison/run-pair.js';
 import {
   comparisonForCapability,
   type CapabilityComparisonRuns,
 } from '../../../../teaching/scenarios/capability-comparisons.js';
-import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import type { Preferences } from '../../../store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
 import type { FrameCallback, FrameLoop } from '../../../ui/frame-loop.js';
 import { collectChartData, type ComparisonChartData } from './comparison-chart-data.js';
-
-export const COMPARISON_SIDES = ['without', 'with'] as const;
-export type ComparisonSide = (typeof COMPARISON_SIDES)[number];
 
 /** How long a comparison plays in real time, however long its simulated range is. */
 const PLAYBACK_DURATION_MS = 9000;
 
 /** A comparison that comes with the page. Its texts and stops are written by hand. */
 export interface PreparedComparison
-  extends Omit<CapabilityComparisonRuns, ComparisonSide>, Record<ComparisonSide, ComparedBranch> {
+  extends Omit<CapabilityComparisonRuns, ComparisonSide>, BothSides<ComparedBranch> {
   readonly capability: CapabilityName;
 }
 
@@ -42,26 +39,20 @@ interface PairedSide {
 
 export type PairedRuns = ReturnType<typeof pairRuns>;
 
-/** Plays both runs of a comparison. `own` is the user's branch. Yields its progress from 0 to 1. */
+/** Collects what the page draws of both runs. Yields its progress from 0 to 1. */
 export function* loadPairedRuns(
-  subject: ComparisonSubject,
-  own: BranchOfRun,
+  compared: PreparedComparison | SetupComparison,
   preferences: Preferences,
-): Generator<number, PairedRuns | RepeatObstacle> {
-  const compared =
-    typeof subject === 'string'
-      ? preparedComparisonOf(subject)
-      : yield* scaleProgress(compareSetups(own, subject), 0, 0.5);
-  if (typeof compared === 'string') return compared;
+): Generator<number, PairedRuns> {
   const { from, to } = compared;
   const charts = {
-    without: yield* scaleProgress(collectChartData(compared.without, from, to), 0.5, 0.75),
-    with: yield* scaleProgress(collectChartData(compared.with, from, to), 0.75, 1),
+    without: yield* scaleProgress(collectChartData(compared.without, from, to), 0, 0.5),
+    with: yield* scaleProgress(collectChartData(compared.with, from, to), 0.5, 1),
   };
   return pairRuns(compared, charts, preferences);
 }
 
-function preparedComparisonOf(capability: CapabilityName): PreparedComparison {
+export function preparedComparisonOf(capability: CapabilityName): PreparedComparison {
   const prepared = comparisonForCapability(capability);
   const branchOf = (side: ComparisonSide) => ({
     run: new Run(prepared[side]),
@@ -74,17 +65,29 @@ function preparedComparisonOf(capability: CapabilityName): PreparedComparison {
 /** The events at which a step stops in a run that has no written stops. It also stops at each action. */
 const STOP_KINDS = new Set(['election', 'leader', 'step-down', 'delete', 'install', 'members']);
 
-function listStopTimes({
-  events,
-  marks,
-  offset,
+/** Lists each server's first pre-vote after an action, and its first refusal. Later ones only repeat them. */
+function listFirstPreVotes({
   lastMoment,
-}: ComparisonChartData): readonly number[] {
+  window: [from],
+}: ComparisonChartData): readonly EventTime[] {
+  const seen = new Set<string>();
+  return [...lastMoment.feed].filter(({ at, fact, isAutomatic }) => {
+    if (factTrait(fact, 'episode') === 'action' && isAutomatic !== true) seen.clear();
+    if (at < from || (fact.kind !== 'pre-vote-started' && fact.kind !== 'pre-vote-refused'))
+      return false;
+    const key = `${fact.kind} ${'candidate' in fact ? fact.candidate : fact.node}`;
+    return !seen.has(key) && seen.add(key);
+  });
+}
+
+function listStopTimes(data: ComparisonChartData): readonly number[] {
+  const { events, marks, offset, lastMoment } = data;
   const answers = [...lastMoment.record.calls.ended].flatMap((call) =>
     call.isAutomatic ? [] : call.end,
   );
   const news = [
     ...events.filter(({ kind }) => STOP_KINDS.has(kind)),
+    ...listFirstPreVotes(data),
     ...answers,
     ...lastMoment.safety.violations,
   ];
@@ -94,7 +97,7 @@ function listStopTimes({
 /** Gives two runs one clock. */
 function pairRuns(
   compared: PreparedComparison | SetupComparison,
-  charts: Readonly<Record<ComparisonSide, ComparisonChartData>>,
+  charts: BothSides<ComparisonChartData>,
   preferences: Preferences,
 ) {
   const { from, to } = compared;

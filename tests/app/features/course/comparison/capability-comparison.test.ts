@@ -28,16 +28,16 @@ import {
 } from '../../../../../src/app/features/controls/capabilities/raft-variants.js';
 import {
   loadPairedRuns,
-  type PairedRuns,
+  preparedComparisonOf,
+} from '../../../../../src/app/features/course/comparison/paired-runs.js';
+import {
   COMPARISON_SIDES,
   type ComparisonSide,
-} from '../../../../../src/app/features/course/comparison/paired-runs.js';
+} from '../../../../../src/teaching/comparison/run-pair.js';
 import { returningVisitorPreferences } from '../../../../support/preferences.js';
 
 const pairOf = (name: CapabilityName) =>
-  runGeneratorToEnd(
-    loadPairedRuns(name, { run: new Run({ seed: 1 }), branch: 0 }, returningVisitorPreferences),
-  ) as PairedRuns;
+  runGeneratorToEnd(loadPairedRuns(preparedComparisonOf(name), returningVisitorPreferences));
 
 it('Learners are switched on and off with a way to make them voters', () => {
   const learners = withCapabilityToggled([], 'learners');
@@ -112,7 +112,12 @@ it('Stepping through Snapshots visits the stops of both scenarios, including the
   const pair = pairOf('snapshots');
   const titles = [];
   for (pair.step(1); pair.clock.getState().time < pair.to; pair.step(1)) {
-    const { title } = comparisonStopHeadline(pair, describeComparison(pair, en, 'en'), en, 'en')!;
+    const { title } = comparisonStopHeadline(
+      pair,
+      describeComparison(pair, null, en, 'en'),
+      en,
+      'en',
+    )!;
     const { snapshot } = pair.sides.with.raftarium.playhead().moment.world.servers[2]!.node.log;
     if (snapshot !== null) titles.push(title);
   }

@@ -8,7 +8,7 @@ import {
   linkCommandsOf,
   runCrashTrials,
   withLinksOf,
-} from '../../../src/teaching/timeouts/crash-trials.js';
+} from '../../../src/teaching/trials/crash-trials.js';
 
 const COUNT = 1000;
 
@@ -24,17 +24,22 @@ const samplingErrorOf = (values: readonly number[]) =>
   (3 * (deviation(values) ?? 0)) / Math.sqrt(values.length);
 
 const trialOf = (origin: Omit<Origin, 'seed'>) =>
-  runGeneratorToEnd(runCrashTrials({ seed: 1, ...origin }, 1))[0]!;
+  runGeneratorToEnd(runCrashTrials({ seed: 1, ...origin }, 1))[0];
 
 describe('A trial', () => {
   it('crashes the first leader, and measures the time until another is elected', () => {
     const trial = trialOf({});
     expect(trial).toMatchObject({ crashed: 'S1', successor: expect.stringMatching(/S[23]/) });
-    expect(hasCrash(trial) && trial.duration).toBeGreaterThan(50);
+    expect(trial?.duration).toBeGreaterThan(50);
   });
 
-  it('has no crash if no leader is ever elected', () => {
-    expect(hasCrash(trialOf({ settings: { loss: 1 } }))).toBe(false);
+  it('is null if no leader is ever elected', () => {
+    expect(trialOf({ settings: { loss: 1 } })).toBeNull();
+  });
+
+  it('crashes another leader if the server whose turn it is to lead is down', () => {
+    const trial = trialOf({ nodes: 5, agenda: [{ at: 0, command: { do: 'kill', node: 'S1' } }] });
+    expect(trial?.crashed).toMatch(/S[2-5]/);
   });
 });
 
