@@ -284,7 +284,11 @@ const REASONS: Claims<Reading> = {
       countsTrials(reading, size, trials, omitted)
     );
   },
-  [`In ${TRIALS}, every figure was the same with both setups`]: (reading, trials, omitted) =>
+  [`In ${TRIALS}, both setups had the same figures for leaders, requests and lost data`]: (
+    reading,
+    trials,
+    omitted,
+  ) =>
     countsTrials(reading, reading.kept.length, trials, omitted) &&
     Object.values({ ...FIGURES, ...BREACHES }).every((figure) =>
       reading.kept.every((pair) => figure(pair.with.account) === figure(pair.without.account)),

@@ -35,7 +35,7 @@ const diskWith = (...terms: number[]) => ({
 /** The examples by what they stage. `says` is a part of the headline above the user's own pair. */
 export const STAGED_VERDICTS = {
   'equal setups, and a figure that some trials lack': staged(
-    'every figure was the same',
+    'both setups had the same figures',
     { seed: 5, settings: { loss: 0.1 } },
     { preset: 'figure-2' },
     [600, kill('F1')],
@@ -151,7 +151,7 @@ export const STAGED_VERDICTS = {
     [600, { do: 'drop', exchange: 12 }],
   ),
 
-  'a long quiet period': staged('every figure was the same', THREE, PRE_VOTE, [
+  'a long quiet period': staged('both setups had the same figures', THREE, PRE_VOTE, [
     200_000,
     kill('F1'),
   ]),

@@ -134,7 +134,8 @@ export const enSetupComparison = {
     luckIn: (figure: FigureName, isHigher: boolean, cause: string | undefined) =>
       `By luck, the ${quantity(figure)} is ${comparative(figure, isHigher)} in the second run below${cause === undefined ? '' : `: ${cause}`}.`,
     unclear: (label: string) => `${label}, there is no clear difference`,
-    same: (trials: string) => `In ${trials}, every figure was the same with both setups.`,
+    same: (trials: string) =>
+      `In ${trials}, both setups had the same figures for leaders, requests and lost data.`,
     mayBeLuck: 'Luck can explain the difference below.',
     unsafe: (label: string, breach: string, count: number, trials: string) =>
       `${label}, ${breach} in ${orNone(count)} of ${trials}`,

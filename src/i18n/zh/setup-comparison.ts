@@ -94,7 +94,7 @@ export const zhSetupComparison: SetupComparisonWords = {
     luckIn: (figure, isHigher, cause) =>
       `下面的第二次运行中${FIGURES[figure]}${comparative(figure, isHigher)}，这是出于偶然${cause === undefined ? '' : `：${cause}`}。`,
     unclear: (label) => `${label}，没有明显差别`,
-    same: (trials) => `在 ${trials}中，两种设置的各项数字都相同。`,
+    same: (trials) => `在 ${trials}中，两种设置在领导者、请求和数据丢失方面的数字都相同。`,
     mayBeLuck: '下面的差别可能出于偶然。',
     unsafe: (label, breach, count, trials) => `${label}，${trials}中有 ${count} 次${breach}`,
     unsafeBefore: (count) => `使用原设置时有 ${count} 次。`,

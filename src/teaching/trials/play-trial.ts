@@ -89,7 +89,8 @@ export function* playTrial(
         return { obstacle: 'no-leader' };
       mapping.pair(firstWin.leader, win.leader);
       const shift = Math.floor(maxShift * seededRandom(seed, RandomPurpose.trialShift, 0, 0, 0));
-      offset = win.at - firstWin.at + shift;
+      // If the leader won before an earlier action, the others are counted from that action, so that they keep their gaps.
+      offset = Math.max(win.at, played.at(-1)?.at ?? 0) - firstWin.at + shift;
     }
     const at = Math.max(tipOf(run).world.time, action.at + offset);
     const before = yield* playToTime(run, at - 1);

@@ -18,35 +18,54 @@ export function useTrials<Kind extends keyof TrialJobs>(
   return latest;
 }
 
+/** All jobs share one worker, because its code runs twice as fast once the browser has optimized it. */
+let sharedWorker: Worker | undefined;
+
+function createWorker(): Worker {
+  const worker = new Worker(new URL('./trials-worker.js', import.meta.url), { type: 'module' });
+  // A worker whose file did not arrive would never answer a later job.
+  worker.addEventListener('error', () => {
+    worker.terminate();
+    sharedWorker = undefined;
+  });
+  return worker;
+}
+
 /**
- * Runs the trials in a worker, and returns a function that cancels them. A page opened from a file has no workers, so
+ * Runs the trials in the worker, and returns a function that cancels them. A page opened from a file has no workers, so
  * it runs them in time slices.
  */
 function startTrials<Kind extends keyof TrialJobs>(
   job: TrialJob<Kind>,
   onDone: (result: TrialJobs[Kind]['result']) => void,
 ): () => void {
-  let worker: Worker | null = null;
-  let isWanted = true;
+  const waiting = new AbortController();
+  const { signal } = waiting;
+  const { port1: port, port2: workersPort } = new MessageChannel();
 
-  async function runInPage(): Promise<void> {
-    const result = await runInTimeSlices(runTrialJob(job), () => isWanted, 1);
-    if (result !== null && isWanted) onDone(result);
+  function finish(result: TrialJobs[Kind]['result'] | null): void {
+    if (result !== null && !signal.aborted) onDone(result);
+    waiting.abort();
+  }
+
+  function runInPage(): void {
+    void runInTimeSlices(runTrialJob(job), () => !signal.aborted, 1).then(finish);
   }
 
   try {
-    worker = new Worker(new URL('./trials-worker.js', import.meta.url), { type: 'module' });
-    worker.addEventListener('message', ({ data }: MessageEvent<TrialJobs[Kind]['result']>) =>
-      onDone(data),
+    sharedWorker ??= createWorker();
+    sharedWorker.addEventListener('error', runInPage, { signal, once: true });
+    port.addEventListener('message', ({ data }: MessageEvent<TrialJobs[Kind]['result']>) =>
+      finish(data),
     );
-    worker.addEventListener('error', () => void runInPage());
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
-    worker.postMessage(job);
+    port.start();
+    sharedWorker.postMessage(job, [workersPort]);
   } catch {
-    void runInPage();
+    runInPage();
   }
   return () => {
-    isWanted = false;
-    worker?.terminate();
+    waiting.abort();
+    port.postMessage('cancel');
+    port.close();
   };
 }

@@ -38,8 +38,18 @@ export function Comparison({
   const { raftarium } = useApp();
   const { obstacles } = useLocalizedCatalog(capabilityWords);
   const words = useLocalizedCatalog(setupComparisonWords);
-  const loading = usePairedRuns(subject);
-  if (typeof loading === 'object') return <LoadedComparison runs={loading} isPicture={isPicture} />;
+  const [loading, plan] = usePairedRuns(subject);
+  const latest = useTrials('comparison', plan);
+  if (typeof loading === 'object') {
+    const played = latest?.input === plan ? latest.result : null;
+    return (
+      <LoadedComparison
+        runs={loading}
+        trials={plan === null ? 'by-hand' : played}
+        isPicture={isPicture}
+      />
+    );
+  }
   if (typeof loading === 'string')
     return (
       <div className="comparison" role="main">
@@ -59,19 +69,14 @@ export function Comparison({
   );
 }
 
-/** Returns the trials of a comparison, or null until they are known. A prepared comparison has none. */
-function useComparisonTrials({ compared }: PairedRuns): TrialOutcome | null {
-  const plan = 'plan' in compared ? compared.plan : null;
-  const latest = useTrials('comparison', plan);
-  if (plan === null) return 'plan' in compared ? 'by-hand' : null;
-  return latest?.input === plan ? latest.result : null;
-}
-
 function LoadedComparison({
   runs,
+  trials,
   isPicture,
 }: {
   readonly runs: PairedRuns;
+  /** It is null while they are played. A prepared comparison ignores them. */
+  readonly trials: TrialOutcome | null;
   readonly isPicture: boolean;
 }): Markup {
   const app = useApp();
@@ -83,7 +88,6 @@ function LoadedComparison({
   useEffect(() => {
     for (const side of COMPARISON_SIDES) runs.sides[side].raftarium.store.setState({ preferences });
   }, [runs, preferences]);
-  const trials = useComparisonTrials(runs);
   const text = useMemo(
     () => describeComparison(runs, trials, page, language),
     [runs, trials, page, language],

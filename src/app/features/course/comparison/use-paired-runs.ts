@@ -6,6 +6,7 @@ import {
   type RepeatObstacle,
   type SetupComparison,
 } from '../../../../teaching/comparison/compare-setups.js';
+import type { ComparisonPlan } from '../../../../teaching/comparison/comparison-plan.js';
 import { isSameComparison } from '../../../store/modes/comparison-mode.js';
 import type { ComparisonSubject } from '../../../store/state/app-state.js';
 import { runInTimeSlices } from '../../../store/util/time-slicing.js';
@@ -17,11 +18,14 @@ type Loading = PairedRuns | RepeatObstacle | number;
 
 /**
  * Plays both runs in time slices, for as long as the comparison is shown. If the user chooses another pair, the earlier
- * one stays until that is ready, and the plan of the trials stays the same object.
+ * one stays until that is ready. The plan of the trials is known before the runs are drawn, and does not change with the pair.
  */
-export function usePairedRuns(subject: ComparisonSubject): Loading {
+export function usePairedRuns(
+  subject: ComparisonSubject,
+): readonly [Loading, ComparisonPlan | null] {
   const { raftarium } = useApp();
   const [state, setState] = useState<{ subject: ComparisonSubject; loading: Loading }>();
+  const [plan, setPlan] = useState<ComparisonPlan | null>(null);
   const ownPair = useRef<SetupComparison>(null);
   useEffect(() => {
     const known = ownPair.current;
@@ -45,6 +49,7 @@ export function usePairedRuns(subject: ComparisonSubject): Loading {
       const branch = { run: raftarium.run(), branch: raftarium.branch().id };
       const own = isKnown ? known : yield* scaleProgress(compareSetups(branch, change), 0, 0.4);
       if (typeof own === 'string') return own;
+      setPlan(own.plan);
       const chosen = yield* scaleProgress(compareUnderSeed(own, seed), 0.4, 0.5);
       if (typeof chosen === 'string') return chosen;
       const runs = yield* scaleProgress(loadPairedRuns(chosen, preferences), 0.5, 1);
@@ -56,5 +61,6 @@ export function usePairedRuns(subject: ComparisonSubject): Loading {
       isShown = false;
     };
   }, [raftarium, subject]);
-  return state !== undefined && isSameComparison(state.subject, subject) ? state.loading : 0;
+  const isCurrent = state !== undefined && isSameComparison(state.subject, subject);
+  return [isCurrent ? state.loading : 0, plan];
 }
