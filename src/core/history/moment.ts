@@ -33,7 +33,12 @@ import {
 } from './record/update-calls.js';
 import { changesAnyServer } from './news.js';
 import type { RunRecord } from './record/run-record.js';
-import { createRecord, recordOfNewCluster, updateRecord } from './record/update-record.js';
+import {
+  createRecord,
+  recordOfNewCluster,
+  updateFigures,
+  updateRecord,
+} from './record/update-record.js';
 import type { TimedFact } from './timed-fact.js';
 import type { InitialDisks } from './placeholder-command.js';
 
@@ -42,6 +47,11 @@ export interface Moment {
   readonly world: World;
   /** True in a run that began with real servers. Their settings and timers are partly estimated. */
   readonly isObserved: boolean;
+  /**
+   * True in a trial, which is counted and never shown. Its moments skip what only explanations need: candidates' reach,
+   * commits, activity, and the outcomes of elections, writes and reads.
+   */
+  readonly isUnexplained: boolean;
   readonly initialDisks: InitialDisks;
   readonly safety: SafetyCheckerState;
   readonly votes: VoteHistory;
@@ -74,6 +84,7 @@ export function firstMomentOfWorld(world: World, disks?: Origin['disks']): Momen
   return {
     world,
     isObserved: false,
+    isUnexplained: false,
     initialDisks: disks ?? [],
     safety: initialSafetyState(world, disks),
     votes: initialVoteHistory(world),
@@ -113,7 +124,8 @@ export function momentFromWorldAndSafety(
   world: World,
   safety: SafetyCheckerState,
 ): Moment {
-  let { votes, timeline, feed, deliveries, record } = moment;
+  const { isUnexplained } = moment;
+  let { votes, timeline, feed, deliveries, record, commits, activity } = moment;
   if (startsNewCluster(world)) {
     votes = PersistentList.empty;
     record = recordOfNewCluster(record);
@@ -142,7 +154,6 @@ export function momentFromWorldAndSafety(
     else feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
   }
   if (startsNewCluster(world)) calls = callsOfNewCluster(calls);
-  if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
   const lastFact = event.facts.at(-1);
   const isUnlistedDuplicate = isDuplicated && mostImportantFact(event.facts) === null;
   if (isUnlistedDuplicate && lastFact !== undefined && lastFact !== feed.last()?.fact)
@@ -152,19 +163,22 @@ export function momentFromWorldAndSafety(
     feed = feed.append(toTimedFact(world, deviations.current, isDuplicated));
   // Skip the timeline update for routine heartbeats, because they change no role or term.
   if (!isRoutine) timeline = updateTimeline(timeline, world);
-  const commits = startsNewCluster(world)
-    ? initialCommitHistory(world)
-    : updateCommitHistory(moment.commits, moment.world, world);
   const duplicated = duplicatedExchanges(moment, world);
-  const isNotable =
-    isDuplicated ||
-    (moment.isObserved && changesAnyServer(moment.world, world)) ||
-    deviations.current?.isRepeat === false ||
-    safety.violations.length > moment.safety.violations.length;
-  const activity = updateActivity(moment.activity, world, votes, isNotable);
+  if (!isUnexplained) {
+    if (event.facts.some(mayChangeElectionReach)) votes = updateElectionReach(votes, world);
+    commits = startsNewCluster(world)
+      ? initialCommitHistory(world)
+      : updateCommitHistory(commits, moment.world, world);
+    const isNotable =
+      isDuplicated ||
+      (moment.isObserved && changesAnyServer(moment.world, world)) ||
+      deviations.current?.isRepeat === false ||
+      safety.violations.length > moment.safety.violations.length;
+    activity = updateActivity(activity, world, votes, isNotable);
+  }
   // A routine event can end only an election, by being the last of its requests.
   if (!isRoutine || record.openElections.length > 0)
-    record = updateRecord(record, {
+    record = (isUnexplained ? updateFigures : updateRecord)(record, {
       before: moment.world,
       world,
       facts: feed.slice(moment.feed.length + 1),
@@ -178,6 +192,7 @@ export function momentFromWorldAndSafety(
   return {
     world,
     isObserved: moment.isObserved,
+    isUnexplained,
     initialDisks: moment.initialDisks,
     safety,
     votes,

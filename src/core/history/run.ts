@@ -69,10 +69,14 @@ export class Run implements RunSource {
   readonly #recording: ImportedTraceBranch | null;
   readonly #recent = new RecentMoments();
 
-  constructor(origin: Origin, recording: ImportedTraceBranch | null = null) {
+  constructor(
+    origin: Origin,
+    recording: ImportedTraceBranch | null = null,
+    first = recording?.first ?? createFirstMoment(origin),
+  ) {
     this.origin = origin;
     this.#recording = recording;
-    this.#add(null, 0, [], recording?.first ?? createFirstMoment(origin));
+    this.#add(null, 0, [], first);
   }
 
   /** True if the first branch was recorded from a real system. Such a run cannot be saved as data. */

@@ -40,7 +40,7 @@ export function* runComparisonTrials(
   for (const seed of trialSeedsOf(plan.seed)) {
     if (results.length === MIN_TRIALS || events >= EVENT_BUDGET) break;
     const limit = events + MAX_EVENTS_PER_TRIAL;
-    const work = playPair(plan, seed);
+    const work = playPair(plan, seed, true);
     let step = work.next();
     for (; step.done !== true; step = work.next()) {
       // Leaving out only the long trials would distort the result.
@@ -54,14 +54,15 @@ export function* runComparisonTrials(
   return { results, leftOut };
 }
 
-/** Plays both setups under one seed. Yields after each event. */
+/** Plays both setups under one seed. A pair that is never shown can skip its explanations. Yields after each event. */
 export function* playPair(
   plan: ComparisonPlan,
   seed: number,
+  isUnexplained = false,
 ): Generator<unknown, RunPair | { readonly obstacle: TrialObstacle }> {
-  const original = yield* playTrial(plan.without, seed);
+  const original = yield* playTrial(plan.without, seed, isUnexplained);
   if ('obstacle' in original) return original;
-  const changed = yield* playTrial(plan.with, seed);
+  const changed = yield* playTrial(plan.with, seed, isUnexplained);
   if ('obstacle' in changed) return changed;
   for (const { run, offset } of [original, changed]) yield* playToTime(run, plan.end + offset);
 

@@ -63,8 +63,8 @@ export function summarizeRun(
   const since = <Item extends EventTime>(list: PersistentList<Item>): readonly Item[] =>
     list.slice(countUpTo(list, from.event) + 1);
   const outcomes = since(record.outcomes);
-  const wins = outcomes.filter((one) => one.kind === 'won-election');
-  const winners = wins.map(({ candidate }) => candidate);
+  const wins = since(end.feed).flatMap(({ fact }) => (fact.kind === 'became-leader' ? fact : []));
+  const winners = wins.map(({ node }) => node);
   const starts = since(record.elections).flatMap(({ fact }) =>
     fact.kind === 'election-started' ? fact : [],
   );

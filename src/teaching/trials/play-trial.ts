@@ -1,6 +1,6 @@
 /* A trial repeats a run's actions under another seed. Comparisons and Setup's chart of failovers both use it. */
 import type { EventTime } from '../../core/history/event-age.js';
-import type { Moment } from '../../core/history/moment.js';
+import { createFirstMoment, type Moment } from '../../core/history/moment.js';
 import { refusalOf, type CommandInRun } from '../../core/history/repeat-branch.js';
 import { Run } from '../../core/history/run.js';
 import type { NodeId } from '../../core/raft/node.js';
@@ -70,13 +70,15 @@ export function trialSeedsOf(seed: number, count = MAX_TRIALS): readonly number[
   return seeds.filter((one) => one !== seed).slice(0, count);
 }
 
-/** Plays a plan under a seed, up to its last action. Yields after each event. */
+/** Plays a plan under a seed, up to its last action. See `Moment.isUnexplained`. Yields after each event. */
 export function* playTrial(
   { cluster, actions, firstWin, keepsServers, maxShift }: TrialPlan,
   seed: number,
+  isUnexplained = false,
 ): Generator<unknown, PlayedTrial | { readonly obstacle: TrialObstacle }> {
-  const run = new Run({ ...cluster, seed });
-  const start = tipOf(run);
+  const origin = { ...cluster, seed };
+  const start = { ...createFirstMoment(origin), isUnexplained };
+  const run = new Run(origin, null, start);
   const hasHadLeader = (moment: Moment): boolean => findFirstWin(start, moment) !== null;
   const mapping = new ServerMapping(start.world);
   const played: PlayedAction[] = [];
@@ -136,14 +138,14 @@ const addAction = (run: Run, timed: TimedCommand): Moment =>
 /** Returns the first win of the cluster that begins at `start`, up to a moment. An initial leader has won at the start. */
 export function findFirstWin(
   { world }: Moment,
-  { record }: Moment,
+  { feed }: Moment,
 ): (EventTime & { readonly leader: NodeId }) | null {
   const initial = initialLeaderOf(world);
   if (initial !== undefined) return { leader: initial.id, at: 0, event: 0 };
-  const win = [...record.outcomes]
-    .filter((one) => one.kind === 'won-election')
-    .find(({ event }) => event > world.events);
-  return win === undefined ? null : { leader: win.candidate, at: win.at, event: win.event };
+  for (const { at, event, fact } of feed)
+    if (event > world.events && fact.kind === 'became-leader')
+      return { leader: fact.node, at, event };
+  return null;
 }
 
 /** Makes a server time out earlier, if it needs that to win the first election. */

@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SimulationCommand } from '../../../src/core/simulation/command.js';
 import type { Origin, SetupChange } from '../../../src/core/simulation/world.js';
@@ -11,6 +12,8 @@ import type { RunPair } from '../../../src/teaching/comparison/run-pair.js';
 import { judgeTrials } from '../../../src/teaching/comparison/trial-verdict.js';
 import { trialSeedsOf } from '../../../src/teaching/trials/play-trial.js';
 import { compareOrThrow, playOwnRun, trialsOf } from '../../support/compared-runs.js';
+import { runCount } from '../../support/sample-size.js';
+import { arbitraryComparisonInput, compareInput } from '../../truth/compared-runs-inputs.js';
 
 const PRE_VOTE = { capabilities: ['pre-vote'] } as const;
 const DOUBLED = { settings: { electionTimeout: [300, 600] } } as const;
@@ -156,3 +159,21 @@ describe('A comparison', () => {
     expect(runComparisonTrials(compareOrThrow(own, PRE_VOTE).plan!).next().value).toBe('too-long');
   });
 });
+
+it(
+  'A pair of runs has the same figures with and without its explanations',
+  { tags: 'slow' },
+  async () => {
+    await fc.assert(
+      fc.property(arbitraryComparisonInput, fc.nat(), (input, seed) => {
+        const { plan } = compareInput(input);
+        const [explained, unexplained] = [false, true].map((isUnexplained) => {
+          const pair = runGeneratorToEnd(playPair(plan!, seed, isUnexplained));
+          return 'obstacle' in pair ? pair : [pair.without.summary, pair.with.summary];
+        });
+        expect(unexplained).toEqual(explained);
+      }),
+      { numRuns: runCount(60, 2000) },
+    );
+  },
+);

@@ -43,36 +43,56 @@ const appendAll = <Item>(
   items: readonly Item[],
 ): PersistentList<Item> => items.reduce((all, one) => all.append(one), list);
 
+/** Updates the parts of the record from which a run's figures are counted, and adds the given outcomes. */
+export function updateFigures(
+  known: RunRecord,
+  context: EventContext,
+  elections = appendAll(known.elections, context.facts.filter(isElectionStart)),
+  electionOutcomes: readonly RunOutcome[] = [],
+): RunRecord {
+  const { world, facts, calls } = context;
+  const now = { at: world.time, event: world.events };
+  const repairs = updateRepairs(known.openRepairs, context, now);
+  const stepDowns = world.event.facts
+    .map((fact) => stepDownOf(fact, world, now))
+    .filter((one) => one !== null);
+  return {
+    ...known,
+    actions: appendAll(known.actions, facts.filter(isAction)),
+    calls,
+    elections,
+    leaderless: updateLeaderlessPeriods(known.leaderless, world, now),
+    unanswered: updateUnansweredWrites(known.unanswered, context, now),
+    outcomes: appendAll(withLateRefusals(known.outcomes, world), [
+      ...stepDowns,
+      ...electionOutcomes,
+      ...repairs.ended,
+    ]),
+    openRepairs: repairs.open,
+  };
+}
+
 /** Returns the record after an event. It is the same object if nothing has changed. */
 export function updateRecord(known: RunRecord, context: EventContext): RunRecord {
-  const { world, facts, calls } = context;
+  const { world, facts } = context;
   const now = { at: world.time, event: world.events };
   const starts = appendAll(known.elections, facts.filter(isElectionStart));
   const elections = updateElections({ ...known, elections: starts }, context, now);
   const writes = updateWrites(known.openWrites, context, now);
   const reads = listReadOutcomes(known.outcomes, context, now);
-  const repairs = updateRepairs(known.openRepairs, context, now);
-  const actions = appendAll(known.actions, facts.filter(isAction));
-  const leaderless = updateLeaderlessPeriods(known.leaderless, world, now);
-  const outage = findEndedOutage(actions, leaderless, context, now);
+  const figures = updateFigures(known, context, starts, elections.ended);
+  const outage = findEndedOutage(figures.actions, figures.leaderless, context, now);
   const record: RunRecord = {
-    actions,
-    calls,
-    elections: starts,
-    leaderless,
+    ...figures,
     outages: outage === null ? known.outages : known.outages.append(outage),
-    unanswered: updateUnansweredWrites(known.unanswered, context, now),
-    outcomes: appendAll(withLateRefusals(known.outcomes, world), [
-      ...world.event.facts.flatMap((fact) => stepDownOf(fact, world, now) ?? []),
-      ...elections.ended,
-      ...repairs.ended,
-      // The answer to the latest request comes last.
-      ...[...writes.ended, ...reads].toSorted((a, b) => sendingEventOf(a) - sendingEventOf(b)),
-    ]),
+    // The answer to the latest request comes last.
+    outcomes: appendAll(
+      figures.outcomes,
+      [...writes.ended, ...reads].toSorted((a, b) => sendingEventOf(a) - sendingEventOf(b)),
+    ),
     folded: appendAll(known.folded, elections.folded),
     openElections: elections.open,
     openWrites: writes.open,
-    openRepairs: repairs.open,
   };
   const parts = Object.keys(record) as (keyof RunRecord)[];
   return parts.every((part) => record[part] === known[part]) ? known : record;

@@ -69,6 +69,22 @@ export function Comparison({
   );
 }
 
+/** Playback waits for the trials for at most this long, in ms. On two cores, its frames would delay the verdict. */
+const MAX_WAIT_FOR_TRIALS_MS = 1500;
+
+/** Plays both runs, unless the user has already moved their clock. Returns a function that ends the wait for the trials. */
+function playOnce(runs: PairedRuns, awaitsTrials: boolean): () => void {
+  const isStill = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  function start(): void {
+    if (runs.clock.getState() !== runs.clock.getInitialState()) return;
+    if (isStill) runs.toEnd();
+    else runs.toggle();
+  }
+  if (isStill || !awaitsTrials) start();
+  const timer = setTimeout(start, MAX_WAIT_FOR_TRIALS_MS);
+  return () => clearTimeout(timer);
+}
+
 function LoadedComparison({
   runs,
   trials,
@@ -105,11 +121,13 @@ function LoadedComparison({
     const isChoosingPair =
       results.current?.parentElement?.querySelector('.trial-plot:focus') != null;
     if (mayTakeFocus() && !isChoosingPair) results.current?.focus({ preventScroll: true });
+  }, [runs, results, isPicture]);
+  const awaitsTrials = trials === null;
+  useEffect(() => {
     // In presenter mode, stay paused, because the lecturer steps through it from the start.
-    if (raftarium.store.getState().presenting) return;
-    runs.seek(runs.to);
-    if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) runs.toggle();
-  }, [runs, raftarium, results, isPicture]);
+    if (isPicture || raftarium.store.getState().presenting) return undefined;
+    return playOnce(runs, awaitsTrials);
+  }, [runs, raftarium, isPicture, awaitsTrials]);
   const { servers } = runs.sides.with.chartData.lastMoment.world;
   return (
     <div className="comparison" role="main" style={{ '--lanes': servers.length }}>
