@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import type { ConsoleApi } from '../../src/app/store/console-api.js';
 import { factPattern, words } from '../support/words.js';
@@ -66,6 +67,21 @@ for (const viewport of [LAPTOP, PHONE])
     });
     await visitor.expectText('.at-receiver', 'S7 rejects');
     await expect.poll(() => findUnreadableText(page)).toEqual([]);
+  });
+
+for (const viewport of [LAPTOP, PHONE])
+  test(`A comparison’s link has the same verdict in every browser, at a width of ${viewport.width} px`, async ({
+    visit,
+  }) => {
+    const visitor = await visit(viewport);
+    const link = readFileSync('tests/compat/stored-version-18/chosen-pair-link.txt', 'utf8').trim();
+    await expect.poll(() => visitor.page.evaluate(() => 'raftarium' in window)).toBe(true);
+    await visitor.page.evaluate((hash) => (location.hash = hash), link);
+    await visitor.expectText(
+      '.comparison .headline',
+      /In\s50\strials, the median was 409\sms, instead of 191\sms/,
+    );
+    await visitor.expectText('.half h2', /seed\s7: S4 led, then S1/);
   });
 
 test('Presenter mode enlarges the text, and nothing overlaps', async ({ visit }) => {

@@ -70,7 +70,7 @@ export const enSetupComparison = {
   withSeed: (seed: number) => `Original setup, seed ${seed}`,
   rows: { without: 'original', with: 'changed' },
   twoClocks: 'Each run has its own clock, because their leaders were elected at different times.',
-  backToOwnPair: 'Back to the first pair',
+  backToOwnPair: 'Back to original',
   continueHere: 'Continue here',
   continueIn: (label: string) => `Continue here: ${label}`,
   /** Says which run a text is about. */
@@ -163,7 +163,9 @@ export const enSetupComparison = {
     yesOrNo,
     axis: (figure: FigureName) =>
       `${capitalized(FIGURES[figure])}${isTime(figure) ? ', in ms' : ''}. Each dot is a trial.`,
-    shown: 'shown runs',
+    choose: 'Choose one.',
+    shown: 'the two runs shown',
+    shownSeed: (seed: number) => `seed ${seed}`,
     pair: (seed: number, figure: FigureName, after: number, before: number): string => {
       const [changed, original] = [after, before].map((value) =>
         figure === 'violation' ? yesOrNo(value) : amount(figure, value),
@@ -214,7 +216,7 @@ export const enSetupComparison = {
     noWriteLost: 'No confirmed write was lost this time.',
   },
   marks: {
-    row: 'you',
+    row: 'action',
     'left-out': (action: string) => `${action} (left out)`,
     impossible: (action: string) => `${action} (not possible)`,
     noLeader: (action: string) => `${action} (no leader)`,

@@ -49,7 +49,7 @@ export const zhSetupComparison: SetupComparisonWords = {
   withSeed: (seed) => `原设置，种子 ${seed}`,
   rows: { without: '改动前', with: '改动后' },
   twoClocks: '两次运行的领导者当选时间不同，所以各有自己的时钟。',
-  backToOwnPair: '回到最初的两次运行',
+  backToOwnPair: '显示原来的运行',
   continueHere: '从这里继续',
   continueIn: (label) => `从这里继续：${label}`,
   inRun: (label, text) => `${label}：${text}`,
@@ -114,7 +114,9 @@ export const zhSetupComparison: SetupComparisonWords = {
     share: (count, all) => `${all} 次中有 ${count} 次`,
     yesOrNo,
     axis: (figure) => `${FIGURES[figure]}${isTime(figure) ? '（ms）' : ''}。每个点是一次试验。`,
-    shown: '显示的运行',
+    choose: '可任选一个。',
+    shown: '显示的两次运行',
+    shownSeed: (seed) => `种子 ${seed}`,
     pair: (seed, figure, after, before) => {
       const [changed, original] = [after, before].map((value) =>
         figure === 'violation' ? yesOrNo(value) : amount(figure, value),

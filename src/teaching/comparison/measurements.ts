@@ -56,7 +56,7 @@ export function measure(figure: FigureName, results: readonly TrialResult[]): Me
 }
 
 /** Luck passes for a difference in at most this share of comparisons of one figure. */
-const SIGNIFICANCE = 0.005;
+const SIGNIFICANCE = 0.002;
 
 /** A difference must change the total of all trials by this share. */
 const MIN_CHANGE = 0.1;

@@ -44,15 +44,15 @@ function verdictOf(...groups: Group[]): string {
 const [FAST, SLOW] = [{ leaderlessMs: 100 }, { leaderlessMs: 300 }];
 
 describe('The verdict of trials', () => {
-  it('needs 36 of 50 differing trials to agree', () => {
-    expect(verdictOf([36, FAST, SLOW], [14, SLOW, FAST])).toBe('worse leaderlessMs');
-    expect(verdictOf([36, SLOW, FAST], [14, FAST, SLOW])).toBe('better leaderlessMs');
-    expect(verdictOf([35, FAST, SLOW], [15, SLOW, FAST])).toBe('unclear leaderlessMs');
+  it('needs 37 of 50 differing trials to agree', () => {
+    expect(verdictOf([37, FAST, SLOW], [13, SLOW, FAST])).toBe('worse leaderlessMs');
+    expect(verdictOf([37, SLOW, FAST], [13, FAST, SLOW])).toBe('better leaderlessMs');
+    expect(verdictOf([36, FAST, SLOW], [14, SLOW, FAST])).toBe('unclear leaderlessMs');
   });
 
-  it('finds an effect that only 9 trials have, but not one of 8', () => {
-    expect(verdictOf([9, {}, SLOW], [41, {}, {}])).toBe('worse leaderlessMs');
-    expect(verdictOf([8, {}, SLOW], [42, {}, {}])).toBe('unclear leaderlessMs');
+  it('finds an effect that only 10 trials have, but not one of 9', () => {
+    expect(verdictOf([10, {}, SLOW], [40, {}, {}])).toBe('worse leaderlessMs');
+    expect(verdictOf([9, {}, SLOW], [41, {}, {}])).toBe('unclear leaderlessMs');
   });
 
   it('ignores a steady difference of less than a tenth', () => {

@@ -1,3 +1,4 @@
+import { Clock } from 'lucide-react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Words } from '../../../../i18n/en/words.js';
@@ -60,7 +61,7 @@ export function ComparisonPlaybackControls({
       <p role="timer" aria-label={playback.time} title={offset === 0 ? undefined : twoClocks}>
         {[...new Set([time, time + offset])].map((ms, i) => (
           <span key={i}>
-            <b>{formatMs(ms)}</b> ms
+            {offset !== 0 && <Clock size="0.9em" aria-hidden="true" />} <b>{formatMs(ms)}</b> ms
           </span>
         ))}
       </p>

@@ -26,21 +26,30 @@ interface Props {
 /** Plots the trials of both setups on one axis. Its room is kept free until they are known. */
 export function ComparisonTrialPlot({ comparison, trials }: Props): Markup {
   const { raftarium } = useApp();
-  const { backToOwnPair } = useLocalizedCatalog(setupComparisonWords);
+  const { backToOwnPair, plot } = useLocalizedCatalog(setupComparisonWords);
   const verdict = useMemo(() => trials && judgeTrials(trials), [trials]);
   if (verdict === null) return <div className="compared-trials" aria-busy="true" />;
   if (!('main' in verdict)) return null;
   return (
     <div className="compared-trials">
       <MeasurementPlot comparison={comparison} measurement={verdict.main} />
-      <button
-        type="button"
-        className="plain"
-        disabled={comparison.seed === null}
-        onClick={() => raftarium.setComparison(comparison.change)}
-      >
-        {backToOwnPair}
-      </button>
+      <p className="shown-key">
+        <svg viewBox="0 0 12 10" aria-hidden="true">
+          <ShownMarker x={6} y={2} em={16} />
+        </svg>
+        <span aria-hidden="true">
+          {comparison.seed === null ? plot.shown : plot.shownSeed(comparison.seed)}
+        </span>
+        {comparison.seed !== null && (
+          <button
+            type="button"
+            className="plain"
+            onClick={() => raftarium.setComparison(comparison.change)}
+          >
+            {backToOwnPair}
+          </button>
+        )}
+      </p>
     </div>
   );
 }
@@ -78,13 +87,7 @@ function MeasurementPlot({
       label={words.label}
       caption={
         <>
-          {words.axis(figure)}{' '}
-          <span className="shown-key">
-            <svg viewBox="0 0 12 10" aria-hidden="true">
-              <ShownMarker x={6} y={2} em={16} />
-            </svg>
-            {words.shown}
-          </span>
+          {words.axis(figure)} <span className="choice-hint">{words.choose}</span>
         </>
       }
       describe={describe}
