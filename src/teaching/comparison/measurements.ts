@@ -1,5 +1,5 @@
 /* The figures by which trials compare two setups, and the test that tells a difference from luck. */
-import { sort, sum } from 'd3-array';
+import { sort } from 'd3-array';
 import type { TrialResult } from './comparison-trials.js';
 import type { BothSides } from './run-pair.js';
 import type { RunSummary } from './run-summary.js';
@@ -58,11 +58,11 @@ export function measure(figure: FigureName, results: readonly TrialResult[]): Me
 /** Luck passes for a difference in at most this share of comparisons of one figure. */
 const SIGNIFICANCE = 0.002;
 
-/** A difference must change the total of all trials by this share. */
+/** A trial's two figures differ by enough to matter if one is larger by this share. */
 const MIN_CHANGE = 0.1;
 
 /** The two-sided sign test: true if tossing a coin for each differing trial could well give such a majority. */
-export function canBeLuck({ higher, lower }: Measurement): boolean {
+export function canBeLuck({ higher, lower }: Pick<Measurement, 'higher' | 'lower'>): boolean {
   const tosses = higher + lower;
   let [chance, tail] = [2 ** -tosses, 0];
   for (let heads = 0; heads <= Math.min(higher, lower); heads++) {
@@ -78,12 +78,16 @@ export const isWorse = ({ higher, lower }: Measurement): boolean => higher > low
 export const isUsual = ({ higher, lower, pairs }: Measurement): boolean =>
   2 * Math.max(higher, lower) > pairs.length;
 
-/** True if a figure differs by more than luck explains, and by enough to matter. */
+const isMuchLarger = (one: number, other: number): boolean => one > (1 + MIN_CHANGE) * other;
+
+/**
+ * True if a figure differs by more than luck explains, also among the trials in which it differs by enough to matter. A
+ * message that is faster by 1 ms shortens most trials, but only luck decides the large differences.
+ */
 export function isClear(measurement: Measurement): boolean {
-  const [without, changed] = [
-    sum(measurement.pairs, (pair) => pair.without),
-    sum(measurement.pairs, (pair) => pair.with),
-  ];
-  const [smaller, larger] = isWorse(measurement) ? [without, changed] : [changed, without];
-  return !canBeLuck(measurement) && larger >= (1 + MIN_CHANGE) * smaller;
+  const { pairs } = measurement;
+  const higher = pairs.filter((pair) => isMuchLarger(pair.with, pair.without)).length;
+  const lower = pairs.filter((pair) => isMuchLarger(pair.without, pair.with)).length;
+  const agrees = higher > lower === isWorse(measurement);
+  return agrees && !canBeLuck(measurement) && !canBeLuck({ higher, lower });
 }

@@ -60,6 +60,12 @@ describe('The verdict of trials', () => {
     expect(verdictOf([50, FAST, { leaderlessMs: 111 }])).toBe('worse leaderlessMs');
   });
 
+  it('does not take a steady gain of 1 ms and a few lucky trials for an effect', () => {
+    expect(verdictOf([44, FAST, { leaderlessMs: 99 }], [6, SLOW, FAST])).toBe(
+      'unclear leaderlessMs',
+    );
+  });
+
   it('shows a figure that the runs have if nothing differs', () => {
     const answered = { slowestAnswerMs: 40 };
     expect(verdictOf([50, answered, answered])).toBe('same slowestAnswerMs');

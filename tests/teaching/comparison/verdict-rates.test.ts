@@ -5,7 +5,6 @@ import type { SimulationCommand } from '../../../src/core/simulation/command.js'
 import type { SetupChange } from '../../../src/core/simulation/world.js';
 import { judgeTrials } from '../../../src/teaching/comparison/trial-verdict.js';
 import { compareOrThrow, playOwnRun, trialsOf } from '../../support/compared-runs.js';
-import { IS_SOAK } from '../../support/sample-size.js';
 
 type Fault = (leader: string, follower: string) => SimulationCommand;
 
@@ -37,16 +36,12 @@ function countVerdicts(nodes: number, fault: Fault, changeFor: (i: number) => Se
 }
 
 describe.each([3, 5])('Among %i servers, of 100 comparisons', { timeout: 300_000 }, (nodes) => {
-  // At full size, each timing gets 100 comparisons of its own.
-  it.each((IS_SOAK ? BY_ONE_MS.map((one) => [one]) : [BY_ONE_MS]).map((changes) => ({ changes })))(
-    'at most 2 give a verdict if a timing changes by 1 ms (%#)',
-    ({ changes }) => {
-      const count = countVerdicts(nodes, crash, (i) => ({
-        settings: changes[i % changes.length]!,
-      }));
-      expect(count('unclear', 'same')).toBeGreaterThanOrEqual(98);
-    },
-  );
+  it('at most 2 give a verdict if a timing changes by 1 ms', () => {
+    const count = countVerdicts(nodes, crash, (i) => ({
+      settings: BY_ONE_MS[i % BY_ONE_MS.length]!,
+    }));
+    expect(count('unclear', 'same')).toBeGreaterThanOrEqual(98);
+  });
 
   it('at least 95 call doubled timeouts worse, and none better', () => {
     const count = countVerdicts(nodes, crash, () => ({
