@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import { parseClassFile } from '../../src/formats/class-file.js';
+import { encodeClassLink } from '../../src/formats/class-link.js';
 import { enCapabilities } from '../../src/i18n/en/capabilities.js';
 import { enClusterSetup } from '../../src/i18n/en/cluster-setup.js';
 import { enPictureExport } from '../../src/i18n/en/picture-export.js';
@@ -180,6 +182,20 @@ test('A scenario is compared from Setup, also after a reload and through its lin
   await expect(shown).toHaveText(texts);
   await app.exitButton.click();
   await expect(app.cluster).toBeVisible();
+});
+
+test('Two items of a class with the same change each show their own run', async ({ app, page }) => {
+  const items = [3, 5].map((nodes) => ({
+    title: `${nodes} servers`,
+    run: { seed: 1, cluster: { nodes }, compare: { preset: 'memory-only' } },
+  }));
+  const read = parseClassFile(JSON.stringify({ raftarium: 18, items }));
+  const link = read.ok ? await encodeClassLink(read.value) : null;
+  await page.goto(`./?play=no#class=${link}`);
+  await expect(page.locator('.half .lane-name')).toHaveCount(6);
+  await page.getByRole('button', { name: words.page.top.nextInClass, exact: true }).click();
+  await expect(page.locator('.half .lane-name')).toHaveCount(10);
+  await expect(app.headline).toContainText('Minimal Raft');
 });
 
 test('A typed timeout stays random, and Setup reopens with the compared change', async ({

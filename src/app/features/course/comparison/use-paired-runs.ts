@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import type { Run } from '../../../../core/history/run.js';
 import { scaleProgress } from '../../../../core/util/progress-generators.js';
 import {
   compareSetups,
@@ -24,16 +25,18 @@ export function usePairedRuns(
   subject: ComparisonSubject,
 ): readonly [Loading, ComparisonPlan | null] {
   const { raftarium } = useApp();
-  const [state, setState] = useState<{ subject: ComparisonSubject; loading: Loading }>();
+  // Two items of a class can have equal changes, so the run tells their comparisons apart.
+  const run = raftarium.run();
+  const [state, setState] = useState<{ run: Run; subject: ComparisonSubject; loading: Loading }>();
   const [plan, setPlan] = useState<ComparisonPlan | null>(null);
-  const ownPair = useRef<SetupComparison>(null);
+  const lastLoaded = useRef<{ run: Run; own: SetupComparison }>(null);
   useEffect(() => {
-    const known = ownPair.current;
-    const isKnown = known !== null && isSameComparison(known.change, subject);
+    const known = lastLoaded.current;
+    const isKnown = known?.run === run && isSameComparison(known.own.change, subject);
     let isShown = true;
     let percent = 0;
     function show(loading: Loading | null): boolean {
-      if (isShown && loading !== null) setState({ subject, loading });
+      if (isShown && loading !== null) setState({ run, subject, loading });
       return isShown;
     }
     function showProgress(fraction: number): boolean {
@@ -46,21 +49,21 @@ export function usePairedRuns(
       if (typeof subject === 'string')
         return yield* loadPairedRuns(preparedComparisonOf(subject), preferences);
       const { seed, ...change } = subject;
-      const branch = { run: raftarium.run(), branch: raftarium.branch().id };
-      const own = isKnown ? known : yield* scaleProgress(compareSetups(branch, change), 0, 0.4);
+      const branch = { run, branch: raftarium.branch().id };
+      const own = isKnown ? known.own : yield* scaleProgress(compareSetups(branch, change), 0, 0.4);
       if (typeof own === 'string') return own;
       setPlan(own.plan);
       const chosen = yield* scaleProgress(compareUnderSeed(own, seed), 0.4, 0.5);
       if (typeof chosen === 'string') return chosen;
       const runs = yield* scaleProgress(loadPairedRuns(chosen, preferences), 0.5, 1);
-      ownPair.current = own;
+      lastLoaded.current = { run, own };
       return runs;
     }
     void runInTimeSlices(load(), showProgress).then(show);
     return () => {
       isShown = false;
     };
-  }, [raftarium, subject]);
-  const isCurrent = state !== undefined && isSameComparison(state.subject, subject);
-  return [isCurrent ? state.loading : 0, plan];
+  }, [raftarium, run, subject]);
+  const isCurrent = state?.run === run && isSameComparison(state.subject, subject);
+  return [isCurrent ? state.loading : 0, typeof subject === 'string' ? null : plan];
 }
