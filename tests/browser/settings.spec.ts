@@ -85,7 +85,7 @@ test('Setup plots the elections of its draft', async ({ app, page }) => {
   const sheet = await app.openSetup();
 
   await test.step('Setup’s plot is disabled until it has been recomputed for the draft', async () => {
-    const current = sheet.locator('figure:not([inert])');
+    const current = sheet.locator('.crash-trials:not([inert])');
     await expect(current.locator('.dot')).toHaveCount(100);
     // React draws a click's result in a microtask, which is before any worker can answer.
     const justAfter = await sheet
@@ -93,7 +93,7 @@ test('Setup plots the elections of its draft', async ({ app, page }) => {
       .evaluate(async (five: HTMLElement) => {
         five.click();
         await Promise.resolve();
-        return document.querySelector('.new-leader:has(figure[inert]) > p')?.textContent;
+        return document.querySelector('.new-leader:has(.crash-trials[inert]) > p')?.textContent;
       });
     expect(justAfter).toBe(words.settings.newLeader.pending);
     await expect(current.locator('.dot')).toHaveCount(100);
@@ -105,7 +105,7 @@ test('Setup plots the elections of its draft', async ({ app, page }) => {
   await test.step('A dot in Setup plays its run, and Exit, Escape and Back return to the draft', async () => {
     const five = sheet.getByRole('button', { name: '5', exact: true });
     await five.click();
-    const plot = sheet.locator('figure:not([inert])').getByRole('slider');
+    const plot = sheet.locator('.crash-trials:not([inert])').getByRole('slider');
     const exit = page.getByRole('button', { name: words.page.top.exit });
     async function expectRunAndReturn(
       watch: () => Promise<unknown>,
