@@ -32,7 +32,7 @@ export function replayTrial(comparison: SetupComparison, seed: number): Replayed
   return replayPair(pair);
 }
 
-/** Plays one setup of a trial that was left out to its end, whatever happens to its actions, and looks for the reason. */
+/** Plays one setup of a trial that was left out to its end, even if an action fails, and looks for the reason. */
 function findObstacleIn(own: ReplayedPair, seed: number, side: ComparisonSide): string | undefined {
   const { comparison } = own;
   const plan = comparison.plan!;

@@ -2,6 +2,7 @@ import type { RoleOrStatus } from '../../core/server/raft-server.js';
 import type { NumberRange } from '../../core/simulation/settings.js';
 import type { FigureName } from '../../teaching/comparison/measurements.js';
 import type { DiskLossKind } from '../../teaching/comparison/run-summary.js';
+import { formatFigure, isTimeFigure } from '../format-figure.js';
 import { formatMs, formatMsRange } from '../format-ms.js';
 
 const list = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
@@ -42,17 +43,12 @@ const FIGURES: Readonly<Record<FigureName, string>> = {
   longestRepairMs: 'time of the slowest log repair',
 };
 
-const isTime = (figure: FigureName): boolean => figure.endsWith('Ms');
-
-const amount = (figure: FigureName, value: number): string =>
-  `${formatMs(value)}${isTime(figure) ? ' ms' : ''}`;
-
 /** Names a figure after "the" or "the median". */
 const quantity = (figure: FigureName): string =>
-  isTime(figure) ? FIGURES[figure] : `number of ${FIGURES[figure]}`;
+  isTimeFigure(figure) ? FIGURES[figure] : `number of ${FIGURES[figure]}`;
 
 function comparative(figure: FigureName, isHigher: boolean): string {
-  if (isTime(figure)) return isHigher ? 'longer' : 'shorter';
+  if (isTimeFigure(figure)) return isHigher ? 'longer' : 'shorter';
   return isHigher ? 'higher' : 'lower';
 }
 
@@ -107,20 +103,20 @@ export const enSetupComparison = {
     effects: (label: string, clauses: readonly string[]) => `${label}, ${clauses.join(', but ')}`,
     effect: (figure: FigureName, isHigher: boolean, isUsual: boolean): string => {
       const often = isUsual ? 'usually' : 'sometimes';
-      return isTime(figure)
+      return isTimeFigure(figure)
         ? `the ${FIGURES[figure]} is ${often} ${comparative(figure, isHigher)}`
         : `there are ${often} ${isHigher ? 'more' : 'fewer'} ${FIGURES[figure]}`;
     },
     medians: (trials: string | null, figure: FigureName, after: number, before: number): string => {
       const other =
-        after === before ? ' with both setups' : `, instead of ${amount(figure, before)}`;
-      return `${trials === null ? 'The' : `In ${trials}, the`} median ${quantity(figure)} was ${amount(figure, after)}${other}.`;
+        after === before ? ' with both setups' : `, instead of ${formatFigure(figure, before)}`;
+      return `${trials === null ? 'The' : `In ${trials}, the`} median ${quantity(figure)} was ${formatFigure(figure, after)}${other}.`;
     },
     /** For a title that has named the figure. */
     mediansAlone: (trials: string, figure: FigureName, after: number, before: number) =>
-      `In ${trials}, the median was ${amount(figure, after)}, instead of ${amount(figure, before)}.`,
+      `In ${trials}, the median was ${formatFigure(figure, after)}, instead of ${formatFigure(figure, before)}.`,
     agreement: (figure: FigureName, isHigher: boolean, count: number, all: number) =>
-      `The ${isTime(figure) ? 'time' : 'number'} was ${comparative(figure, isHigher)} in ${count === all ? 'all' : count} of them.`,
+      `The ${isTimeFigure(figure) ? 'time' : 'number'} was ${comparative(figure, isHigher)} in ${count === all ? 'all' : count} of them.`,
     counts: (
       figure: FigureName,
       isHigher: boolean,
@@ -158,17 +154,17 @@ export const enSetupComparison = {
     /** The names of both setups, longest first. */
     setups: { without: ['Original setup', 'Original'], with: ['Changed setup', 'Changed'] },
     heading: (name: string, result: string) => `${name}: ${result}`,
-    median: (figure: FigureName, value: number) => `median ${amount(figure, value)}`,
+    median: (figure: FigureName, value: number) => `median ${formatFigure(figure, value)}`,
     share: (count: number, all: number) => `${count} of ${all}`,
     yesOrNo,
     axis: (figure: FigureName) =>
-      `${capitalized(FIGURES[figure])}${isTime(figure) ? ', in ms' : ''}. Each dot is a trial.`,
+      `${capitalized(FIGURES[figure])}${isTimeFigure(figure) ? ', in ms' : ''}. Each dot is a trial.`,
     choose: 'Choose one.',
     shown: 'the two runs shown',
     shownSeed: (seed: number) => `seed ${seed}`,
     pair: (seed: number, figure: FigureName, after: number, before: number): string => {
       const [changed, original] = [after, before].map((value) =>
-        figure === 'violation' ? yesOrNo(value) : amount(figure, value),
+        figure === 'violation' ? yesOrNo(value) : formatFigure(figure, value),
       );
       return `Show seed ${seed}: original ${original}, changed ${changed}`;
     },

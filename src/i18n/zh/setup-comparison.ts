@@ -1,5 +1,6 @@
 import type { FigureName } from '../../teaching/comparison/measurements.js';
 import type { SetupComparisonWords } from '../en/setup-comparison.js';
+import { formatFigure, isTimeFigure } from '../format-figure.js';
 import { formatMs, formatMsRange } from '../format-ms.js';
 import { spaced } from './spaced.js';
 
@@ -26,13 +27,8 @@ const FIGURES: Readonly<Record<FigureName, string>> = {
   longestRepairMs: '最慢的日志修复的用时',
 };
 
-const isTime = (figure: FigureName): boolean => figure.endsWith('Ms');
-
-const amount = (figure: FigureName, value: number): string =>
-  `${formatMs(value)}${isTime(figure) ? ' ms' : ''}`;
-
 function comparative(figure: FigureName, isHigher: boolean): string {
-  if (isTime(figure)) return isHigher ? '更长' : '更短';
+  if (isTimeFigure(figure)) return isHigher ? '更长' : '更短';
   return isHigher ? '更多' : '更少';
 }
 
@@ -80,11 +76,11 @@ export const zhSetupComparison: SetupComparisonWords = {
     effect: (figure, isHigher, isUsual) =>
       `${FIGURES[figure]}${isUsual ? '通常' : '有时'}${comparative(figure, isHigher)}`,
     medians: (trials, figure, after, before) => {
-      const other = after === before ? '与原来相同' : `原来是 ${amount(figure, before)}`;
-      return `${trials === null ? '' : `在 ${trials}中，`}${FIGURES[figure]}的中位数是 ${amount(figure, after)}，${other}。`;
+      const other = after === before ? '与原来相同' : `原来是 ${formatFigure(figure, before)}`;
+      return `${trials === null ? '' : `在 ${trials}中，`}${FIGURES[figure]}的中位数是 ${formatFigure(figure, after)}，${other}。`;
     },
     mediansAlone: (trials, figure, after, before) =>
-      `在 ${trials}中，中位数是 ${amount(figure, after)}，原来是 ${amount(figure, before)}。`,
+      `在 ${trials}中，中位数是 ${formatFigure(figure, after)}，原来是 ${formatFigure(figure, before)}。`,
     agreement: (figure, isHigher, count, all) =>
       `${count === all ? '每一次都' : `其中 ${count} 次`}${comparative(figure, isHigher)}。`,
     counts: (figure, isHigher, often, seldom, trials) =>
@@ -110,16 +106,17 @@ export const zhSetupComparison: SetupComparisonWords = {
     label: '使用其他种子的试验。按 Enter 显示其中一次。',
     setups: { without: ['原设置'], with: ['改动后的设置', '改动后'] },
     heading: (name, result) => `${name}：${result}`,
-    median: (figure, value) => `中位数 ${amount(figure, value)}`,
+    median: (figure, value) => `中位数 ${formatFigure(figure, value)}`,
     share: (count, all) => `${all} 次中有 ${count} 次`,
     yesOrNo,
-    axis: (figure) => `${FIGURES[figure]}${isTime(figure) ? '（ms）' : ''}。每个点是一次试验。`,
+    axis: (figure) =>
+      `${FIGURES[figure]}${isTimeFigure(figure) ? '（ms）' : ''}。每个点是一次试验。`,
     choose: '可任选一个。',
     shown: '显示的两次运行',
     shownSeed: (seed) => `种子 ${seed}`,
     pair: (seed, figure, after, before) => {
       const [changed, original] = [after, before].map((value) =>
-        figure === 'violation' ? yesOrNo(value) : amount(figure, value),
+        figure === 'violation' ? yesOrNo(value) : formatFigure(figure, value),
       );
       return `显示种子 ${seed}：改动前 ${original}，改动后 ${changed}`;
     },

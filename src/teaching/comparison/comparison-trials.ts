@@ -66,8 +66,9 @@ export function* playPair(
   if ('obstacle' in changed) return changed;
   for (const { run, offset } of [original, changed]) yield* playToTime(run, plan.end + offset);
 
+  const clockOffset = original.offset;
   function sideOf({ run, actions, offset: delay }: PlayedTrial): PlayedSide {
-    const offset = delay - (original as PlayedTrial).offset;
+    const offset = delay - clockOffset;
     const measured = actions.slice(plan.firstMeasured ?? 0);
     const marks = measured.map((action) => ({
       at: action.at - offset,
@@ -77,5 +78,5 @@ export function* playPair(
     const start = plan.firstMeasured === null ? { at: 0, before: run.at(0, 0) } : measured[0]!;
     return { run, branch: 0, offset, marks, start };
   }
-  return pairOfRuns(sideOf(original), sideOf(changed), plan.end + original.offset);
+  return pairOfRuns(sideOf(original), sideOf(changed), plan.end + clockOffset);
 }

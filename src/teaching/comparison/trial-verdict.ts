@@ -95,19 +95,19 @@ function isMisleading(
       (other) => other.figure === 'failedRequests' && isWorse(other) !== isWorse(one),
     );
   if (one.figure !== 'elections') return false;
-  const harmless = results.filter((result) =>
+  const justified = results.filter((result) =>
     isWorse(one)
-      ? areElectionsHarmless(result.with, result.without)
-      : areElectionsHarmless(result.without, result.with),
+      ? areExtraElectionsJustified(result.with, result.without)
+      : areExtraElectionsJustified(result.without, result.with),
   );
-  return 2 * harmless.length > Math.max(one.higher, one.lower);
+  return 2 * justified.length > Math.max(one.higher, one.lower);
 }
 
 /**
  * True if a run's additional elections are no cost: they ended a standstill that lasts in the other run, or they are the
  * vain attempts of a leader that has rightly stepped down.
  */
-function areElectionsHarmless(run: RunSummary, other: RunSummary): boolean {
+function areExtraElectionsJustified(run: RunSummary, other: RunSummary): boolean {
   if (other.isLeaderlessAtEnd && !run.isLeaderlessAtEnd) return true;
   const hasResignedInstead = run.resigned !== null && other.cutOffLeaders.length > 0;
   return hasResignedInstead && run.cutOffLeaders.length === 0;

@@ -7,7 +7,7 @@ import type { World } from '../../core/simulation/world.js';
 /** The trial's server for each server of the original run. No two have the same. */
 type Counterparts = ReadonlyMap<NodeId, NodeId>;
 
-/** These commands undo an earlier one, so they go where that one went, whatever the roles are now. */
+/** These commands undo an earlier one, so they go to the same servers, even if the roles have changed. */
 const REPAIRS: ReadonlySet<SimulationCommand['do']> = new Set([
   'restart',
   'thaw',
