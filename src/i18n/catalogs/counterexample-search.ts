@@ -31,6 +31,8 @@ export function formatFinding(
   { broken, stall }: ModelCheckResult,
   words: CounterexampleSearchWords,
 ): readonly [answer: string, ...notes: string[]] | null {
+  if (stall !== null && !('hasFaults' in stall))
+    return [words.missedGoal(stall).stuck, words.missedGoalNote(stall.seconds)];
   if (stall?.hasFaults) return [words.withFaults.stuck, words.withFaults.note(stall.seconds)];
   if (broken === null) return stall && [words.stuck(stall), words.stallNote(stall)];
   const {
@@ -76,22 +78,29 @@ export function listCounterexampleSteps(
     ].join(words.space),
     event: step.event,
   }));
-  return stall === null
-    ? steps
-    : [
-        ...steps,
-        {
-          text: stall.hasFaults ? words.withFaults.step : words.lastStallStep(stall),
-          event: stall.event,
-        },
-        {
-          text: [
-            words.stallReason(stall.reason),
-            ...(stall.reason.isDecidedByEdit ? [words.decides] : []),
-          ].join(words.space),
-          event: stall.reason.event,
-        },
-      ];
+  if (stall === null) return steps;
+  const [lastStep, reason] = describeStall(stall, words);
+  return [
+    ...steps,
+    { text: lastStep, event: stall.event },
+    {
+      text: [reason, ...(stall.reason.isDecidedByEdit ? [words.decides] : [])].join(words.space),
+      event: stall.reason.event,
+    },
+  ];
+}
+
+function describeStall(
+  stall: NonNullable<ModelCheckResult['stall']>,
+  words: CounterexampleSearchWords,
+): readonly [lastStep: string, reason: string] {
+  if ('hasFaults' in stall)
+    return [
+      stall.hasFaults ? words.withFaults.step : words.lastStallStep(stall),
+      words.stallReason(stall.reason),
+    ];
+  const { step, end } = words.missedGoal(stall);
+  return [step, end];
 }
 
 const nodeIdAt = (position: number) => `S${position + 1}`;
@@ -117,17 +126,22 @@ function formatSearchStep(
   ];
 }
 
-/** The elections won and entries committed in a step. */
+/** The elections won and entries committed in a step. Of a leader's successive commits, only the last is mentioned. */
 function formatSearchStepResults(
   { results, lines }: CounterexampleStep,
   words: CounterexampleSearchWords,
 ): readonly string[] {
   return [
-    ...results.map((fact) =>
-      fact.kind === 'committed'
-        ? words.commits(fact.node, fact.to)
-        : words.wins(fact.node, fact.term),
-    ),
+    ...results
+      .filter(
+        ({ kind, node }, i) =>
+          kind !== 'committed' || results[i + 1]?.kind !== kind || results[i + 1]?.node !== node,
+      )
+      .map((fact) =>
+        fact.kind === 'committed'
+          ? words.commits(fact.node, fact.to)
+          : words.wins(fact.node, fact.term),
+      ),
     ...(lines.length > 0 ? [words.decides] : []),
   ];
 }

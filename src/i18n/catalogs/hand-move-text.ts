@@ -49,6 +49,8 @@ function formatAction(action: HandAction, { actions, byHand }: CounterexampleSea
     }
     case 'request':
       return byHand.request(action.to, commandInSentence(action.command));
+    case 'stream':
+      return byHand.stream(action.every);
     case 'beat':
     case 'kill':
     case 'restart':

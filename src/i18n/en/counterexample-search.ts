@@ -1,6 +1,7 @@
 import type { Stall } from '../../teaching/model-check/confirm-stall.js';
 import type { HandMessage } from '../../teaching/model-check/driver/hand-moves.js';
 import type { ModelAction } from '../../teaching/model-check/model-move.js';
+import type { GoalSubject } from '../../teaching/model-check/progress-goals.js';
 import type { CapabilityName } from '../../core/raft/capabilities.js';
 import type { SafetyProperty } from '../../core/safety/check-safety.js';
 import { enCapabilityNames } from './capability-names.js';
@@ -58,6 +59,8 @@ const byHand = {
   delay: (message: string) => `${message} is held up.`,
   wait: (ms: string) => `The cluster runs by itself for ${ms} ms.`,
   request: (node: string, command: string) => `A client sends ${command} to ${node}.`,
+  stream: (ms: number | null): string =>
+    ms === null ? 'The client stops writing.' : `A client starts to send a write every ${ms} ms.`,
   beat: (node: string) => `${node}’s heartbeat timer runs out.`,
   send: (from: string, to: string, index: number) =>
     `${from} sends ${to} its entries up to index ${index}.`,
@@ -79,6 +82,42 @@ const byHand = {
   nothingArrives: 'No message arrives yet.',
 };
 
+/** The answer for a goal that is not reached, the last step of its run, and the state in which that run ends. */
+function missedGoal(goal: GoalSubject): Readonly<Record<'stuck' | 'step' | 'end', string>> {
+  switch (goal.kind) {
+    case 'no-write':
+      return {
+        stuck: 'It gets stuck. A client’s write does not succeed.',
+        step: 'From here on, a client keeps trying to write.',
+        end: 'In the end, none of these attempts has succeeded.',
+      };
+    case 'no-read':
+      return {
+        stuck: 'It gets stuck. A client’s read does not succeed.',
+        step: 'From here on, a client keeps trying to read with ReadIndex.',
+        end: 'In the end, none of these attempts has succeeded.',
+      };
+    case 'no-apply':
+      return {
+        stuck: `It gets stuck. A write does not take effect on ${goal.server}.`,
+        step: `From here on, ${goal.server} is running and connected.`,
+        end: `In the end, ${goal.server}’s state machine still lacks the latest value of z.`,
+      };
+    case 'no-transfer':
+      return {
+        stuck: 'It gets stuck. A leadership transfer does not succeed.',
+        step: `From here on, an operator keeps asking for a transfer to ${goal.server}.`,
+        end: `In the end, ${goal.server} has not taken over.`,
+      };
+    case 'no-membership-change':
+      return {
+        stuck: 'It gets stuck. A membership change does not finish.',
+        step: 'From here on, an operator keeps asking for a change of members.',
+        end: 'In the end, no leader has committed the new members.',
+      };
+  }
+}
+
 export const enCounterexampleSearch = {
   undo: 'Undo',
   /** The separator between two sentences. */
@@ -89,7 +128,7 @@ export const enCounterexampleSearch = {
   find: 'Find out',
   survived: 'Probably. We found no run that breaks it.',
   stop: 'Stop',
-  what: 'Type in any box, and click the “Find out” button that appears beside it. The page then looks for a run that breaks one of Raft’s safety properties, or in which the cluster gets stuck.',
+  what: 'Type in any box, and click the “Find out” button that appears beside it. The page then looks for a run that breaks one of Raft’s safety properties, or in which a server or a request gets stuck.',
   searching: 'Looking for a run that breaks Raft …',
   shorter: 'Looking for a shorter run …',
   progress: (count: number, nodes: number, runs: string) =>
@@ -106,6 +145,9 @@ export const enCounterexampleSearch = {
   lastStallStep: ({ crashed }: Stall) =>
     `${crashed.length === 0 ? '' : `${formatList(crashed)} ${crashed.length === 1 ? 'crashes and stays' : 'crash and stay'} down. `}From here on, all links work, and a client keeps trying to write.`,
   stallReason: enStallReason,
+  missedGoal,
+  missedGoalNote: (seconds: number) =>
+    `In this run, that lasts for ${seconds} seconds. With the original rules, the same actions succeed.`,
   idleEdit: (line: string, anyOf: readonly CapabilityName[]) =>
     `The line “${line}” matters only with ${anyOf.map((name) => enCapabilityNames[name]).join(' or ')}.`,
   offInSearch: 'That is switched off in this search, so the line was not tested.',

@@ -41,6 +41,7 @@ const byHand: CounterexampleSearchWords['byHand'] = {
   delay: (message) => `${message}被延迟。`,
   wait: (ms) => `集群自行运行 ${ms} ms。`,
   request: (node, command) => `客户端向 ${node} 发送 ${command}。`,
+  stream: (ms) => (ms === null ? '客户端停止写入。' : `客户端开始每 ${ms} 毫秒发送一次写请求。`),
   beat: (node) => `${node} 的心跳计时器到期。`,
   send: (from, to, index) => `${from} 向 ${to} 发送到索引 ${index} 为止的条目。`,
   kill: (node) => `${node} 宕机。`,
@@ -58,6 +59,41 @@ const byHand: CounterexampleSearchWords['byHand'] = {
   nothingArrives: '暂时没有消息到达。',
 };
 
+const missedGoal: CounterexampleSearchWords['missedGoal'] = (goal) => {
+  switch (goal.kind) {
+    case 'no-write':
+      return {
+        stuck: '集群会停滞。客户端的写入一直不能成功。',
+        step: '此后客户端不断尝试写入。',
+        end: '到最后，这些尝试没有一次成功。',
+      };
+    case 'no-read':
+      return {
+        stuck: '集群会停滞。客户端的读取一直不能成功。',
+        step: '此后客户端不断尝试用 ReadIndex 读取。',
+        end: '到最后，这些尝试没有一次成功。',
+      };
+    case 'no-apply':
+      return {
+        stuck: `集群会停滞。一次写入一直没有在 ${goal.server} 上生效。`,
+        step: `此后 ${goal.server} 正常运行，链路也正常。`,
+        end: `到最后，${goal.server} 的状态机里仍然没有 z 的最新值。`,
+      };
+    case 'no-transfer':
+      return {
+        stuck: '集群会停滞。领导权转移一直不能成功。',
+        step: `此后管理员不断请求把领导权转移给 ${goal.server}。`,
+        end: `到最后，${goal.server} 仍然没有接任领导者。`,
+      };
+    case 'no-membership-change':
+      return {
+        stuck: '集群会停滞。成员变更一直不能完成。',
+        step: '此后管理员不断请求变更成员。',
+        end: '到最后，没有领导者提交新的集群配置。',
+      };
+  }
+};
+
 export const zhCounterexampleSearch: CounterexampleSearchWords = {
   undo: '撤销',
   space: '',
@@ -67,7 +103,7 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   find: '查一查',
   survived: '很可能安全。没有找到反例。',
   stop: '停止',
-  what: '在任意方框里修改规则，再点击旁边出现的“查一查”，页面就会尝试找出一个违反安全性质或使集群停滞的运行过程。',
+  what: '在任意方框里修改规则，再点击旁边出现的“查一查”，页面就会尝试找出一个违反安全性质或使服务器、请求停滞的运行过程。',
   searching: '正在寻找违反安全性质的运行过程……',
   shorter: '正在寻找更短的运行……',
   progress: (count, nodes, runs) =>
@@ -83,6 +119,9 @@ export const zhCounterexampleSearch: CounterexampleSearchWords = {
   lastStallStep: ({ crashed }) =>
     `${crashed.length === 0 ? '' : `${crashed.join('、')} 宕机，不再重启。`}此后所有链路正常，客户端不断尝试写入。`,
   stallReason: zhStallReason,
+  missedGoal,
+  missedGoalNote: (seconds) =>
+    `在这次运行中，这种情况持续了 ${seconds} 秒。按原来的规则，同样的操作可以成功。`,
   idleEdit: (line, anyOf) =>
     `“${line}”这一行只在启用${anyOf.map((name) => `“${zhCapabilityNames[name]}”`).join('或')}时起作用。`,
   offInSearch: '这次搜索没有启用它，所以没有检查这一行。',

@@ -41,9 +41,9 @@ import {
   type ModelCheckResult,
 } from '../../teaching/model-check/find-counterexample.js';
 import { listIdleEditNotes } from '../../teaching/model-check/idle-edits.js';
+import { capabilitiesToSearch } from '../../teaching/model-check/searched-capabilities.js';
 import type { CliOutput } from './output.js';
 import { parseArguments } from './parse-arguments.js';
-import { capabilitiesNeededByEdits } from '../../core/edits/edit-requirements.js';
 
 /*
  * `raftarium survives LINE='…'`: edits lines of Figure 2, and looks for a run that breaks a safety property.
@@ -120,7 +120,7 @@ function parseQuery(
     errors.push(words.nodes);
   }
   const names =
-    capabilityList?.split(',').filter((name) => name !== '') ?? capabilitiesNeededByEdits(edits);
+    capabilityList?.split(',').filter((name) => name !== '') ?? capabilitiesToSearch(edits);
   const capabilities = names.filter((name): name is CapabilityName =>
     CAPABILITY_NAMES.some((item) => item === name),
   );
@@ -173,7 +173,12 @@ function toJsonReport(
     survives,
     verdict,
     ...(stall !== null && {
-      stall: { kind: stall.kind, majority: stall.majority, run: toRunFile(stall.origin) },
+      stall: {
+        kind: stall.kind,
+        majority: stall.majority,
+        ...('server' in stall && { server: stall.server }),
+        run: toRunFile(stall.origin),
+      },
     }),
     searched,
     cost,
@@ -211,7 +216,7 @@ const words = {
 For example, majority='floor(n / 2)'. --list shows the lines with their names.
 For the language, see ${findDoc('docs/reference/editable-lines.md')}
 --nodes sets the sizes of the clusters, 1 to ${MAX_NODES}. --capabilities adds what real systems have: ${CAPABILITY_NAMES.join(', ')}.
-Without it, the cluster has the capabilities that the edited lines belong to.
+Without it, the cluster has the capabilities in which the edited lines matter.
 --json prints the result as JSON; its "run" is a file that the page can open.
 
 The exit code is 0 if the search finds nothing, 1 if it finds such a run, and 2 if an edit cannot be read or was not tested.`,

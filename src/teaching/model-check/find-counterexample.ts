@@ -4,6 +4,7 @@
  * It runs the real server code in a simplified model (model-state.ts), where one move is an action plus the messages
  * that follow from it. The model leaves some behaviour out, so the search also plays random runs on the simulation itself.
  * Batches of random runs alternate with the levels of a breadth-first search of short runs.
+ * If they find nothing, trials check that every server and every kind of request makes progress.
  * A counterexample is reported only if it occurs in the simulation, with real timers.
  * The search is bounded, so finding nothing does not prove that the edits are safe.
  */
@@ -12,6 +13,7 @@ import { ClusterSearch, RANDOM_BATCHES } from './cluster-search.js';
 import type { Counterexample } from './confirm-in-simulation.js';
 import type { Stall } from './confirm-stall.js';
 import type { ModelCheckQuery } from './model-check-query.js';
+import { searchForMissedGoal, type MissedGoal } from './search-progress.js';
 
 export type { ModelCheckQuery };
 
@@ -27,8 +29,8 @@ export interface ModelCheckResult {
   readonly searched: SearchCoverage;
   /** The shortest violation of safety so far. Without one, it is the shortest crash. */
   readonly broken: Counterexample | null;
-  /** The first run found in which a majority gets stuck. Null if there is a counterexample, which matters more. */
-  readonly stall: Stall | null;
+  /** The first run found in which a majority, a server or a request gets stuck. Null if there is a counterexample. */
+  readonly stall: Stall | MissedGoal | null;
 }
 
 type Verdict = 'unsafe' | 'crash' | 'stall' | 'nothing-found';
@@ -52,7 +54,7 @@ const MAX_SHORTENING_PASSES = 12;
 
 /**
  * Searches for the shortest run that breaks a safety property. On the way, it looks for a node that crashes and for a
- * majority that gets stuck. Yields the state of the search every few ms.
+ * stall. Yields the state of the search every few ms.
  */
 export function* searchForCounterexample(
   query: ModelCheckQuery,
@@ -67,12 +69,17 @@ export function* searchForCounterexample(
  * so adding a size cannot lose one.
  */
 class CounterexampleSearch {
+  readonly #query: ModelCheckQuery;
   readonly #searches: readonly ClusterSearch[];
   #searched: SearchCoverage;
   /** The shortest violation of safety so far. */
   #unsafeRun: Counterexample | null = null;
+  /** What the trials of progress have found. */
+  #ofTrials: Pick<ModelCheckResult, 'broken' | 'stall'> | null = null;
 
-  constructor({ edits, capabilities, nodes }: ModelCheckQuery) {
+  constructor(query: ModelCheckQuery) {
+    const { edits, capabilities, nodes } = query;
+    this.#query = query;
     this.#searches = nodes.map((size) => new ClusterSearch(size, edits, capabilities));
     this.#searched = { nodes, steps: 0, randomRuns: 0 };
   }
@@ -81,7 +88,12 @@ class CounterexampleSearch {
   get result(): ModelCheckResult {
     const broken = this.#unsafeRun ?? this.#shortestCrash;
     const stall = this.#searches.find((search) => search.stall !== null)?.stall ?? null;
-    return { searched: this.#searched, broken, stall: broken === null ? stall : null };
+    return {
+      searched: this.#searched,
+      broken,
+      stall: broken === null ? stall : null,
+      ...this.#ofTrials,
+    };
   }
 
   *run(): Generator<void, void> {
@@ -94,6 +106,8 @@ class CounterexampleSearch {
       );
       if (this.#unsafeRun !== null) return yield* this.#shorten(batch - 1);
     }
+    if (verdictOf(this.result) === 'nothing-found')
+      this.#ofTrials = yield* searchForMissedGoal(this.#query);
   }
 
   /** The shortest crash of all sizes. Of two equally long ones, it is that of the earlier size. */

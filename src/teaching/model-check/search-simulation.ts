@@ -28,7 +28,8 @@ const firesTimerDuringLease = (before: World, { event, time }: World): boolean =
       ),
   );
 
-function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
+/** Returns a judge that finds violations of safety and crashes, and discards a run with too many events. */
+export function createJudge(first: World, maxEvents: number): RunJudge<Finding> {
   let safety = initialSafetyState(first);
   let isLeaseBroken = false;
   return (before, after) => {

@@ -20,12 +20,14 @@ type Blockage =
   | CommitBlockage
   | { readonly kind: 'changing-leaders'; readonly cause: StepDownCause };
 
-export type StallReason = Blockage & {
+export interface EventOfReason {
   /** The number of an event at which the reason can be seen. */
   readonly event: number;
   /** True if an edited line changes the outcome of that event. */
   readonly isDecidedByEdit: boolean;
-};
+}
+
+export type StallReason = Blockage & EventOfReason;
 
 /** The last part of a stall, in which the reason is sought. Earlier obstacles may have passed. */
 const FINAL_SHARE = 1 / 4;
@@ -63,11 +65,15 @@ export function* findStallReason(
   const byCause = groups(late, ({ cause }) => cause);
   const lasting = greatest(byCause, ([, same]) => same.length)?.[1][0];
   if (lasting !== undefined && stepDowns.length >= REPEATED_STEP_DOWNS)
-    return withEvent({ kind: 'changing-leaders', cause: lasting.cause }, lasting.before, until);
+    return {
+      kind: 'changing-leaders',
+      cause: lasting.cause,
+      ...findEventDecidedByEdit(lasting.before, until),
+    };
   const leader = findLeader(world)?.node;
   const blockage =
     leader === undefined ? findElectionBlockage(worlds) : findCommitBlockage(leader, worlds);
-  return withEvent(blockage, worlds[0]!, until);
+  return { ...blockage, ...findEventDecidedByEdit(worlds[0]!, until) };
 }
 
 /** Returns why a leader steps down in an event, or null if none does. A crash does not count. */
@@ -81,14 +87,14 @@ function findStepDownCause(before: World, after: World): StepDownCause | null {
   return null;
 }
 
-/** Adds the next event after `start` whose outcome an edited line changes. If none comes soon, it adds the next event. */
-function withEvent(blockage: Blockage, start: World, until: number): StallReason {
+/** Returns the next event after `start` whose outcome an edited line changes, or the very next one if none comes soon. */
+export function findEventDecidedByEdit(start: World, until: number): EventOfReason {
   let world = start;
   for (let i = 0; i < MAX_COMPARED_EVENTS && nextEventAt(world) <= until; i++) {
     const before = world;
     world = advanceWorldOneEvent(before);
     if (findDecisiveEdits(before, world).length > 0)
-      return { ...blockage, event: world.events, isDecidedByEdit: true };
+      return { event: world.events, isDecidedByEdit: true };
   }
-  return { ...blockage, event: Math.min(start.events + 1, world.events), isDecidedByEdit: false };
+  return { event: Math.min(start.events + 1, world.events), isDecidedByEdit: false };
 }

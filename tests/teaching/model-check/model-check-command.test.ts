@@ -36,6 +36,16 @@ it(
   },
 );
 
+it('exits with 1 and names the follower that never applies a write', { tags: 'slow' }, () => {
+  const { code, out } = run('follower-commit=commitIndex', '--json', '--nodes', '2');
+  const output = JSON.parse(out) as { readonly stall: { readonly run: unknown } };
+  expect([code, output]).toMatchObject([
+    1,
+    { survives: false, verdict: 'stall', stall: { kind: 'no-apply', server: 'S2' } },
+  ]);
+  expect(parseScenario(output.stall.run)).toMatchObject({ ok: true });
+});
+
 it('says when an edited line needs a capability that is switched off', { tags: 'slow' }, () => {
   const args = ['majority=1', 'duplicate=false', '--nodes', '2'];
   const note = /“skip the command if” matters only with client sessions\. .* not tested/;

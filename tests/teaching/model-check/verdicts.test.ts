@@ -15,7 +15,6 @@ import { enCounterexampleSearch } from '../../../src/i18n/en/counterexample-sear
 import {
   confirmStall,
   findStallInMeasuredRuns,
-  type Stall,
 } from '../../../src/teaching/model-check/confirm-stall.js';
 import {
   defaultClusterSizesIncluding,
@@ -56,7 +55,9 @@ function playFrom(origin: Origin, from: number, seconds: number) {
 }
 
 /** Checks everything that the page says about a stall against its run. */
-function expectTrueStall({ origin, kind, majority, crashed, seconds, hasFaults }: Stall): void {
+function expectTrueStall(stall: ModelCheckResult['stall']): void {
+  if (stall === null || !('crashed' in stall)) throw new Error('No majority is stuck.');
+  const { origin, kind, majority, crashed, seconds, hasFaults } = stall;
   const from = hasFaults ? 0 : (origin.agenda?.at(-1)?.at ?? 0);
   const { kinds, world } = playFrom(origin, from, seconds);
   expect(world.servers.filter(({ status }) => status === 'up').map(({ id }) => id)).toEqual(
@@ -107,8 +108,8 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
 
   it('is a stall with capabilities, too', () => {
     const { stall } = search({ majority: 'n' }, 'no-leader', [3], ETCD_CAPABILITIES);
-    expect(stall?.crashed).toHaveLength(1);
-    if (stall !== null) expectTrueStall(stall);
+    expect(stall).toMatchObject({ crashed: [expect.anything()] });
+    expectTrueStall(stall);
   });
 
   it('is not a stall if the original rules commit nothing either', () => {
@@ -122,7 +123,7 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     (text) => {
       const { stall } = search({ 'election-timeout': text }, 'no-leader', [3]);
       expect(stall).toMatchObject({ hasFaults: false, crashed: [] });
-      expectTrueStall(stall!);
+      expectTrueStall(stall);
     },
   );
 
@@ -135,7 +136,7 @@ describe('The verdict on an edit', { timeout: 120_000 }, () => {
     };
     const stall = runGeneratorToEnd(findStallInMeasuredRuns(listMeasuredRuns({ nodes: 9, edits })));
     expect(stall?.hasFaults).toBe(true);
-    expectTrueStall(stall!);
+    expectTrueStall(stall);
   });
 
   it.each(REPORTED_EDITS)('is unsafe for $line = $text', ({ line, text }) => {

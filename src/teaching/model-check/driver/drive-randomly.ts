@@ -63,19 +63,22 @@ const MAX_MOVES = 45;
 export interface DriverOptions {
   /** Whether the user fires election timers early, which breaks leases even in correct Raft. Default: true. */
   readonly forcesElections?: boolean;
+  /** Whether the user changes the members, after which a removed server can stall even correct Raft. Default: true. */
+  readonly changesMembers?: boolean;
 }
 
 /** Makes a few dozen random moves in a run, or fewer if its judge finds something. The same seed gives the same moves. */
 export function driveRandomly<Finding>(
   run: DrivenRun<Finding>,
   seed: number,
-  { forcesElections = true }: DriverOptions = {},
+  { forcesElections = true, changesMembers = true }: DriverOptions = {},
 ): DrivenRun<Finding> {
   const dice = new Dice(seed);
   const user = new RandomUser(run, dice);
   const { capabilities } = run.world;
   const odds = (forcesElections ? MOVE_ODDS : ODDS_WITHOUT_FORCED_ELECTIONS)
     .filter(({ needs }) => needs?.some((name) => capabilities.includes(name)) ?? true)
+    .filter(({ move }) => changesMembers || move !== moves.changeMembers)
     .filter(({ share }) => dice.chance(share));
   const weights = odds.map(({ weight }) => weight * dice.between(0.4, 1.6));
   const findNewLeader = forcesElections ? moves.startElection : moves.awaitNewLeader;

@@ -57,6 +57,11 @@ function actionOf({ step, after, elapsedMs }: PlayedStep): HandAction {
   if ('waitMs' in step) return { do: 'wait', ms: elapsedMs };
   const { command } = step;
   // Name the server that "the leader" meant at this moment.
+  if (command.do === 'reconfigure')
+    return {
+      ...command,
+      to: after.event.facts.find((fact) => fact.kind === 'reconfigure-by-hand')!.node,
+    };
   if (command.do === 'request')
     return {
       ...command,

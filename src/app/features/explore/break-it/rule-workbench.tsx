@@ -4,11 +4,11 @@ import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { type EditableLineName, type LineEdits } from '../../../../core/edits/editable-lines.js';
-import { mergeCompatibleCapabilities } from '../../../../teaching/bug-lab/add-required-capabilities.js';
 import {
   defaultClusterSizesIncluding,
   type ModelCheckQuery,
 } from '../../../../teaching/model-check/find-counterexample.js';
+import { capabilitiesToSearch } from '../../../../teaching/model-check/searched-capabilities.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
@@ -22,7 +22,6 @@ import { RuleEditor } from './rule-editor.js';
 import { ruleTopicOfLines } from './rule-topics.js';
 import { canReuseSearchFor, searchControllerFor } from './counterexample-controller.js';
 import { RuleEditVerdict } from './rule-edit-verdict.js';
-import { capabilitiesNeededByEdits } from '../../../../core/edits/edit-requirements.js';
 
 interface Props {
   readonly rulesOfRun: RuleDraft;
@@ -48,10 +47,7 @@ export function RuleWorkbench({ rulesOfRun, line, onBack }: Props) {
   const [isVerdictFirst] = useState(bug !== null);
   const questionAbout = (changed: LineEdits): ModelCheckQuery => ({
     edits: changed,
-    capabilities: mergeCompatibleCapabilities(
-      capabilitiesNeededByEdits(changed, capabilities),
-      capabilities,
-    ),
+    capabilities: capabilitiesToSearch(changed, capabilities),
     nodes: defaultClusterSizesIncluding(clusterSize),
   });
   const question = edits && Object.keys(edits).length > 0 ? questionAbout(edits) : null;
