@@ -1,16 +1,9 @@
 import { randomInt } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import * as v from 'valibot';
+import { replaceFileDurably } from '../http/durable-files.js';
 import { areEndpointsFree, consecutiveEndpoints } from '../http/local-cluster.js';
 import { UsageError } from '../terminal/usage-error.js';
 import { deleteFolderOnExit } from '../processes/delete-folder-on-exit.js';
@@ -55,7 +48,8 @@ export async function prepareEtcdDataFolder(
   }
   const folder = resolve(data);
   const rosterFile = join(folder, ROSTER_FILE);
-  const saveRoster = (servers: RosterEntries) => writeFileSync(rosterFile, JSON.stringify(servers));
+  const saveRoster = (servers: RosterEntries) =>
+    replaceFileDurably(rosterFile, JSON.stringify(servers));
   if (!existsSync(rosterFile)) {
     const servers = await newRosterEntries(nodes);
     try {

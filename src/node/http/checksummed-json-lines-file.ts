@@ -6,7 +6,6 @@ import {
   fstatSync,
   openSync,
   readFileSync,
-  renameSync,
   statSync,
   truncateSync,
   writeFileSync,
@@ -14,7 +13,7 @@ import {
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { UsageError } from '../terminal/usage-error.js';
-import { fsyncFolder, fsyncPath, writeAndSyncFile } from './durable-files.js';
+import { fsyncFolder, fsyncPath, replaceFileDurably, writeAndSyncFile } from './durable-files.js';
 import { httpNodeTexts } from './user-facing-texts.js';
 
 /**
@@ -81,11 +80,8 @@ export class ChecksummedJsonLinesFile {
   /** Replaces all records with one. A crash leaves either the old file or the new one (D§5.1.3). */
   replace(record: object): void {
     this.#checkStillAtPath();
-    const tempPath = `${this.path}.new`;
-    writeAndSyncFile(tempPath, formatRecordLine(JSON.stringify(record)));
     this.close();
-    renameSync(tempPath, this.path);
-    fsyncFolder(dirname(this.path));
+    replaceFileDurably(this.path, formatRecordLine(JSON.stringify(record)));
     this.#open();
   }
 

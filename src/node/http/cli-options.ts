@@ -10,7 +10,7 @@ import {
   type CapabilityName,
 } from '../../core/raft/capabilities.js';
 import type { NodeId } from '../../core/raft/node.js';
-import { defaultDataFolder } from './default-data-folder.js';
+import { chooseDefaultDataFolder } from './default-data-folder.js';
 import { isHttpOrigin, isValidNodeId } from './field-schemas.js';
 import { isMembershipCapability, type HttpNodeSettings } from './node-settings.js';
 import { httpNodeTexts } from './user-facing-texts.js';
@@ -147,7 +147,10 @@ export async function parseNodeArgs(args: readonly string[]): Promise<NodeCliOpt
     listen,
     origins: values.cors.map(parseOrigin),
     faults: values['allow-faults'],
-    data: values['no-disk'] ? null : (data ?? defaultDataFolder({ id, peers })),
+    data: values['no-disk']
+      ? null
+      : (data ??
+        rethrowFsAsUsageError('raftarium-data', () => chooseDefaultDataFolder({ id, peers }))),
   };
 }
 

@@ -1,10 +1,10 @@
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { array, is, string } from 'valibot';
 import { portOf, rethrowFsAsUsageError } from './cli-options.js';
 import { UsageError } from '../terminal/usage-error.js';
-import { createFolderDurably } from './durable-files.js';
+import { createFolderDurably, replaceFileDurably } from './durable-files.js';
 import type { NodeEndpoint } from './local-cluster.js';
 import { readStoredAddresses } from './persistent-state-store.js';
 import { httpNodeTexts } from './user-facing-texts.js';
@@ -27,7 +27,7 @@ export function loadClusterOptions(folder: string | null): readonly string[] {
 
 export function saveClusterOptions(folder: string, options: readonly string[]): void {
   rethrowFsAsUsageError(folder, () =>
-    writeFileSync(optionsFileIn(folder), `${JSON.stringify(options)}\n`),
+    replaceFileDurably(optionsFileIn(folder), `${JSON.stringify(options)}\n`),
   );
 }
 

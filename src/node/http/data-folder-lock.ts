@@ -28,6 +28,9 @@ export function lockDataFolder(folder: string, address: string): () => void {
   };
 }
 
+export const isDataFolderInUse = (folder: string): boolean =>
+  isProcessAlive(Number.parseInt(readLock(join(folder, 'lock')), 10));
+
 /**
  * Runs `action` with exclusive access to this folder. File systems have no compare-and-swap, so each process creates a
  * claim file and then looks for other claims. If two processes race, at least one sees the other's claim. That process

@@ -1,4 +1,12 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 /** Creates a folder and its missing parents. Each new folder needs a sync of the folder that holds it. */
@@ -16,6 +24,14 @@ export function createFolderDurably(path: string): void {
 export function writeAndSyncFile(path: string, contents: string | Buffer): void {
   writeFileSync(path, contents);
   fsyncPath(path, 'r+');
+}
+
+/** Replaces a file's contents. A crash or a full disk leaves either the old file or the new one. */
+export function replaceFileDurably(path: string, contents: string): void {
+  const tempPath = `${path}.new`;
+  writeAndSyncFile(tempPath, contents);
+  renameSync(tempPath, path);
+  fsyncFolder(dirname(path));
 }
 
 /** Makes a folder's entries durable. Windows cannot sync folders. */

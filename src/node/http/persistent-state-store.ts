@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   PERSISTENT_FIELDS,
@@ -178,12 +179,27 @@ function replayRecords(
   };
 }
 
-/**
- * Reads the members' addresses from a folder's latest configuration. It writes nothing, so the folder may be in use.
- */
-export function readStoredAddresses(folder: string): Readonly<Record<NodeId, string>> {
+export const hasStoredState = (folder: string): boolean => existsSync(logFileIn(folder).path);
+
+/** Reads a folder's state. It writes nothing, so the folder may be in use. */
+function readFolder(folder: string): ReturnType<typeof replayRecords> {
   const file = logFileIn(folder);
-  const contents = replayRecords(file.path, file.read().records)?.contents;
+  return replayRecords(file.path, file.read().records);
+}
+
+function latestConfigurationIn(contents: DiskContents | undefined): Entry['configuration'] {
   const entry = contents?.log.findLast(({ configuration }) => configuration !== undefined);
-  return (entry?.configuration ?? contents?.snapshot?.lastConfig)?.addresses ?? {};
+  return entry?.configuration ?? contents?.snapshot?.lastConfig ?? undefined;
+}
+
+/** Reads the members' addresses from a folder's latest configuration. */
+export const readStoredAddresses = (folder: string): Readonly<Record<NodeId, string>> =>
+  latestConfigurationIn(readFolder(folder)?.contents)?.addresses ?? {};
+
+/** Reads the peers of a folder's node. Returns null if its log decides the members, so that any `--peers` may fit. */
+export function readStoredPeers(folder: string): readonly NodeId[] | null {
+  const stored = readFolder(folder);
+  return latestConfigurationIn(stored?.contents) === undefined
+    ? (stored?.identity.peers ?? null)
+    : null;
 }

@@ -6,11 +6,7 @@ import { warnIfBrowsersBlock } from './blocked-ports.js';
 import { CLIENT_TIMEOUT_MS } from './client-response-queue.js';
 import { createNodeRoutes } from './routes.js';
 import { PersistentStateStore } from './persistent-state-store.js';
-import {
-  createIgnoredFolder,
-  defaultDataFolder,
-  listOtherDefaultFolders,
-} from './default-data-folder.js';
+import { createIgnoredFolder, defaultDataFolder } from './default-data-folder.js';
 import type { NodeFaultKind } from './fault-injector.js';
 import { NodeDriver } from './node-driver.js';
 import {
@@ -113,16 +109,12 @@ function openDataFolder(
   settings: HttpNodeSettings,
   lockAddress: string,
 ): NodeStorage {
-  const isDefault = folder === defaultDataFolder(settings);
-  if (isDefault) createIgnoredFolder(folder);
+  if (folder === defaultDataFolder(settings)) createIgnoredFolder(folder);
   const disk = new PersistentStateStore(folder, settings, lockAddress, printError);
   const { currentTerm, log } = disk.saved.node;
   const notice = disk.hasResumed
     ? httpNodeTexts.disk.resumed(folder, currentTerm, log.length)
-    : httpNodeTexts.disk.created(
-        folder,
-        isDefault ? listOtherDefaultFolders(folder, settings.id) : [],
-      );
+    : httpNodeTexts.disk.created(folder);
   return { disk, notice };
 }
 

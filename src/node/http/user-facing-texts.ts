@@ -146,13 +146,13 @@ export const httpNodeTexts = {
     `Warning: ignored ${peer}’s reply to ${path}: ${error}`,
   disk: {
     none: 'It keeps its state only in memory (--no-disk), and forgets its vote and its log when it stops.',
-    created: (folder: string, others: readonly string[]) =>
+    created: (folder: string) =>
+      `It starts with an empty log, and keeps its state in ${folder}\n${afreshAdvice}`,
+    changedPeers: (id: string, earlier: readonly string[], fresh: string) =>
       [
-        `It starts with an empty log, and keeps its state in ${folder}`,
-        ...others.map(
-          (other) => `To resume the state that it had with other --peers, use --data ${other}`,
-        ),
-        afreshAdvice,
+        `${id} has run here with other --peers. If it started empty, it could forget votes and committed entries.`,
+        ...earlier.map((folder) => `If a peer has moved, resume with --data ${folder}`),
+        `If this is a new cluster, start it with --data ${fresh}`,
       ].join('\n'),
     resumed: (folder: string, term: number, lastIndex: number) =>
       `It resumed in term ${term} with ${lastIndex === 0 ? 'an empty log' : `a log up to index ${lastIndex}`}, and keeps its state in ${folder}\n${afreshAdvice}`,

@@ -124,7 +124,6 @@ describe('raftarium node', () => {
 
     const withPeer = await serveOnce(cwd, null, '--peers=B=http://127.0.0.1:1', ...NO_TIMEOUT_ARGS);
     expect(withPeer.out).toContain('starts with an empty log');
-    expect(withPeer.out).toContain(`with other --peers, use --data ${folder}\n`);
 
     rmSync(folder as string, { recursive: true });
     expect((await serveOnce(cwd, 'GET x')).reply).toMatchObject({ result: null });
