@@ -5,6 +5,7 @@ import { findServer, type World, nextEventAt } from '../../src/core/simulation/w
 import type { Claim } from './claims.js';
 import { reachesMajority } from './outcomes.js';
 import { claim } from './phrase-claims.js';
+import { senderOf } from './received-message.js';
 import type { Scene } from './scene.js';
 
 /** Yields the worlds of the next `ms` if nobody acts, up to the next command of the scene's script. */
@@ -68,6 +69,7 @@ const deposedByLoser =
         id === node &&
         !history.leadersOf(candidate.currentTerm).includes(node) &&
         earlier.some((led) => history.termThatDeposed(leader, led) === candidate.currentTerm) &&
+        history.sourceOfTerm(leader, candidate.currentTerm) === node &&
         holds(scene, candidate)
       );
     });
@@ -87,8 +89,13 @@ export const electionCauseClaims: readonly Claim[] = [
     const earlier = Array.from({ length: currentTerm }, (_, i) => i);
     const terms = earlier.map((led) => scene.history.termThatDeposed(cause.leader, led));
     // The history does not include the scene's own event.
-    if (scene.was(cause.leader).leadership !== null) terms.push(scene.is(cause.leader).currentTerm);
-    return timedOut(isForced)(scene, cause) && terms.includes(currentTerm);
+    const isNow = scene.was(cause.leader).leadership !== null;
+    if (isNow) terms.push(scene.is(cause.leader).currentTerm);
+    const source = scene.history.sourceOfTerm(
+      isNow ? senderOf(scene.input) : cause.leader,
+      currentTerm,
+    );
+    return timedOut(isForced)(scene, cause) && terms.includes(currentTerm) && source === cause.node;
   }),
   claim('after-crash', stoppedLeading('down')),
   claim('after-freeze', stoppedLeading('paused')),

@@ -216,7 +216,8 @@ export const outcomeClaims: readonly Claim[] = [
     const higher = history.termThatDeposed(deposed, term);
     const hasAsked = (inTerm: number) =>
       after.servers.some(({ id }) => history.timesAsked(disruptor, id, inTerm) > 0);
-    return higher - 1 > term && hasAsked(higher) && hasAsked(higher - 1);
+    const isSource = history.sourceOfTerm(deposed, higher) === disruptor;
+    return isSource && higher - 1 > term && hasAsked(higher) && hasAsked(higher - 1);
   }),
   claim('majority-voted', ({ after, history, is }, { leader, term }) =>
     isQuorum(

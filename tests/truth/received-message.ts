@@ -14,6 +14,9 @@ type Reply<E> = E extends RaftExchange
 /** A message read by a running node: a request, or the reply to its own request with HTTP status 200. */
 export type ReceivedMessage = Request<RaftExchange | ClientExchange> | Reply<RaftExchange>;
 
+export const senderOf = (message: ReceivedMessage | null): string | undefined =>
+  message?.leg === 'reply' ? message.to : message?.from;
+
 /** The exchange of the event's message, as it was before. */
 export function eventExchange(before: World, { event }: World): Exchange | null {
   if (event.kind === 'message') return event.exchange;

@@ -5,7 +5,7 @@ import { appliedSince } from './applied-entries.js';
 import { ClientLog } from './client-log.js';
 import { Commitment } from './commitment.js';
 import { ReadConfirmations } from './read-confirmations.js';
-import { receivedMessage } from './received-message.js';
+import { receivedMessage, senderOf } from './received-message.js';
 import { ServerChanges } from './server-changes.js';
 
 /** An entry that a node has committed, with its index. */
@@ -26,6 +26,7 @@ export class RunHistory {
   readonly calledLost = new Set<string>();
   readonly #appliedCommands = new Set<string>();
   readonly #steppedDownInto = new Map<string, number>();
+  readonly #termSources = new Map<string, NodeId | undefined>();
   readonly #votes = new Map<string, Set<NodeId>>();
   readonly #grantedBy = new Map<string, Set<NodeId>>();
   readonly #repliedBy = new Map<string, Set<NodeId>>();
@@ -101,6 +102,11 @@ export class RunHistory {
   /** The higher term that ended a leader's term; 0 if something else ended it. */
   termThatDeposed(leader: NodeId, term: number): number {
     return this.#steppedDownInto.get(`${leader} ${term}`) ?? 0;
+  }
+
+  /** The server that raised the term itself, at the start of the messages that brought this term to a server. */
+  sourceOfTerm(node: NodeId | undefined, term: number): NodeId | undefined {
+    return this.#termSources.get(`${node} ${term}`);
   }
 
   hasAppliedCommand(command: string): boolean {
@@ -179,8 +185,11 @@ export class RunHistory {
     }
     for (const { id, node } of before.servers) {
       const term = after.servers.find((one) => one.id === id)?.node.currentTerm ?? 0;
-      if (node.leadership !== null && term > node.currentTerm)
-        this.#steppedDownInto.set(`${id} ${node.currentTerm}`, term);
+      if (term <= node.currentTerm) continue;
+      if (node.leadership !== null) this.#steppedDownInto.set(`${id} ${node.currentTerm}`, term);
+      const isOwn = after.servers.find((one) => one.id === id)?.node.votedFor === id;
+      const sender = senderOf(receivedMessage(before, after));
+      this.#termSources.set(`${id} ${term}`, isOwn ? id : this.sourceOfTerm(sender, term));
     }
     for (const { id, node } of after.servers) {
       const from = before.servers.find((one) => one.id === id)?.node.commitIndex ?? 0;

@@ -39,7 +39,7 @@ import {
   updateFigures,
   updateRecord,
 } from './record/update-record.js';
-import type { TimedFact } from './timed-fact.js';
+import type { TermAdoption, TimedFact } from './timed-fact.js';
 import type { InitialDisks } from './placeholder-command.js';
 
 /** A run at one moment: the world, and what is remembered of its past. Immutable. */
@@ -150,8 +150,10 @@ export function momentFromWorldAndSafety(
     const call = calls.ended.last();
     const endsCall = fact.kind === 'client-answered' && call?.request.call === fact.call;
     const missed = findMissedHeartbeat(world, fact, moment.isObserved);
+    const adoption = findTermAdoption(moment.world, world);
     if (missed !== null) feed = feed.append({ ...timedFact, missed });
-    else feed = feed.append(endsCall ? { ...timedFact, call } : timedFact);
+    else if (endsCall) feed = feed.append({ ...timedFact, call });
+    else feed = feed.append(adoption === null ? timedFact : { ...timedFact, adoption });
   }
   if (startsNewCluster(world)) calls = callsOfNewCluster(calls);
   const lastFact = event.facts.at(-1);
@@ -256,6 +258,17 @@ function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact
   if (isAutomaticEvent(world)) return { at, event, isAutomatic: true, fact };
   const refusedRequest = unsentCommandOf(fact, world);
   return refusedRequest === null ? { at, event, fact } : { at, event, refusedRequest, fact };
+}
+
+function findTermAdoption(before: World, { event }: World): TermAdoption | null {
+  const fact = event.facts.find((one) => one.kind === 'term-adopted');
+  if (fact === undefined) return null;
+  const id = exchangeIdOfEvent(event);
+  const exchange =
+    event.kind === 'message' ? event.exchange : before.exchanges.find((one) => one.id === id);
+  if (exchange === undefined) return null;
+  const sender = exchange.from === fact.node ? exchange.to : exchange.from;
+  return { node: fact.node, term: fact.to, sender };
 }
 
 function isAutomaticEvent({ event, stream }: World): boolean {

@@ -1,3 +1,4 @@
+import type { NodeId } from '../raft/node.js';
 import type { Fact } from '../simulation/facts.js';
 import { factTrait } from './fact-traits.js';
 import { isFaultOrRepair } from './fault-facts.js';
@@ -19,6 +20,14 @@ export interface TimedFact<Kind extends Fact = Fact> {
   readonly call?: ClientCall;
   /** Set if the fact is a timeout under a running leader. */
   readonly missed?: MissedHeartbeat;
+  /** Set if a message gave a server a higher term in this event. For a follower, that has no fact of its own in the feed. */
+  readonly adoption?: TermAdoption;
+}
+
+export interface TermAdoption {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly sender: NodeId;
 }
 
 /** Returns true for a crash that only sets up the starting position of a run. */

@@ -31,7 +31,7 @@ import {
 import { hasWholeLog, isClientEntry, isReplicating } from '../explain/leader-log.js';
 import { findLastFact, isImpossibleAction, recentFacts } from '../explain/recent-facts.js';
 import { isAction, type TimedFact } from '../../core/history/timed-fact.js';
-import { type TakeoverCause, findTakeoverCause } from './takeover-cause.js';
+import { type TakeoverCause, findElectionBehind, findTakeoverCause } from './takeover-cause.js';
 
 export interface IndexedEntry extends Entry {
   readonly index: number;
@@ -290,26 +290,31 @@ const hasKnownCommit = (moment: Moment, { id }: RaftNode, index: number): boolea
   ) !== null;
 
 /**
- * Finds the server whose rising term deposed the previous leader. That server must have timed out more than once under
- * that leader, and no other server may have timed out. Otherwise returns null.
+ * Finds the server whose term deposed the previous leader before this one won. Returns null unless that server had reached
+ * the term by two elections in a row.
  */
 function findDisruption(moment: Moment, leader: RaftNode): DisruptiveServerStepDown | null {
   const previous = previousLeaderOf(moment, leader);
   if (previous === null || moment.world.capabilities.includes('pre-vote')) return null;
-  const candidates: NodeId[] = [];
-  let higherTerm = 0;
-  for (const { fact } of recentFacts(moment)) {
-    if (fact.kind === 'became-leader' && fact.term <= previous.term) break;
-    const isSteppingDown = fact.kind === 'term-adopted' && fact.role === 'leader';
-    if (isSteppingDown && fact.from === previous.term) higherTerm = fact.to;
-    if (fact.kind === 'election-started' && higherTerm > 0) candidates.push(fact.node);
-  }
-  const [disruptor] = candidates;
-  const isAlone = candidates.every((id) => id === disruptor);
-  const hasFailedBefore = candidates.length > 1 && higherTerm > previous.term + 1;
-  return disruptor !== undefined && isAlone && hasFailedBefore
-    ? { disruptor, deposed: previous.node }
-    : null;
+  const recent = [...recentFacts(moment)];
+  const facts = recent.slice(
+    recent.findIndex(
+      ({ fact }) => fact.kind === 'became-leader' && fact.term === leader.currentTerm,
+    ),
+  );
+  const stepDown = facts.find(
+    ({ fact }) =>
+      fact.kind === 'term-adopted' && fact.role === 'leader' && fact.from === previous.term,
+  );
+  const election = findElectionBehind(facts, stepDown);
+  if (election === null || election.term <= previous.term + 1) return null;
+  const hasFailedBefore = facts.some(
+    ({ fact }) =>
+      fact.kind === 'election-started' &&
+      fact.node === election.node &&
+      fact.term === election.term - 1,
+  );
+  return hasFailedBefore ? { disruptor: election.node, deposed: previous.node } : null;
 }
 
 /** Describes a leader that survived the latest action. Returns null if a higher term will depose it. */

@@ -8,7 +8,7 @@ import type { MissedHeartbeat } from '../../core/history/missed-heartbeat.js';
 import type { Moment } from '../../core/history/moment.js';
 import type { TimedFact } from '../../core/history/timed-fact.js';
 import type { NodeId } from '../../core/raft/node.js';
-import type { Fact } from '../../core/simulation/facts.js';
+import type { FactOfKind } from '../../core/simulation/facts.js';
 import { recentFacts } from '../explain/recent-facts.js';
 
 /** `leader` is the old leader. `node` is the winner, or for a refused or failed election the candidate that deposed the old leader. */
@@ -29,7 +29,7 @@ export type TakeoverCause =
       readonly kind: 'forced-timeout';
       readonly node: NodeId;
       readonly leader: NodeId;
-      /** True if the old leader led until it saw the winner's term. */
+      /** True if the old leader led until the term of the winner's election reached it. */
       readonly hasDeposed: boolean;
     }
   | { readonly kind: 'missed-heartbeat'; readonly missed: MissedHeartbeat };
@@ -63,22 +63,20 @@ export function findTakeoverCause(
   if (
     earlier.some(({ fact, event }) => fact.kind === 'timed-out-by-hand' && event === timeout.event)
   ) {
-    const laterEnd = findEndOfLeadership(facts, old.node);
-    const hasDeposed = laterEnd?.kind === 'term-adopted' && laterEnd.to === winner.term;
+    const deposing = findElectionBehind(facts, findEndOfLeadership(facts, old.node));
+    const hasDeposed = deposing === election;
     return { kind: 'forced-timeout', ...servers, hasDeposed };
   }
-  const end = findEndOfLeadership(earlier, old.node);
+  const timedEnd = findEndOfLeadership(earlier, old.node);
+  const end = timedEnd?.fact;
   if (end?.kind === 'stepped-down')
     return { kind: end.rule === 'members' ? 'removal' : 'lost-contact', ...servers };
   if (end?.kind === 'frozen') return { kind: 'freeze', ...servers };
-  if (end !== null && end.kind !== 'term-adopted') return { kind: 'crash', ...servers };
+  if (end !== undefined && end.kind !== 'term-adopted') return { kind: 'crash', ...servers };
   const missed = earlier.findLast((one) => one.missed?.node === winner.node)?.missed;
   if (missed?.leader === old.node) return { kind: 'missed-heartbeat', missed };
-  const deposer = earlier.find(
-    ({ fact }) =>
-      fact.kind === 'election-started' && end?.kind === 'term-adopted' && fact.term === end.to,
-  )?.fact;
-  if (deposer?.kind !== 'election-started' || deposer.node === winner.node) return null;
+  const deposer = findElectionBehind(earlier, timedEnd);
+  if (deposer === null || deposer.node === winner.node) return null;
   const isRefused = earlier.some(
     ({ fact }) =>
       fact.kind === 'vote-refused' &&
@@ -93,6 +91,27 @@ export function findTakeoverCause(
   };
 }
 
+/**
+ * Returns the election whose term a server adopted, by following the messages that carried that term. For example, if
+ * S2 and S3 both ask for votes in term 5, and S4 passes S3's term on to the leader, then it is S3's election. Returns null
+ * if no term was adopted in the event of `timed`, or if `facts` do not show where it came from.
+ */
+export function findElectionBehind(
+  facts: readonly TimedFact[],
+  timed: TimedFact | null | undefined,
+): FactOfKind<'election-started'> | null {
+  if (timed?.adoption === undefined) return null;
+  const { sender, term } = timed.adoption;
+  const source = facts.find(
+    ({ fact, event, adoption }) =>
+      event < timed.event &&
+      (fact.kind === 'election-started'
+        ? fact.node === sender && fact.term === term
+        : adoption?.node === sender && adoption.term === term),
+  );
+  return source?.fact.kind === 'election-started' ? source.fact : findElectionBehind(facts, source);
+}
+
 /** Returns the timeout that led to the election with which `facts` end. With pre-vote, that is an earlier event. */
 export function findTimeoutOf(facts: readonly TimedFact[]): TimedFact {
   const start = facts.at(-1)!;
@@ -104,13 +123,11 @@ export function findTimeoutOf(facts: readonly TimedFact[]): TimedFact {
 }
 
 /** Returns the crash or step-down that ended a leader's term, or else a freeze that has not ended. */
-function findEndOfLeadership(facts: readonly TimedFact[], leader: NodeId): Fact | null {
-  const own = facts
-    .map(({ fact }) => fact)
-    .filter((fact) => 'node' in fact && fact.node === leader);
+function findEndOfLeadership(facts: readonly TimedFact[], leader: NodeId): TimedFact | null {
+  const own = facts.filter(({ fact }) => 'node' in fact && fact.node === leader);
   const end = own.find(
-    (fact) => crashedNodeOf(fact) !== null || factTrait(fact, 'story') === 'step-down',
+    ({ fact }) => crashedNodeOf(fact) !== null || factTrait(fact, 'story') === 'step-down',
   );
-  const pause = own.findLast(({ kind }) => kind === 'frozen' || kind === 'thawed');
-  return end ?? (pause?.kind === 'frozen' ? pause : null);
+  const pause = own.findLast(({ fact }) => fact.kind === 'frozen' || fact.kind === 'thawed');
+  return end ?? (pause?.fact.kind === 'frozen' ? pause : null);
 }

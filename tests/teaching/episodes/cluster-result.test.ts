@@ -2,14 +2,25 @@ import { describe, expect, it } from 'vitest';
 import { findClusterResult } from '../../../src/teaching/episodes/cluster-result.js';
 import {
   crash,
+  cutOneWay,
   heal,
   isolate,
   playWithLeader,
   restart,
+  setTimer,
   timeOut,
   write,
   type Move,
 } from '../../support/short-runs.js';
+
+/** Lets a server fail in elections that nobody hears of, and then crashes it. */
+const fail = (node: string, times: number): Move[] => [
+  isolate(node),
+  ...Array.from({ length: times }, () => timeOut(node)),
+  20,
+  crash(node),
+  heal,
+];
 
 const outcomeOf = (...moves: Move[]) => findClusterResult(playWithLeader(moves));
 
@@ -89,6 +100,43 @@ describe('A new leader', () => {
     const splitUp: Move = { do: 'partition', groups: [['S1'], ['S2'], ['S3']] };
     const outcome = outcomeOf(splitUp, ...timeouts, 20, heal, 150);
     expect(outcome).toMatchObject({ kind: 'took-over', disruption });
+  });
+
+  it('blames the sender of the deposing message, and not a server that has crashed since it timed out', () => {
+    const moves = [...fail('S5', 6), timeOut('S4'), 50, ...fail('S2', 2), restart('S5'), 300];
+    const moment = playWithLeader([...moves, timeOut('S4'), 50], { nodes: 5 });
+    expect(findClusterResult(moment)).toMatchObject({
+      leader: 'S4',
+      disruption: { disruptor: 'S5', deposed: 'S4' },
+    });
+  });
+
+  it('blames the candidate whose term a follower has passed on to the old leader', () => {
+    const moves = [...fail('S2', 1), cutOneWay('S3', 'S1'), timeOut('S3'), 11, crash('S3'), 100];
+    expect(
+      findClusterResult(playWithLeader([...moves, setTimer('S4', 100), 200], { nodes: 5 })),
+    ).toMatchObject({ leader: 'S4', cause: { kind: 'failed-election', node: 'S3', leader: 'S1' } });
+  });
+
+  it('blames the candidate that reached the old leader, if two have failed in the same term', () => {
+    const split: Move = { do: 'partition', groups: [['S1', 'S3'], ['S2'], ['S4', 'S5']] };
+    const moves = [
+      split,
+      timeOut('S2'),
+      timeOut('S3'),
+      30,
+      crash('S2'),
+      crash('S3'),
+      heal,
+      setTimer('S4', 100),
+      200,
+      setTimer('S4', 100),
+      200,
+    ];
+    expect(findClusterResult(playWithLeader(moves, { nodes: 5 }))).toMatchObject({
+      leader: 'S4',
+      cause: { kind: 'failed-election', node: 'S3', leader: 'S1' },
+    });
   });
 });
 
