@@ -14,7 +14,6 @@ export function loadBestChallengeScores(): Readonly<Record<string, number>> {
 
 /** Saves the number of steps for a challenge if it is a new best result. */
 export function saveChallengeScore(name: string, steps: number): void {
-  const best = loadBestChallengeScores();
-  if (steps < (best[name] ?? Infinity))
-    writeStored('local', STORAGE_KEY, { ...best, [name]: steps });
+  if (steps < (loadBestChallengeScores()[name] ?? Infinity))
+    writeStored('local', STORAGE_KEY, { ...readStoredFields('local', STORAGE_KEY), [name]: steps });
 }

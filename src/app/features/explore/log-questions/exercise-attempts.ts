@@ -47,14 +47,20 @@ let unsavedAttempts: readonly ExerciseAttempt[] = [];
 
 export const areAttemptsSaved = (): boolean => unsavedAttempts.length === 0;
 
-function loadAttempts(): readonly ExerciseAttempt[] {
+/** Returns the stored attempts, and the records that this release cannot read. */
+function readRecords(): { readonly valid: ExerciseAttempt[]; readonly unreadable: unknown[] } {
   const stored = readStored('local', STORAGE_KEY);
-  const valid = (Array.isArray(stored) ? stored : []).flatMap((one: unknown) => {
+  const records = { valid: [] as ExerciseAttempt[], unreadable: [] as unknown[] };
+  for (const one of Array.isArray(stored) ? (stored as unknown[]) : []) {
     const attempt = tryValidate((ctx) => validateAttempt(one, '', ctx));
-    return attempt.ok ? [attempt.value] : [];
-  });
-  return unsavedAttempts.reduce(withAttempt, valid);
+    if (attempt.ok) records.valid.push(attempt.value);
+    else records.unreadable.push(one);
+  }
+  return records;
 }
+
+const loadAttempts = (): readonly ExerciseAttempt[] =>
+  unsavedAttempts.reduce(withAttempt, readRecords().valid);
 
 type AttemptKey = Pick<ExerciseAttempt, 'code' | 'who'>;
 
@@ -73,7 +79,8 @@ const withAttempt = (
 ];
 
 function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
-  const isSaved = writeStored('local', STORAGE_KEY, withAttempt(loadAttempts(), attempt));
+  const records = [...readRecords().unreadable, ...withAttempt(loadAttempts(), attempt)];
+  const isSaved = writeStored('local', STORAGE_KEY, records);
   unsavedAttempts = isSaved ? [] : withAttempt(unsavedAttempts, attempt);
   return attempt;
 }

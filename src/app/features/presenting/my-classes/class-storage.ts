@@ -1,6 +1,7 @@
 /* The classes in local storage, which all tabs share. */
 import {
   boundedStringValidator,
+  isJsonObject,
   objectValidator,
 } from '../../../../core/history/json-validators.js';
 import {
@@ -11,7 +12,7 @@ import {
 } from '../../../store/util/browser-storage.js';
 import { readValidated } from '../../../store/util/read-validated.js';
 import { CLASS_KEY_PREFIX } from './storage-keys.js';
-import { storedClassValidator, type StoredClass } from './stored-class.js';
+import { isStoredItem, storedClassValidator, type StoredClass } from './stored-class.js';
 
 const MAX_DELETED_CLASSES = 10;
 
@@ -46,12 +47,27 @@ export function loadChangeTime(id: string): number | null {
 
 /** Saves a class, or deletes it if it is null. Returns false if the browser refuses. */
 export function saveStoredClass(id: string, stored: StoredClass | null): boolean {
+  const key = CLASS_KEY_PREFIX + id;
   const changeTime = loadClassIds().includes(id) && { changedAt: Date.now() };
   return writeStored(
     'local',
-    CLASS_KEY_PREFIX + id,
-    stored ? { ...stored, ...changeTime } : undefined,
+    key,
+    stored ? { ...withUnreadableItems(key, stored), ...changeTime } : undefined,
   );
+}
+
+/** Puts back the stored items that this release cannot read, so that an edit of the others does not delete them. */
+function withUnreadableItems(key: string, edited: StoredClass): object {
+  const { items } = readStoredFields('local', key);
+  if (!isJsonObject(items)) return edited;
+  const unreadable = Object.entries(items).filter(
+    ([id, item]) => !Object.hasOwn(edited.items, id) && !isStoredItem(item),
+  );
+  return {
+    ...edited,
+    order: [...edited.order, ...unreadable.map(([id]) => id)],
+    items: { ...edited.items, ...Object.fromEntries(unreadable) },
+  };
 }
 
 /** Returns the last version of each recently deleted class, newest first. It may have been restored since. */

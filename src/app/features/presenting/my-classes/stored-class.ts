@@ -52,7 +52,7 @@ export function withoutItem({ name, order, items }: StoredClass, id: string): St
 const text = boundedStringValidator(Infinity);
 
 /** A run is checked only when it is opened, because a class is read at each keystroke. */
-const isStoredItem = (item: unknown): boolean =>
+export const isStoredItem = (item: unknown): boolean =>
   isJsonObject(item) &&
   ('run' in item ? typeof ownField(item, 'title') === 'string' : parseClassItem(item).ok);
 
