@@ -13,7 +13,7 @@ import {
 } from '../../src/app/features/course/progress/progress-storage.js';
 import { syncRunWithBrowser } from '../../src/app/navigation/run-url-and-storage-sync.js';
 import { readPreferences, writePreferences } from '../../src/app/store/state/preferences.js';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { openTraceFiles } from '../../src/app/store/runs/open-traces.js';
 import type { RunDescription } from '../../src/teaching/scenarios/run-description.js';
@@ -197,6 +197,8 @@ describe('sessionStorage', () => {
         areControlsRequested: false,
         wantsToPlay: true,
       },
+      false,
+      null,
     ]);
     expect(String(new FieldNames().add('modes', saved[4]))).toBe(
       'modes[].lesson[].said: 0\nmodes[].lesson[]: path said step\nmodes[]: branch events lesson mode tab time\n',
@@ -207,7 +209,7 @@ describe('sessionStorage', () => {
     const detour = { branch: 0, events: 9, time: 200, tab: 'votes', lesson: null };
     const old = [false, '{}', ADDRESS, null, detour, null, null, true];
     session.set('raftarium.run', JSON.stringify(old));
-    expect(takeSavedBrowserTab()).toMatchObject({
+    expect(readSavedBrowserTab()).toMatchObject({
       modes: [{ ...detour, mode: 'detour' }, { mode: 'by-hand' }],
       choices: null,
     });

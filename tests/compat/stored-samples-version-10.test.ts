@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadBestChallengeScores } from '../../src/app/features/course/scenarios/challenge-scores.js';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
 import { findResultLines } from '../support/result-lines.js';
@@ -13,7 +13,7 @@ const readSample = installSamplesOf('47d16c77');
 
 it.each([
   ['the file of version 10', () => readSample('run-version-10.json')],
-  ['the browser tab’s run', () => takeSavedBrowserTab()?.run as string],
+  ['the browser tab’s run', () => readSavedBrowserTab()?.run as string],
 ])('opens %s at the end of its challenge', (_, read) => {
   const document = documentOf(parseRunFile(read(), 0));
   const { world } = openWithoutNotes(document).playhead().moment;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { findResultLines } from '../support/result-lines.js';
 import { scoreLessonResult } from '../../src/formats/lesson-result.js';
@@ -25,7 +25,7 @@ const openingWorldOf = (document: ScenarioDocument) =>
 
 it.each([
   ['a file', () => readSample('run-version-7.json')],
-  ['a browser tab', () => takeSavedBrowserTab()?.run as string],
+  ['a browser tab', () => readSavedBrowserTab()?.run as string],
 ])('opens the run of version 7 from %s', (_, readText) => {
   const world = openingWorldOf(documentOf(parseRunFile(readText(), 0)));
   expect([world.events, world.time, findLeader(world)?.id]).toEqual([21, 0, 'S1']);
@@ -43,7 +43,7 @@ it.each([
 });
 
 it('finds By hand switched on in the tab', () => {
-  expect(takeSavedBrowserTab()?.modes).toEqual([{ mode: 'by-hand' }]);
+  expect(readSavedBrowserTab()?.modes).toEqual([{ mode: 'by-hand' }]);
 });
 
 it('stops a scenario after its events', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { parseRunFile } from '../../src/formats/run-file.js';
 import { write } from '../support/short-runs.js';
@@ -12,7 +12,7 @@ const open = (text: string) => openWithoutNotes(documentOf(parseRunFile(text, 0)
 
 it.each([
   ['a file', '14', () => readSample('run-version-8.json')],
-  ['a browser tab', '14', () => takeSavedBrowserTab()?.run as string],
+  ['a browser tab', '14', () => readSavedBrowserTab()?.run as string],
   ['a file with uneditedReplay', '11', () => readSample('run-unedited-replay.json')],
 ])(
   'opens the run of version 8 from %s, where the restarted S1 has x = %s',

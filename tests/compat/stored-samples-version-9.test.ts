@@ -4,7 +4,7 @@ import { openLessonByName } from '../../src/app/features/course/lesson/resume-le
 import { openInitialRun } from '../../src/app/navigation/open-url.js';
 import { exitPageMode } from '../../src/app/shell/exit-page-mode.js';
 import { isOnClassDetour } from '../../src/app/store/modes/class-item.js';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium, type Raftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { findResultLines } from '../support/result-lines.js';
@@ -130,7 +130,7 @@ it('gives the result its mark', () => {
 });
 
 it('opens the browser tab’s run inside a fold', () => {
-  expect(summarize(open(takeSavedBrowserTab()?.run as string))).toMatchObject(RUN_INSIDE_FOLD);
+  expect(summarize(open(readSavedBrowserTab()?.run as string))).toMatchObject(RUN_INSIDE_FOLD);
 });
 
 it('starts the unfinished lesson over, because it has a new version', async () => {

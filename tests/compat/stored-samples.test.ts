@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findAttempt } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 import { openRunDocument } from '../../src/app/store/runs/run-document.js';
-import { takeSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../src/app/store/runs/saved-browser-tab.js';
 import { createRaftarium } from '../../src/app/store/store.js';
 import { findLeader } from '../../src/core/simulation/world.js';
 import { replayChallengeSolution } from '../../src/formats/challenge-solution.js';
@@ -20,7 +20,7 @@ const readSample = installSamplesOf('579c74b1');
 
 it.each([
   ['a file', () => readSample('run-version-6.json')],
-  ['a browser tab', () => takeSavedBrowserTab()?.run as string],
+  ['a browser tab', () => readSavedBrowserTab()?.run as string],
 ])('opens the run of version 6 from %s', (_, readText) => {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   expect(openRunDocument(page, documentOf(parseRunFile(readText(), 0)))).toEqual([]);

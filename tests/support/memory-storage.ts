@@ -1,4 +1,7 @@
 export class MemoryStorage extends Map<string, string> {
+  /** The number of characters that fit. */
+  quota = Infinity;
+
   get length(): number {
     return this.size;
   }
@@ -12,6 +15,9 @@ export class MemoryStorage extends Map<string, string> {
   }
 
   setItem(key: string, value: string): void {
+    const others = [...this].filter(([other]) => other !== key).flat();
+    if ([...others, key, value].reduce((sum, text) => sum + text.length, 0) > this.quota)
+      throw new DOMException('The storage is full.', 'QuotaExceededError');
     this.set(key, value);
   }
 

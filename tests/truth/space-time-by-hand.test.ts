@@ -141,7 +141,7 @@ test('A clip starts and ends at the chosen events, and moves through each event 
       slotProgress ? events! + 1 : [],
     );
     expect([...new Set(approached)]).toEqual(chosen.slice(1).map(({ events }) => events));
-    expect(describeClipRange(page, [from, to], enPictureExport.clip, en)).toMatch(
+    expect(describeClipRange(page, { from, to, speed: 1 / 20 }, enPictureExport.clip, en)).toMatch(
       /^From “.+” to “.+”\.$/,
     );
     const [start, end] = rangeMadeByHand(axis, to)!;

@@ -1,5 +1,5 @@
 import type { Run } from '../../core/history/run.js';
-import { findReopenProblems } from '../../formats/run-file.js';
+import { endOpeningGuard } from '../store/runs/opening-guard.js';
 import type { AppState } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
 import { saveBrowserTab } from './save-browser-tab.js';
@@ -17,16 +17,14 @@ const lengthInSaves = ({ branch }: AppState): number =>
  * without any further event. Warns once if a run is too long to reopen.
  */
 export function startAutosave(raftarium: Raftarium): void {
+  endOpeningGuard();
   let warnedRun: Run | null = null;
   let pendingSave: ReturnType<typeof setTimeout> | undefined;
   function saveChanges(): void {
     clearTimeout(pendingSave);
     pendingSave = undefined;
-    const saved = saveBrowserTab(raftarium);
-    // A recording needs no check, because its files have not grown since they were opened.
-    if (typeof saved !== 'string' || raftarium.run() === warnedRun) return;
-    const problems = findReopenProblems(saved);
-    if (problems.length === 0) return;
+    const { problems } = saveBrowserTab(raftarium);
+    if (problems.length === 0 || raftarium.run() === warnedRun) return;
     warnedRun = raftarium.run();
     raftarium.showProblems(problems);
   }

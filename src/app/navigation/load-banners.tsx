@@ -5,13 +5,19 @@ import {
 } from '../../i18n/catalogs/file-problems.js';
 import { useAnnouncedRef } from '../ui/use-announced-ref.js';
 import { useApp, useAppState, useLocalizedCatalog, useWords } from '../ui/app-context.js';
+import { deleteSetAsideRun, readSetAsideRuns } from '../store/runs/set-aside-runs.js';
+import type { SavedRun } from '../store/runs/saved-browser-tab.js';
+import { downloadFile } from '../ui/download-file.js';
 import { hasUnfetchedFile } from './save-browser-tab.js';
+import { offerSetAsideRuns, openSetAsideRun } from './set-aside-offer.js';
 
 /** These problems do not mean that something failed to open, which the banner's title says. */
 const UNTITLED_KINDS: ReadonlySet<string> = new Set([
   'no-room',
   'made-room',
   'outgrown',
+  'earlier-version',
+  'set-aside',
   'cut-class',
 ]);
 
@@ -21,6 +27,7 @@ export function LoadProblemsBanner() {
   const { again } = useWords().missing;
   const { raftarium } = useApp();
   const problems = useAppState((state) => state.problems);
+  const [offeredRun] = problems.some(({ kind }) => kind === 'set-aside') ? readSetAsideRuns() : [];
   return (
     <div className="banner" role="alert">
       <p>
@@ -32,10 +39,40 @@ export function LoadProblemsBanner() {
           {again}
         </button>
       )}
+      {offeredRun !== undefined && <SetAsideRunButtons run={offeredRun} />}
       <button type="button" onClick={() => raftarium.showProblems([])}>
-        {words.dismiss}
+        {offeredRun === undefined ? words.dismiss : words.setAside.later}
       </button>
     </div>
+  );
+}
+
+function SetAsideRunButtons({ run }: { readonly run: SavedRun }) {
+  const words = useLocalizedCatalog(fileProblemWords).setAside;
+  const { raftarium } = useApp();
+  function deleteRun(): void {
+    deleteSetAsideRun(run);
+    offerSetAsideRuns(raftarium);
+  }
+  return (
+    <>
+      <button type="button" onClick={() => void openSetAsideRun(raftarium, run)}>
+        {words.open}
+      </button>
+      {typeof run === 'string' && (
+        <button
+          type="button"
+          onClick={() =>
+            downloadFile(new Blob([run], { type: 'application/json' }), 'raftarium-run.json')
+          }
+        >
+          {words.save}
+        </button>
+      )}
+      <button type="button" onClick={deleteRun}>
+        {words.delete}
+      </button>
+    </>
   );
 }
 

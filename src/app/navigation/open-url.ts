@@ -16,16 +16,17 @@ import {
   scenarioNameInUrl,
   TRACE_HASH_PREFIX,
 } from '../urls/page-urls.js';
+import { guardOpening, hasOpeningBrokenPage } from '../store/runs/opening-guard.js';
 import {
-  takeSavedBrowserTab,
-  writeSavedBrowserTab,
+  listSavedRuns,
+  readSavedBrowserTab,
   type SavedBrowserTab,
 } from '../store/runs/saved-browser-tab.js';
-import {
-  restoreFreePlayRuns,
-  restoreClassItem,
-  restoreSavedBrowserTab,
-} from './restore-browser-tab.js';
+import { setRunsAside } from '../store/runs/set-aside-runs.js';
+import { BrowserTabRestorer } from './restore-browser-tab.js';
+import { saveBrowserTab } from './save-browser-tab.js';
+import { offerSetAsideRuns } from './set-aside-offer.js';
+import { restoreClassSlide } from './stored-modes.js';
 import { loadRecordings, loadScenarios } from '../features/course/scenarios/lazy.js';
 import { loadClass } from '../features/presenting/class/lazy.js';
 import {
@@ -42,51 +43,69 @@ import { loadLesson } from '../features/course/lesson/lazy.js';
  * to connect to them.
  */
 export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
-  if (isEmbedded()) return openRunFromUrlOrTab(raftarium, null);
+  if (isEmbedded()) return openFirstRunFromUrl(raftarium);
   // Read the hash first, because opening a run closes any sheet and can change the URL.
   const { hash } = window.location;
-  const savedTab = takeSavedBrowserTab();
-  const saveAgain = (): void => {
-    if (savedTab !== null) writeSavedBrowserTab(savedTab);
-  };
-  // Vite fires this event when an import fails. The saved run is not at fault then, so keep it for the next attempt.
-  window.addEventListener('vite:preloadError', saveAgain);
-  const isOpen = await openRunFromUrlOrTab(raftarium, savedTab);
-  window.removeEventListener('vite:preloadError', saveAgain);
-  // Save the tab again, because a second reload can come before the page has begun to save its runs.
-  if (isOpen) saveAgain();
+  const lastTab = readSavedBrowserTab();
+  if (lastTab !== null && hasOpeningBrokenPage()) setRunsAside(listSavedRuns(lastTab));
+  const tab = hasOpeningBrokenPage() ? null : lastTab;
+  const isOpen = await guardOpening(() =>
+    tab === null ? openFirstRunFromUrl(raftarium) : openRunFromUrlOrTab(raftarium, tab),
+  );
+  // If runs were set aside, they have taken the saved tab's place.
+  if (lastTab !== null && readSavedBrowserTab() === null)
+    saveBrowserTab(raftarium, { replacesLastVisit: false });
+  offerSetAsideRuns(raftarium, raftarium.store.getState().problems);
   offerLiveClusterFromHash(raftarium, hash);
   return isOpen;
 }
 
-async function openRunFromUrlOrTab(
+/** Opens the URL's run in place of the default run, which the user never saw, so Undo must not return to it. */
+async function openFirstRunFromUrl(raftarium: Raftarium): Promise<boolean> {
+  const isOpen = await openRunFromUrl(raftarium);
+  if (isOpen) raftarium.clearUndoHistory();
+  return isOpen;
+}
+
+/** Restores a tab's runs, and sets aside those that do not open. */
+async function openRunFromUrlOrTab(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
+  const restorer = new BrowserTabRestorer(raftarium, tab);
+  const isOpen = await restoreTab(raftarium, tab, restorer);
+  if (restorer.unopened.length > 0) setRunsAside(restorer.unopened);
+  raftarium.showProblems([
+    ...raftarium.store.getState().problems,
+    ...restorer.problems,
+    ...(tab.isOutgrown === true ? [{ kind: 'earlier-version' } as const] : []),
+  ]);
+  return isOpen;
+}
+
+async function restoreTab(
   raftarium: Raftarium,
-  savedTab: SavedBrowserTab | null,
+  savedTab: SavedBrowserTab,
+  restorer: BrowserTabRestorer,
 ): Promise<boolean> {
   const [navigation] = performance.getEntriesByType('navigation');
   const isReload =
     navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
-  const shouldRestore = isReload && savedTab !== null && canRestore(savedTab);
-  const hasOwnRun = savedTab !== null && (await restoreFreePlayRuns(raftarium, savedTab));
-  if (!shouldRestore && (await openRunFromUrl(raftarium))) {
-    if (!hasOwnRun) raftarium.clearUndoHistory();
-    return true;
-  }
-  if (savedTab === null) return false;
+  const shouldRestore = isReload && canRestore(savedTab);
+  await restorer.restoreFreePlayRuns();
+  const openUrl = restorer.hasOwnRun ? openRunFromUrl : openFirstRunFromUrl;
+  if (!shouldRestore && (await openUrl(raftarium))) return true;
   // Keep any errors about the URL visible after the previous run is restored.
   const { problems, sheet } = raftarium.store.getState();
   const recording = shouldRestore ? findRecordingName(scenarioNameInUrl()) : undefined;
   const { hash } = window.location;
   const isClass = hash.startsWith(CLASS_HASH_PREFIX);
   const resumeClass = async () => (await loadClass()).resumeClassFromHash(raftarium, hash);
-  const isOnDetour = isClass && (await restoreClassItem(raftarium, savedTab));
+  const isOnDetour = isClass && (await restorer.restoreClassItem());
   if (isOnDetour) {
     await resumeClass();
     raftarium.toggleSheet(null);
   }
   // Resuming a class can report that its hosted file no longer loads.
   const shownProblems = problems.length > 0 ? problems : raftarium.store.getState().problems;
-  const isOpen = await restoreSavedBrowserTab(raftarium, savedTab, hasOwnRun);
+  const isOpen = await restorer.restoreOpenRun();
   raftarium.showProblems(shownProblems);
   if (raftarium.store.getState().sheet === null && sheet !== null) raftarium.toggleSheet(sheet);
   if (isOpen && recording !== undefined)
@@ -94,6 +113,7 @@ async function openRunFromUrlOrTab(
   // A run saved without a URL came from another tab, so show its description, which the user has not seen.
   if (isOpen && savedTab.url === '') raftarium.selectTab('story');
   if (isOpen && isClass && !isOnDetour) await resumeClass();
+  if (isOpen && savedTab.classSlide) restoreClassSlide(raftarium, savedTab.classSlide);
   const coversRun = [
     COMPARISON_HASH_PREFIX,
     LOGS_HASH_PREFIX,

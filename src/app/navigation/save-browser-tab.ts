@@ -1,13 +1,20 @@
-import { formatRunFile } from '../../formats/run-file.js';
+import type { Run } from '../../core/history/run.js';
+import type { ValidationProblem } from '../../core/history/validation-problem.js';
+import { findReopenProblems, formatRunFile } from '../../formats/run-file.js';
+import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
 import { asksAboutUnreadText } from '../store/actions/log-sheet-actions.js';
 import type { SuspendedRun } from '../store/state/app-state.js';
 import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
 import { saveRunForNextVisit } from '../store/runs/last-visit-run.js';
-import { suspendedRunDocument, toRunDocument } from '../store/runs/run-document.js';
 import {
+  lastValidDocuments,
+  suspendedRunDocument,
+  toRunDocument,
+} from '../store/runs/run-document.js';
+import {
+  readSavedBrowserTab,
   writeSavedBrowserTab,
-  type SavedBrowserTab,
   type StoredFreePlayRuns,
 } from '../store/runs/saved-browser-tab.js';
 import {
@@ -18,24 +25,41 @@ import {
 import type { Raftarium } from '../store/store.js';
 import { traceFilesToStore } from '../store/runs/stored-trace-files.js';
 import { pageBaseUrl } from '../urls/page-urls.js';
-import { serializeModes } from './stored-modes.js';
+import { serializeClassSlide, serializeModes } from './stored-modes.js';
 import { suspendedClassItem } from '../store/modes/class-item.js';
 
-/** Saves the tab's runs for a reload, and the user's own run for the next visit. Returns the open run as it was saved, or null if there is no room for it. */
+interface SaveResult {
+  /** True if storage now has the open run as it is. */
+  readonly isSaved: boolean;
+  /** The reasons why the open run has become too long to be opened again. */
+  readonly problems: readonly ValidationProblem[];
+}
+
+/** Saves the tab's runs for a reload, and the user's own run for the next visit. Only files that can be opened are stored. */
 export function saveBrowserTab(
   raftarium: Raftarium,
   { replacesLastVisit = true } = {},
-): SavedBrowserTab['run'] | null {
+): SaveResult {
   const state = raftarium.store.getState();
   const { playing, previousRun, leaderAttempt, branch, sheet } = state;
   const { chosenView, logView, baseTab, areControlsRequested, wantsToPlay } = state;
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
   raftarium.drafts.write(UNREAD_LOGS_OPEN_DRAFT_KEY, asksAboutUnreadText(state) || undefined);
-  // Save a recording's original files, because it cannot be restored from a run file.
-  const run = traceFilesToStore(raftarium) ?? formatRunFile(toRunDocument(raftarium));
   const open = raftarium.captureRun();
-  const ownRuns = ownRunsToStore(open);
+  const files = new ValidRunFiles();
+  // Save a recording's original files, because it cannot be restored from a run file.
+  const run =
+    traceFilesToStore(raftarium) ?? files.format(open.position.run, toRunDocument(raftarium));
+  const { problems } = files;
+  const covered = isFreePlay(open.state) ? null : files.formatSuspended(freePlayRunOf(open));
+  const isOutgrown = files.problems.length > 0;
+  if (run === null) {
+    const stored = readSavedBrowserTab();
+    if (stored !== null) writeSavedBrowserTab({ ...stored, isOutgrown });
+    return { isSaved: false, problems };
+  }
+  const ownRuns = { covered, ...otherRunsToStore(open, files) };
   const tab = {
     playing,
     run,
@@ -45,43 +69,66 @@ export function saveBrowserTab(
     modes: serializeModes(raftarium),
     leaderAttempt: leaderAttempt?.branch === branch.id ? leaderAttempt : null,
     choices: { chosenView, logView, baseTab, areControlsRequested, wantsToPlay },
+    isOutgrown,
+    classSlide: serializeClassSlide(state),
   };
-  // If storage is full, retry without the least important runs.
-  const isSaved =
-    writeSavedBrowserTab({ ...tab, ownRuns, previousRun: fileOf(previousRun) }) ||
-    writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } }) ||
-    writeSavedBrowserTab(tab);
-  const ownFile = isFreePlay(open.state) ? run : ownRuns.covered;
+  // If storage is full, the runs that are open matter more than those that the user has left.
+  const isWritten =
+    writeSavedBrowserTab({ ...tab, ownRuns, previousRun: files.formatSuspended(previousRun) }) ||
+    writeSavedBrowserTab({ ...tab, ownRuns: { ...ownRuns, replaced: null, undone: null } });
+  const ownFile = isFreePlay(open.state) ? run : covered;
   const hasActed = freePlayRunOf(open).position.run.branches.some(
     ({ actions }) => actions.length > 0,
   );
   if (replacesLastVisit && hasActed && typeof ownFile === 'string') saveRunForNextVisit(ownFile);
-  return isSaved ? run : null;
+  return { isSaved: isWritten && problems.length === 0, problems };
 }
 
 /** True while the page reports that a linked lesson or recording could not be fetched. */
 export const hasUnfetchedFile = ({ store }: Raftarium): boolean =>
   store.getState().problems.some(({ kind }) => kind === 'not-fetched');
 
-function fileOf(suspended: SuspendedRun | null | undefined): string | null {
-  const document = suspended && suspendedRunDocument(suspended);
-  return document ? formatRunFile(document) : null;
+/** Formats runs as files that can be opened. A run that has grown past a limit gets its last valid version, if it has one. */
+class ValidRunFiles {
+  /** What was wrong with the runs that were formatted so far. */
+  problems: readonly ValidationProblem[] = [];
+
+  format(run: Run, document: ScenarioDocument): string | null {
+    const file = formatRunFile(document);
+    const problems = findReopenProblems(file);
+    if (problems.length === 0) {
+      lastValidDocuments.set(run, document);
+      return file;
+    }
+    this.problems = [...this.problems, ...problems];
+    const lastValid = lastValidDocuments.get(run);
+    return lastValid === undefined ? null : formatRunFile(lastValid);
+  }
+
+  formatSuspended(suspended: SuspendedRun | null | undefined): string | null {
+    const document = suspended && suspendedRunDocument(suspended);
+    return document ? this.format(suspended.position.run, document) : null;
+  }
 }
 
 /**
- * Serializes the user's own runs. Each is replayed when the page opens, so only one is kept for Undo, and one for Redo.
+ * Serializes the runs to which the user can return. Each is replayed when the page opens, so only one is kept for Undo, and one for Redo.
  */
-function ownRunsToStore(open: SuspendedRun): StoredFreePlayRuns {
+function otherRunsToStore(
+  open: SuspendedRun,
+  files: ValidRunFiles,
+): Omit<StoredFreePlayRuns, 'covered'> {
   const own = freePlayRunOf(open);
   const isWorthKeeping = ({ position, branches }: SuspendedRun): boolean =>
     position.run !== own.position.run && branches.some(({ tip }) => tip.world.events > 0);
   const undone = [open, own].flatMap(({ state }) => state.undoHistory.undone);
-  const lectureItem = fileOf(suspendedClassItem(open.state));
+  const lectureItem = files.formatSuspended(suspendedClassItem(open.state));
   return {
     ...(lectureItem !== null && { lectureItem }),
-    covered: isFreePlay(open.state) ? null : fileOf(own),
-    replaced: fileOf(earlierOwnRuns(own).findLast(isWorthKeeping)),
-    undone: fileOf(undone.map(({ after }) => freePlayRunOf(after)).find(isWorthKeeping)),
+    replaced: files.formatSuspended(earlierOwnRuns(own).findLast(isWorthKeeping)),
+    undone: files.formatSuspended(
+      undone.map(({ after }) => freePlayRunOf(after)).find(isWorthKeeping),
+    ),
   };
 }
 

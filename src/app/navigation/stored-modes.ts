@@ -8,11 +8,16 @@ import { loadViolations } from '../features/panels/violations/lazy.js';
 import { isOnDetour } from '../store/modes/detour.js';
 import { runToReturnTo } from '../store/modes/mode-stack.js';
 import { toRunDocument } from '../store/runs/run-document.js';
-import type { StoredDetour, StoredMode } from '../store/runs/saved-browser-tab.js';
+import type {
+  StoredClassSlide,
+  StoredDetour,
+  StoredMode,
+} from '../store/runs/saved-browser-tab.js';
 import {
   byHandToolOf,
   lessonProgressOf,
   predictionStateOf,
+  type AppState,
   type DetourStart,
 } from '../store/state/app-state.js';
 import type { Raftarium } from '../store/store.js';
@@ -50,12 +55,34 @@ function serializeDetour(
     branch: raftarium.run().branches.findIndex(({ id }) => id === branch),
     events: playhead.moment.world.events,
     time: playhead.time,
+    stopNumber: playhead.stopNumber,
     tab,
     lesson:
       runDescription === null || progress === undefined
         ? null
         : [formatRunFile({ ...toRunDocument(raftarium), runDescription }), progress],
   };
+}
+
+export function serializeClassSlide(state: AppState): StoredClassSlide | null {
+  const { activeClass, logSheet } = state;
+  if (activeClass === null) return null;
+  const isOfItem = logSheet !== null && logSheet.question === activeClass.logSheet?.question;
+  return {
+    isClosing: activeClass.slideAt(state) === 'end',
+    hiddenAnswers: isOfItem ? logSheet.hidden : null,
+  };
+}
+
+/** Shows the stored slide of a class that has just been resumed. */
+export function restoreClassSlide(
+  { store }: Raftarium,
+  { isClosing, hiddenAnswers }: StoredClassSlide,
+): void {
+  const { activeClass } = store.getState();
+  if (activeClass?.logSheet != null && hiddenAnswers !== null)
+    store.setState({ logSheet: { ...activeClass.logSheet, hidden: hiddenAnswers } });
+  if (isClosing) activeClass?.openItem(activeClass.document.items.length);
 }
 
 /** Enters the modes in the run that was just reopened. */
@@ -92,12 +119,12 @@ async function restoreMode(raftarium: Raftarium, stored: StoredMode): Promise<vo
 
 async function restoreDetour(
   raftarium: Raftarium,
-  { branch: branchIndex, events, time, tab, lesson }: StoredDetour,
+  { branch: branchIndex, events, time, stopNumber, tab, lesson }: StoredDetour,
 ): Promise<void> {
   const run = raftarium.run();
   const branch = run.branches[branchIndex];
   if (branch === undefined || branch.tip.world.events < events) return;
-  const playhead = { moment: run.at(branch.id, events), time };
+  const playhead = { moment: run.at(branch.id, events), time, stopNumber };
   // A lesson's detour is saved without the run description, so the lesson is restored separately.
   if (lesson !== null) await resumeStoredLesson(raftarium, lesson, branch.id);
   raftarium.markAsDetour({ branch: branch.id, playhead, tab });

@@ -2,6 +2,7 @@ import { StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { RequestInputProvider } from '../features/controls/send/request-input.js';
+import { reportBrokenPage } from '../store/runs/opening-guard.js';
 import type { HideablePagePart } from '../store/state/url-options.js';
 import type { Raftarium } from '../store/store.js';
 import { AppProvider } from '../ui/app-context.js';
@@ -30,7 +31,7 @@ export function renderPage(
         }}
       >
         <RequestInputProvider>
-          <ErrorBoundary fallback={<LoadFailedNotice />}>
+          <ErrorBoundary fallback={<LoadFailedNotice />} onError={reportBrokenPage}>
             <PointedNameProvider>
               <Page />
             </PointedNameProvider>

@@ -52,13 +52,17 @@ type AnyComponent = (props: never) => Markup;
 const withProps = (component: AnyComponent) => component as (props: object) => Markup;
 
 export class ErrorBoundary extends Component<
-  { readonly fallback: ReactNode; readonly children: ReactNode },
+  { readonly fallback: ReactNode; readonly children: ReactNode; readonly onError?: () => void },
   { readonly hasError: boolean }
 > {
   override state = { hasError: false };
 
   static getDerivedStateFromError() {
     return { hasError: true };
+  }
+
+  override componentDidCatch(): void {
+    this.props.onError?.();
   }
 
   override render(): Markup {

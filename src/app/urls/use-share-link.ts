@@ -32,8 +32,9 @@ export function useShareLink(note: string): ShareLink {
   );
   useEffect(() => {
     void latestLink();
-    return raftarium.store.subscribe(({ playing, moment }, before) => {
-      if (!playing && (before.playing || moment !== before.moment)) void latestLink();
+    return raftarium.store.subscribe(({ playing, moment, lastStop }, before) => {
+      const hasMoved = moment !== before.moment || lastStop !== before.lastStop;
+      if (!playing && (before.playing || hasMoved)) void latestLink();
     });
   }, [latestLink, raftarium]);
   return { ...shared, latestLink };

@@ -450,7 +450,7 @@ export function commandsAndViewValidatorFor(nodes: number) {
     actions: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, action)),
   });
   const defaultView = RUN_FILE_DEFAULTS.view;
-  const view = objectValidator<SavedPlaybackPosition>({
+  const position = objectValidator<Omit<SavedPlaybackPosition, 'stop'>>({
     branch: validatorWithDefault(
       defaultView.branch,
       integerRangeValidator(0, RUN_FILE_LIMITS.branches),
@@ -460,6 +460,10 @@ export function commandsAndViewValidatorFor(nodes: number) {
     speed: validatorWithDefault(defaultView.speed, numberRangeValidator(...RUN_FILE_LIMITS.speed)),
     selected: nullByDefault(node),
   });
+  const view = mergeValidators(
+    position,
+    optionalFieldsValidator({ stop: integerRangeValidator(0, RUN_FILE_LIMITS.events) }),
+  );
   return objectValidator({
     agenda: validatorWithDefault([], listValidator(RUN_FILE_LIMITS.actions, timed)),
     branches: validatorWithDefault(

@@ -11,4 +11,6 @@ export interface SavedPlaybackPosition {
   /** Simulated ms per real ms. */
   readonly speed: number;
   readonly selected: NodeId | null;
+  /** The number of the stop to show, if several share this moment. The start is 0. */
+  readonly stop?: number | undefined;
 }

@@ -96,6 +96,10 @@ export type ValidationProblem =
   | { readonly kind: 'made-room' }
   /** The current run can no longer be opened from a file, for the reasons that follow. Nothing was opened. */
   | { readonly kind: 'outgrown' }
+  /** A run had become too long to keep, so a reload has opened its last version within the limits. */
+  | { readonly kind: 'earlier-version' }
+  /** This many saved runs of the browser tab did not open, and are still stored. */
+  | { readonly kind: 'set-aside'; readonly count: number }
   | {
       readonly kind: 'wrong';
       readonly path: string;

@@ -80,6 +80,10 @@ export function formatFileProblem(problem: ValidationProblem, words: FileProblem
       return words.madeRoom;
     case 'outgrown':
       return words.outgrown;
+    case 'earlier-version':
+      return words.earlierVersion;
+    case 'set-aside':
+      return words.setAside.notice(problem.count);
     case 'not-fetched':
       return words.notFetched(problem.address);
   }

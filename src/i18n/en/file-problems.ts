@@ -100,7 +100,19 @@ export const enFileProblems = {
   madeRoom:
     'This browser’s storage was full. Your work was saved, but the oldest of your deleted classes can no longer be restored.',
   outgrown:
-    'This run has become too long to keep. A reload would lose it, and a saved file would be too long to open.',
+    'This run has become too long to keep. A reload would lose your latest changes, and a saved file would be too long to open.',
+  earlierVersion:
+    'Your run had become too long to keep, so the page has gone back to the last version that it could save.',
+  setAside: {
+    notice: (count: number) =>
+      count === 1
+        ? 'A saved run did not open. It is kept until you close this tab.'
+        : `${count} saved runs did not open. They are kept until you close this tab, and are offered one at a time.`,
+    open: 'Open it',
+    save: 'Save as a file',
+    delete: 'Delete it',
+    later: 'Later',
+  },
   notFetched: (address: string) =>
     `Nothing could be loaded from ${address}. Either it does not exist, or that site does not let other pages read it. If it exists, download the file and open it here.`,
   wrong: (path: string, needed: string) => `${path}: ${needed} is needed here.`,

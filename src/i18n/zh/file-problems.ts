@@ -82,7 +82,18 @@ export const zhFileProblems: FileProblemWords = {
   notKept: (files) => `${files}：刷新页面后，之前打开的内容未能保留。请重新打开。`,
   noRoom: '浏览器无法保存，刷新页面会丢失你的内容。如需保留运行，请在“分享”中保存为文件。',
   madeRoom: '浏览器的存储空间已满。你的内容已保存，但最早删除的课无法再恢复。',
-  outgrown: '这次运行太长，刷新页面后就会丢失。即使存成文件，也无法再打开。',
+  outgrown: '这次运行太长，刷新页面会丢失最近的改动。即使存成文件，也无法再打开。',
+  earlierVersion: '你的运行太长，无法完整保留，页面已回到最后一次成功保存的版本。',
+  setAside: {
+    notice: (count) =>
+      count === 1
+        ? '有一次已保存的运行未能打开。关闭这个标签页之前，它会一直保留。'
+        : `有 ${count} 次已保存的运行未能打开，可以逐个处理。关闭这个标签页之前，它们会一直保留。`,
+    open: '重新打开',
+    save: '保存为文件',
+    delete: '删除',
+    later: '以后再说',
+  },
   notFetched: (address) =>
     `无法从 ${address} 读取内容：也许文件不存在，也许该网站不允许其他页面读取。若是后者，请下载文件，再在这里打开。`,
   wrong: (path, needed) => `${path}：这里应为${needed}。`,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startAutosave } from '../../../src/app/navigation/autosave.js';
 import { toRunDocument } from '../../../src/app/store/runs/run-document.js';
-import { takeSavedBrowserTab } from '../../../src/app/store/runs/saved-browser-tab.js';
+import { readSavedBrowserTab } from '../../../src/app/store/runs/saved-browser-tab.js';
 import type { Raftarium } from '../../../src/app/store/store.js';
 import { formatRunFile } from '../../../src/formats/run-file.js';
 import { BrowserTab } from '../../support/browser-tab.js';
@@ -55,12 +55,12 @@ it.each<[string, () => void]>([
 it('saves a change at once when the page is hidden', () => {
   page.dispatch({ do: 'kill', node: 'S2' });
   hide();
-  expect([lastVisit(), takeSavedBrowserTab()?.run]).toEqual([openRun(), openRun()]);
+  expect([lastVisit(), readSavedBrowserTab()?.run]).toEqual([openRun(), openRun()]);
 });
 
 it('keeps the last visit of another tab when an unchanged run is hidden', () => {
   local.setItem('raftarium.last-visit', '"another run"');
   page.seekBy(100);
   hide();
-  expect([lastVisit(), takeSavedBrowserTab()?.run]).toEqual(['another run', openRun()]);
+  expect([lastVisit(), readSavedBrowserTab()?.run]).toEqual(['another run', openRun()]);
 });

@@ -123,8 +123,12 @@ export function createPlaybackActions(
   }
 
   function arriveAtStop(stop: StoryStop): void {
-    controller.playhead = { moment: controller.playhead.moment, time: stop.at };
-    controller.lingerAtStop(stop, stopReadingTimeMs(stop, get().preferences.language));
+    controller.playhead = {
+      moment: controller.playhead.moment,
+      time: stop.at,
+      stopNumber: stop.number,
+    };
+    controller.linger(stopReadingTimeMs(stop, get().preferences.language));
     if (stops.pausesAt(stop)) controller.pauseUntilPlay();
     else controller.publish();
   }

@@ -1,6 +1,7 @@
 import { axisOf } from '../../../core/history/run-axis.js';
 import type { PlayheadController } from '../playback/playhead-controller.js';
 import { findLandmarkEvent, type LandmarkEventKind } from '../playback/landmark-events.js';
+import { activeStops } from '../playback/scenario-stops.js';
 import { advancePlayheadTo } from '../state/playhead.js';
 import { startTimeSlice } from '../util/time-slicing.js';
 
@@ -9,7 +10,7 @@ export function createSeekActions(
   controller: PlayheadController,
   seekStep: (event: number) => void,
 ) {
-  const { setState: set } = controller.store;
+  const { getState: get, setState: set } = controller.store;
 
   return {
     /** Steps by this many simulated ms, but never before the start. */
@@ -56,11 +57,16 @@ export function createSeekActions(
       controller.moveTo({ moment: controller.source.at(controller.branch.id, events), time });
     },
 
-    seekStart: () => controller.goToEvent(0),
+    seekStart(): void {
+      const moment = controller.past.first();
+      const stopNumber = activeStops(get())[0]?.number;
+      controller.moveTo({ moment, time: moment.world.time, spanLength: 1, stopNumber });
+    },
 
     seekEnd(): void {
       const moment = controller.latestBranch.tip;
-      controller.moveTo({ moment, time: moment.world.time });
+      const stopNumber = activeStops(get()).at(-1)?.number;
+      controller.moveTo({ moment, time: moment.world.time, stopNumber });
     },
 
     /** Goes to the next or previous landmark. Returns false if there is none. */

@@ -223,8 +223,10 @@ export function createStepActions(
         direction === 1 ? tool.onAdvance?.('step') : tool.onStepBack?.();
       if (delegateToTool(controller, stepIn)) return;
       const neighbour = stopAtSameMoment(get(), direction);
-      if (neighbour !== null && get().activeClass?.slideAt(get()) !== 'end')
-        return controller.moveToStop(neighbour);
+      if (neighbour !== null && get().activeClass?.slideAt(get()) !== 'end') {
+        controller.moveTo({ ...controller.playhead, stopNumber: neighbour.number });
+        return controller.stayPaused();
+      }
       const { tool } = get();
       // Do not advance the class from here during a lesson, because the lesson opens the next item itself after its
       // last step.

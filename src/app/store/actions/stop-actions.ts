@@ -40,13 +40,14 @@ export function createScenarioStopActions(controller: PlayheadController, action
         return { playhead: { moment, time: moment.world.time }, isReached: false };
       moment = next(moment);
     }
-    return { playhead: { moment, time: Math.max(stop.at, moment.world.time) }, isReached: true };
+    const time = Math.max(stop.at, moment.world.time);
+    return { playhead: { moment, time, stopNumber: stop.number }, isReached: true };
   }
 
   function goToStop(stop: StoryStop): void {
     const { playhead, isReached } = findWayTo(stop, controller.moments.next);
-    if (isReached) controller.moveToStop(stop, playhead);
-    else controller.moveTo(playhead);
+    controller.moveTo(playhead);
+    if (isReached) controller.stayPaused();
   }
 
   /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
@@ -66,7 +67,7 @@ export function createScenarioStopActions(controller: PlayheadController, action
 
     /** Returns the state at a stop, without moving there. */
     previewStop: (stop: StoryStop): AppState =>
-      controller.previewAt(findWayTo(stop, controller.past.peek).playhead, stop),
+      controller.previewAt(findWayTo(stop, controller.past.peek).playhead),
 
     /**
      * Handles a presentation clicker by moving to the next or previous scenario stop. If there is no such stop, it

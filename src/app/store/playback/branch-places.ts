@@ -6,7 +6,7 @@ import type { RunSource } from '../../../core/history/run-source.js';
 import type { Playhead } from '../state/playhead.js';
 
 /** A playhead without its moment, which Undo may discard. */
-type Place = Pick<Playhead, 'time' | 'spanLength'> & { readonly events: number };
+type Place = Pick<Playhead, 'time' | 'spanLength' | 'stopNumber'> & { readonly events: number };
 
 export class BranchPlaces {
   readonly #places = new WeakMap<RunSource, Map<number, Place>>();
@@ -18,9 +18,18 @@ export class BranchPlaces {
     if (events === 0 || events >= furthest) this.leave(source, branch, playhead);
   }
 
-  leave(source: RunSource, branch: number, { moment, time, spanLength }: Playhead): void {
+  leave(
+    source: RunSource,
+    branch: number,
+    { moment, time, spanLength, stopNumber }: Playhead,
+  ): void {
     const places = this.#places.get(source) ?? new Map<number, Place>();
-    places.set(branch, { events: moment.world.events, time, ...(spanLength && { spanLength }) });
+    places.set(branch, {
+      events: moment.world.events,
+      time,
+      stopNumber,
+      ...(spanLength && { spanLength }),
+    });
     this.#places.set(source, places);
   }
 

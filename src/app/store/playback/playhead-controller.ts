@@ -2,7 +2,6 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Branch, RunSource } from '../../../core/history/run-source.js';
 import type { Moment } from '../../../core/history/moment.js';
 import type { Run } from '../../../core/history/run.js';
-import type { StoryStop } from '../../../teaching/scenarios/story-items.js';
 import { updateSelectionAfterEvent, messageSelectionAt } from '../state/update-selection.js';
 import { pausesForAnimations } from './visible-highlight.js';
 import { HighlightFinder } from './highlight-finder.js';
@@ -18,6 +17,8 @@ import { createRunState } from '../state/run-state.js';
 import { animatedPlayhead, type StepAnimation } from '../state/step-animation.js';
 import {
   activeStops,
+  sharesMoment,
+  type StopsOwner,
   currentStop,
   explainsEvents,
   nextStop,
@@ -54,9 +55,6 @@ type Wait =
 const CYCLE: Recap = { kind: 'cycle' };
 const CONCLUSION: Recap = { kind: 'conclusion' };
 
-/** The fields that hold a run's stops. While a run opens, the store still has those of the previous run. */
-type StopsOwner = Pick<AppState, 'runDescription' | 'modeStack'>;
-
 /**
  * The open run and the position in it. Every move of the playhead goes through this class, which publishes it to the
  * store.
@@ -74,8 +72,8 @@ export class PlayheadController {
   branch: Branch;
   #playhead: Playhead;
   #wait: Wait | null = null;
-  /** The number of the stop that was reached or asked for last. It decides between stops that share a moment. */
-  #stopNumber = 0;
+  /** The stop from which the playhead comes. A move to a moment with several stops shows the nearest, unless it names one. */
+  #lastStopNumber = 0;
   readonly moments: MomentSource = {
     nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
     next: (moment) => this.source.next(this.branch.id, moment),
@@ -163,8 +161,7 @@ export class PlayheadController {
     return this.#wait?.kind === 'stop' && this.#wait.remainingMs > 0;
   }
 
-  lingerAtStop(stop: StoryStop, realMs: number): void {
-    this.#stopNumber = stop.number;
+  linger(realMs: number): void {
     this.#wait = { kind: 'stop', remainingMs: realMs };
   }
 
@@ -233,11 +230,11 @@ export class PlayheadController {
     return step;
   }
 
-  /** Returns the state that pausing at a playhead would publish. `stop` decides between stops that share a moment. */
-  previewAt(playhead: Playhead, stop?: StoryStop): AppState {
+  /** Returns the state that pausing at a playhead would publish. */
+  previewAt(playhead: Playhead): AppState {
     const state = { ...this.store.getState(), playing: false, showsGreeting: false };
-    const stopPosition = this.#stopPositionAt(playhead, stop?.number ?? this.#stopNumber);
-    return { ...state, ...this.#position(state, playhead, stopPosition), moment: playhead.moment };
+    const stopPosition = this.#stopPositionAt(playhead);
+    return { ...state, ...this.#position(state, stopPosition, playhead), moment: playhead.moment };
   }
 
   /** Queues an event for the next `publish`. Returns false if it violates a safety property. */
@@ -296,8 +293,8 @@ export class PlayheadController {
       modeStack,
       playing,
     }: StopsOwner & Pick<AppState, 'playing'> = this.store.getState(),
-    playhead = this.playhead,
     position = this.#stopPosition({ runDescription, modeStack }),
+    playhead = this.playhead,
   ) {
     const about = position.isAtStop
       ? position.lastStop?.about
@@ -375,16 +372,23 @@ export class PlayheadController {
     );
   }
 
-  /** Returns the playhead's position among the stops, and remembers the stop that it has reached. */
+  /** Returns the playhead's position among the stops. If several share its moment, the playhead notes which one is shown. */
   #stopPosition(owner: StopsOwner = this.store.getState()) {
-    const position = this.#stopPositionAt(this.playhead, this.#stopNumber, owner);
-    this.#stopNumber = position.lastStop?.number ?? 0;
+    const position = this.#stopPositionAt(this.playhead, owner);
+    const { lastStop, isAtStop } = position;
+    this.#lastStopNumber = lastStop?.number ?? 0;
+    // Without any stop, the number is kept, because a class adds its stops after the run has opened.
+    if (lastStop !== null) {
+      const isShared = isAtStop && sharesMoment(owner, lastStop);
+      const stopNumber = isShared ? lastStop.number : undefined;
+      if (stopNumber !== this.#playhead.stopNumber)
+        this.#playhead = { ...this.#playhead, stopNumber };
+    }
     return position;
   }
 
   #stopPositionAt(
     playhead: Playhead,
-    stopNumber: number,
     { runDescription, modeStack }: StopsOwner = this.store.getState(),
   ) {
     const { liveSource } = this.store.getState();
@@ -392,7 +396,7 @@ export class PlayheadController {
       { runDescription, modeStack, branch: this.branch, liveSource },
       playhead,
       () => this.moments.nextAt(playhead.moment),
-      stopNumber,
+      playhead.stopNumber ?? this.#lastStopNumber,
     );
     return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }
@@ -420,13 +424,6 @@ export class PlayheadController {
     this.store.getState().tool?.onSeek?.();
   }
 
-  /** Moves the playhead to a stop's moment, and shows that stop. */
-  moveToStop(stop: StoryStop, playhead = this.playhead): void {
-    this.#stopNumber = stop.number;
-    this.moveTo(playhead);
-    this.stayPaused();
-  }
-
   /** Pauses right after an event of this branch, and explains that event. Throws a RangeError if it does not exist. */
   goToEvent(events: number): void {
     const moment = this.source.at(this.branch.id, events);
@@ -449,7 +446,7 @@ export class PlayheadController {
     state: Partial<SuspendedRun['state']>,
   ): void {
     this.source = source;
-    this.#stopNumber = 0;
+    this.#lastStopNumber = 0;
     this.branch = source.branch(branchId);
     this.playhead = pausedPlayhead(playhead);
     this.#unpublishedMoments = [];

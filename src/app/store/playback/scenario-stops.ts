@@ -15,10 +15,13 @@ import { findMode } from '../modes/mode-stack.js';
 import type { AppState } from '../state/app-state.js';
 import type { BranchHistory, Playhead } from '../state/playhead.js';
 
-type OpenRun = Pick<AppState, 'runDescription' | 'modeStack' | 'branch' | 'liveSource'>;
+/** The fields that hold a run's stops. While a run opens, the store still has those of the previous run. */
+export type StopsOwner = Pick<AppState, 'runDescription' | 'modeStack'>;
+
+type OpenRun = StopsOwner & Pick<AppState, 'branch' | 'liveSource'>;
 
 /** Returns the stops of the open scenario, or of a bug's demonstration, which has no description. */
-export const outlineOf = ({ runDescription, modeStack }: OpenRun): ScenarioOutline | undefined =>
+export const outlineOf = ({ runDescription, modeStack }: StopsOwner): ScenarioOutline | undefined =>
   runDescription === null ? findMode(modeStack, 'counterexample')?.outline : runDescription.outline;
 
 /** The action at which a branch leaves the scenario's script; undefined if it never does. */
@@ -120,6 +123,10 @@ export function previousStop(state: AppState): StoryStop | null {
   if (lastStop === null || !isAtStop) return lastStop;
   return activeStops(state).findLast(({ number }) => number < lastStop.number) ?? null;
 }
+
+/** True if another stop has the same moment, so that the moment alone does not identify this one. */
+export const sharesMoment = (run: StopsOwner, stop: StoryStop): boolean =>
+  (outlineOf(run)?.stops ?? []).some((one) => one !== stop && compareRunPoints(one, stop) === 0);
 
 /** Returns the next or previous stop if it shares the current stop's moment, as an answer does with its question. */
 export function stopAtSameMoment(state: AppState, direction: 1 | -1): StoryStop | null {

@@ -21,9 +21,10 @@ export function readLastVisitRun(): string | null {
 
 export function saveRunForNextVisit(file: string): void {
   if (file.length > MAX_FILE_LENGTH) return;
-  if (readStored('session', STORAGE_KEY) === undefined)
+  const hasCopy =
+    readStored('session', STORAGE_KEY) !== undefined ||
     writeStored('session', STORAGE_KEY, readLastVisitRun());
-  writeStored('local', STORAGE_KEY, file);
+  if (hasCopy) writeStored('local', STORAGE_KEY, file);
 }
 
 /** Replaces the user's run with a stored one. Undo brings the replaced run back. */

@@ -23,6 +23,9 @@ import { lessonProgressOf, type SuspendedRun, type RunPosition } from '../state/
 import { findDiskProblems } from '../../../core/safety/disk-problems.js';
 import { pictureToSave } from '../modes/authored-picture.js';
 
+/** For each run, the last document from which it was opened or as which it was saved. Such a document is within the limits. */
+export const lastValidDocuments: WeakMap<Run, ScenarioDocument> = new WeakMap();
+
 /** Serializes the current run with the position in it, or the current lesson. */
 export function toRunDocument(raftarium: Raftarium): ScenarioDocument {
   const state = raftarium.store.getState();
@@ -60,13 +63,20 @@ export function suspendedRunDocument({
 }
 
 function serializePosition(
-  { run, branch, playhead: { moment, time }, speed }: RunPosition,
+  { run, branch, playhead: { moment, time, stopNumber }, speed }: RunPosition,
   selected: NodeId | null,
 ): Pick<ScenarioDocument, 'run' | 'view'> {
   const branchIndex = run.branches.findIndex(({ id }) => id === branch);
   return {
     run: run.toData(),
-    view: { branch: branchIndex, events: moment.world.events, time, speed, selected },
+    view: {
+      branch: branchIndex,
+      events: moment.world.events,
+      time,
+      speed,
+      selected,
+      ...(stopNumber !== undefined && { stop: stopNumber }),
+    },
   };
 }
 
@@ -127,6 +137,7 @@ function showReplayedRun(
 ): readonly ValidationProblem[] {
   if ('kind' in replayed) return [replayed];
   const { speed, selected, events } = document.view;
+  lastValidDocuments.set(replayed.run, document);
   const runDescription = descriptionOf(document, replayed.run);
   raftarium.openRun(replayed.run, replayed.branch, replayed.playhead, runDescription, isOwn);
   const { difference } = replayed;
@@ -176,7 +187,11 @@ function* replayDocument(
     yield moment.world.time / from;
   }
   const time = Math.max(view.time, from, moment.world.time);
-  const paused = { moment, time: Math.min(time, run.nextAt(branch, moment)) };
+  const paused = {
+    moment,
+    time: Math.min(time, run.nextAt(branch, moment)),
+    stopNumber: view.stop,
+  };
   // A run that was saved at an event is explained as if a step had led there.
   const isAtEvent = moment.world.events > 0 && Math.floor(paused.time) === moment.world.time;
   const playhead = isAtEvent ? { ...paused, spanLength: 1 } : paused;

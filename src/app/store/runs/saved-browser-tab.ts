@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { upgradeBrowserTab } from '../../../formats/migrations/records/browser-tab.js';
+import type { LogSheet } from '../../../teaching/log-questions/log-sheet.js';
 import type {
   AppState,
   CounterexampleSubject,
@@ -18,6 +19,7 @@ export interface StoredDetour {
   readonly branch: number;
   readonly events: number;
   readonly time: number;
+  readonly stopNumber?: number | undefined;
   readonly tab: PanelTab;
   /** The lesson that was left, as a file, and the progress in it. */
   readonly lesson: readonly [file: string, progress: LessonProgress] | null;
@@ -31,6 +33,13 @@ export type StoredMode =
   | { readonly mode: 'predict'; readonly answerCount: number; readonly correctCount: number }
   | { readonly mode: 'by-hand' }
   | { readonly mode: 'viewpoint'; readonly node: NodeId };
+
+/** What identifies a class's slide, besides the address and the position in the item's run. */
+export interface StoredClassSlide {
+  readonly isClosing: boolean;
+  /** The answers that are still hidden, if the item is a question about logs. */
+  readonly hiddenAnswers: LogSheet['hidden'] | null;
+}
 
 /** The choices of the user that a reload keeps. */
 export type StoredChoices = Pick<
@@ -50,11 +59,13 @@ export interface StoredFreePlayRuns {
   readonly lectureItem?: string;
 }
 
+/** The text of a run file, or the files of a recorded run. */
+export type SavedRun = string | StoredTraceFiles;
+
 /** The run that a tab keeps across a reload. */
 export interface SavedBrowserTab {
   readonly playing: boolean;
-  /** The text of a run file, or the files of a recorded run. */
-  readonly run: string | StoredTraceFiles;
+  readonly run: SavedRun;
   /** The page's address at that time; empty if another tab handed the run over. */
   readonly url: string;
   /** The file of `AppState.previousRun`, such as a changed scenario that the user has left. */
@@ -66,18 +77,23 @@ export interface SavedBrowserTab {
   /** The last use of Make leader, if it belongs to the open branch. */
   readonly leaderAttempt?: MakeLeaderAttempt | null;
   readonly choices?: StoredChoices | null;
+  /** True if a run had grown past the limits of a file, so that an earlier version of it was saved. */
+  readonly isOutgrown?: boolean;
+  readonly classSlide?: StoredClassSlide | null;
 }
 
 /** The stored format of a tab. */
 type StoredTab = readonly [
   playing: boolean,
-  run: string | StoredTraceFiles,
+  run: SavedRun,
   url: string,
   previousRun: string | null,
   modes: readonly StoredMode[],
   ownRuns: StoredFreePlayRuns | null,
   leaderAttempt: MakeLeaderAttempt | null,
   choices: StoredChoices | null,
+  isOutgrown: boolean,
+  classSlide: StoredClassSlide | null,
 ];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
@@ -92,16 +108,35 @@ export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
     ownRuns,
     leaderAttempt,
     tab.choices ?? null,
+    tab.isOutgrown ?? false,
+    tab.classSlide ?? null,
   ];
   return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
 }
 
-/** Returns the saved tab and removes it from storage, so that a run that breaks the page is not opened twice. */
-export function takeSavedBrowserTab(): SavedBrowserTab | null {
+export function readSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
-  writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
   if (!Array.isArray(stored) || stored[1] == null) return null;
-  const [playing, run, url, previousRun, modes, ownRuns, leaderAttempt, choices] =
-    upgradeBrowserTab(stored) as StoredTab;
-  return { playing, run, url, previousRun, modes, ownRuns, leaderAttempt, choices };
+  const [playing, run, url, previousRun, modes, ownRuns, ...details] = upgradeBrowserTab(
+    stored,
+  ) as StoredTab;
+  const [leaderAttempt, choices, isOutgrown, classSlide] = details;
+  return {
+    playing,
+    run,
+    url,
+    previousRun,
+    modes,
+    ownRuns,
+    leaderAttempt,
+    choices,
+    isOutgrown,
+    classSlide,
+  };
+}
+
+/** Lists all runs of a tab, starting with the user's own. */
+export function listSavedRuns({ run, previousRun, ownRuns }: SavedBrowserTab): readonly SavedRun[] {
+  const { covered, lectureItem, replaced, undone } = ownRuns ?? {};
+  return [covered, run, lectureItem, replaced, undone, previousRun].filter((one) => one != null);
 }

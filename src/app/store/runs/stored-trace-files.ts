@@ -51,6 +51,11 @@ export async function precompressTraceFiles(
   if (texts.every((text) => text !== null)) packedByNames.set(run.report.files, texts);
 }
 
+/** Gives a reopened recording its stored files, so that it can be saved before they have been compressed again. */
+export function keepPackedFiles({ report }: RecordedRun, packed: readonly string[] | null): void {
+  packedByNames.set(report.files, packed);
+}
+
 /** The files of the current run; null if it did not come from files. */
 export function traceFilesToStore(raftarium: Raftarium): StoredTraceFiles | null {
   const { run, branch: branchId, playhead } = raftarium.simulatedPosition();

@@ -25,6 +25,8 @@ export interface Playhead {
   readonly spanLength?: number;
   /** What the step to this playhead skipped, if it crossed a fold. */
   readonly skipped?: QuietSummary;
+  /** The number of the stop that is shown, if several share this moment, as a question and its answer do. */
+  readonly stopNumber?: number | undefined;
   /** Set if the user paused playback here, and has not moved since. */
   readonly isPausedByUser?: true;
 }

@@ -26,6 +26,8 @@ export function upgradeBrowserTab([
   ownRuns = null,
   leaderAttempt = null,
   choices = null,
+  isOutgrown = false,
+  classSlide = null,
 ]: readonly unknown[]): readonly unknown[] {
   // Without `ownRuns`, the user's own run was stored as the previous run.
   const isPreviousOwn = ownRuns === null && isPlainRun(previousRun);
@@ -38,6 +40,8 @@ export function upgradeBrowserTab([
     isPreviousOwn ? { covered: null, replaced: previousRun, undone: null } : ownRuns,
     leaderAttempt,
     isJsonObject(choices) ? choices : null,
+    isOutgrown,
+    classSlide,
   ];
 }
 

@@ -12,7 +12,7 @@ import {
 import { openCorrectedBranch } from '../../../../src/app/features/real-systems/recordings/open-corrected-branch.js';
 import { traceFilesToStore } from '../../../../src/app/store/runs/stored-trace-files.js';
 import { openUserFiles } from '../../../../src/app/features/explore/open-files/open-files.js';
-import { restoreSavedBrowserTab } from '../../../../src/app/navigation/restore-browser-tab.js';
+import { BrowserTabRestorer } from '../../../../src/app/navigation/restore-browser-tab.js';
 import type { SavedBrowserTab } from '../../../../src/app/store/runs/saved-browser-tab.js';
 import { returningVisitorPreferences } from '../../../support/preferences.js';
 import { FIRST_TEST, SECOND_TEST, toRecording } from '../../../support/recording-lines.js';
@@ -220,17 +220,18 @@ describe('A trace of another Raft implementation', () => {
 
       const saved = traceFilesToStore(before)!;
       const after = createStore();
-      expect(await restoreSavedBrowserTab(after, savedTab(saved))).toBe(true);
+      expect(await new BrowserTabRestorer(after, savedTab(saved)).restoreOpenRun()).toBe(true);
       expect(traceFilesToStore(after)).toMatchObject({
+        packed: saved.packed,
         cluster,
         branch: 1,
         events: tried.events - 3,
       });
       expect(after.branch().tip.world).toEqual(tried);
 
-      const other = createStore();
-      expect(await restoreSavedBrowserTab(other, savedTab({ ...saved, packed: null }))).toBe(false);
-      expect(other.store.getState().problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
+      const other = new BrowserTabRestorer(createStore(), savedTab({ ...saved, packed: null }));
+      expect(await other.restoreOpenRun()).toBe(false);
+      expect(other.problems).toEqual([{ kind: 'not-kept', files: 'two.ndjson' }]);
     },
   );
 
@@ -246,7 +247,7 @@ describe('A trace of another Raft implementation', () => {
     await judgeTraceAgain(before, recordedRunOf(before), { split: false });
     await expect.poll(() => traceFilesToStore(before)?.packed).toHaveLength(1);
     const after = createStore();
-    await restoreSavedBrowserTab(after, savedTab(traceFilesToStore(before)!));
+    await new BrowserTabRestorer(after, savedTab(traceFilesToStore(before)!)).restoreOpenRun();
     expect(recordedRunOf(after).worstFinding?.rule).toBe('persistent-state');
   });
 

@@ -5,6 +5,7 @@ import {
   boundedStringValidator,
   listValidator,
 } from '../../../../core/history/json-validators.js';
+import type { ClassItem } from '../../../../formats/class-document.js';
 import { checkboxDraftKey, textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
 
 /** Asks the editor to add the current run when it opens. The value is the note that was typed in Share. */
@@ -19,10 +20,25 @@ export const CLASSES_TO_EDIT: DraftKey<readonly string[]> = {
   validate: listValidator(Infinity, boundedStringValidator(Infinity)),
 };
 
+/** The IDs that the items of the presented class have in the editor, in the presented order. */
+export const PRESENTED_ITEM_IDS: DraftKey<readonly string[]> = {
+  name: 'class.presented-ids',
+  validate: listValidator(Infinity, boundedStringValidator(Infinity)),
+};
+
+/** A slide of a presented class. Another tab may have reordered or edited that class since. */
+export interface LeftSlide {
+  /** The item as it was presented, and its index at that time. */
+  readonly item: ClassItem;
+  readonly index: number;
+  /** The index of the stop in that version of the item. */
+  readonly stop: number;
+}
+
 const index = integerRangeValidator(0, 1000);
 
-/** The indexes of the item and the stop at which the lecturer left the class. */
-export const LEFT_CLASS_AT: DraftKey<{ readonly item: number; readonly stop: number }> = {
-  name: 'playlist.left',
-  validate: objectValidator({ item: index, stop: index }),
+/** The slide at which the lecturer left the class. */
+export const LEFT_SLIDE: DraftKey<LeftSlide> = {
+  name: 'class.left',
+  validate: objectValidator({ item: (item) => item as ClassItem, index, stop: index }),
 };

@@ -4,7 +4,7 @@ import { isClassItem } from '../../../store/modes/class-item.js';
 import type { AppState } from '../../../store/state/app-state.js';
 import type { Raftarium } from '../../../store/store.js';
 import { showClassAddress } from './class-address.js';
-import { LEFT_CLASS_AT, CLASSES_TO_EDIT } from './editor-drafts.js';
+import { LEFT_SLIDE, CLASSES_TO_EDIT } from './editor-drafts.js';
 import { STARTED_FROM_EDITOR } from '../../../store/state/drafts.js';
 
 /** Ends the class and reopens Plan a class at the current stop as soon as presenter mode ends. */
@@ -45,7 +45,9 @@ function rememberPlace(
   { activeClass, runDescription, lastStop }: AppState,
 ): void {
   const stop = runDescription?.outline?.stops.findIndex((one) => one === lastStop);
-  drafts.write(LEFT_CLASS_AT, { item: activeClass?.at ?? 0, stop: Math.max(0, stop ?? 0) });
+  const index = activeClass?.at ?? 0;
+  const item = activeClass?.document.items[index];
+  drafts.write(LEFT_SLIDE, item && { item, index, stop: Math.max(0, stop ?? 0) });
 }
 
 function showEditor(raftarium: Raftarium): void {

@@ -7,10 +7,12 @@ import { findReopenProblems, formatRunFile } from '../../../../formats/run-file.
 import type { Raftarium } from '../../../store/store.js';
 import { formatMs } from '../../../ui/formatting.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
+import { writeSavedBrowserTab } from '../../../store/runs/saved-browser-tab.js';
 import {
-  takeSavedBrowserTab,
-  writeSavedBrowserTab,
-} from '../../../store/runs/saved-browser-tab.js';
+  LAST_RUN_STORAGE_KEY,
+  readStored,
+  writeStored,
+} from '../../../store/util/browser-storage.js';
 
 /** Plays the real run's faults in a simulation in a new tab, so that both can be watched side by side. */
 export function simulateLiveFaultsInNewTab(
@@ -43,8 +45,9 @@ export function simulateLiveFaultsInNewTab(
 function openTab(file: string): boolean {
   // Open the run paused, so that the headline shows its description.
   const saved = { playing: false, run: file, url: '', previousRun: null, modes: [] };
+  const ownTab = readStored('session', LAST_RUN_STORAGE_KEY);
   if (!writeSavedBrowserTab(saved)) return false;
   const tab = window.open(`${pageBaseUrl()}${window.location.search}`);
-  takeSavedBrowserTab();
+  writeStored('session', LAST_RUN_STORAGE_KEY, ownTab);
   return tab !== null;
 }

@@ -13,6 +13,7 @@ import {
   clipRangeAround,
   MAX_CLIP_SECONDS,
   rangeBetweenStops,
+  stopsAtRangeEnds,
   withStillEnds,
   type ClipFrame,
 } from './clip-timing.js';
@@ -48,6 +49,7 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const window = useAppState((state) => state.timeWindow);
   // Render again when the playhead moves, because the available time range depends on it.
   useAppState((state) => state.moment);
+  useAppState((state) => state.lastStop);
   const end = branchEndPosition(raftarium);
   const axis = axisOf(raftarium.branch());
   const position = playheadPosition(raftarium);
@@ -60,14 +62,18 @@ export function ClipExportForm({ options }: { readonly options: PictureOptions }
   const from = Math.round(first);
   const to = Math.round(Math.min(end, last));
   const { subject, language } = options;
+  const { fromStop, toStop } = stopsAtRangeEnds(raftarium.store.getState(), [from, to], position);
+  const range = useMemo(
+    () => ({ from, to, speed, fromStop, toStop }),
+    [from, fromStop, speed, to, toStop],
+  );
   const frames = useMemo(() => {
-    const range = { from, to, speed };
     const played = clipFrames(raftarium, range, rate, { subject, language });
     return withStillEnds(played, axisOf(raftarium.branch()), range, rate);
-  }, [from, language, raftarium, rate, speed, subject, to]);
+  }, [language, raftarium, range, rate, subject]);
   const description = useMemo(
-    () => describeClipRange(raftarium, [from, to], words, pageWords),
-    [from, pageWords, raftarium, to, words],
+    () => describeClipRange(raftarium, range, words, pageWords),
+    [pageWords, raftarium, range, words],
   );
   const seconds = frames.length / rate;
   const tooLong = seconds > MAX_CLIP_SECONDS;

@@ -19,6 +19,7 @@ import {
   isFollowingScenarioStops,
   nextStop,
   playheadPositionAmongStops,
+  stopAtSameMoment,
 } from '../../../store/playback/scenario-stops.js';
 import { stopReadingTimeMs } from '../../../store/playback/stop-reading-time.js';
 import type { Raftarium } from '../../../store/store.js';
@@ -33,6 +34,9 @@ export interface ClipTimeRange {
   readonly from: number;
   readonly to: number;
   readonly speed: number;
+  /** If several stops share an end of the range, the clip starts or ends on the one nearest to this number. */
+  readonly fromStop?: number | undefined;
+  readonly toStop?: number | undefined;
 }
 
 export interface ClipFrame extends Omit<Playhead, 'moment'> {
@@ -94,7 +98,7 @@ function* playFrames(
   raftarium: Raftarium,
   initial: AppState,
   folds: readonly Fold[],
-  { from, to, speed }: ClipTimeRange,
+  { from, to, speed, fromStop = 0, toStop = Infinity }: ClipTimeRange,
   frameMs: number,
   showsHeadline: boolean,
 ): Generator<ClipFrame> {
@@ -113,11 +117,12 @@ function* playFrames(
   const { preferences } = raftarium.store.getState();
   const headlineTimer = new HeadlineTimer(peek, headlineInPageLanguage);
   const standstill = new StandstillLimit();
+  let stopNumber = fromStop;
   const stateAt = (at: Playhead): AppState => ({
     ...initial,
     moment: at.moment,
     isAnimatingHighlight: at.highlightProgress !== undefined,
-    ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment)),
+    ...playheadPositionAmongStops(initial, at, () => nextAt(at.moment), stopNumber),
     ...highlightFinder.highlightStateAt(at, undefined, initial),
   });
 
@@ -131,17 +136,22 @@ function* playFrames(
   let playhead = playheadAt(from);
   const endsByHand = axis.pointAt(to).events !== undefined;
   const [start, end] = [positionOf(playhead), endsByHand ? positionOf(playheadAt(to)) : to];
+  const startStop = stateAt(playhead).lastStop;
   while (positionOf(playhead) <= end) {
     const state = stateAt(playhead);
     if (state.isAtStop && state.lastStop !== null) {
+      ({ number: stopNumber } = state.lastStop);
       // As with the Play button, there is no pause at the stop where the clip starts.
-      const lingerMs =
-        positionOf(playhead) > start
-          ? stopReadingTimeMs(state.lastStop, state.preferences.language)
-          : 0;
-      const still = frameAt(playhead, speed, axis);
+      const isStart = positionOf(playhead) === start && state.lastStop === startStop;
+      const lingerMs = isStart ? 0 : stopReadingTimeMs(state.lastStop, state.preferences.language);
+      const still = frameAt({ ...playhead, stopNumber }, speed, axis);
       for (let ms = 0; ms < lingerMs; ms += frameMs) yield still;
-      if (lingerMs > 0 && positionOf(playhead) === end) return;
+      const isAtEnd = positionOf(playhead) === end;
+      if (stopAtSameMoment(state, 1) !== null && !(isAtEnd && stopNumber >= toStop)) {
+        stopNumber++;
+        continue;
+      }
+      if (lingerMs > 0 && isAtEnd) return;
       playhead = pacer.leaveStop(state, playhead);
     }
     yield frameAt(playhead, speed, axis);
@@ -175,24 +185,29 @@ function* playFrames(
   if (endsByHand) yield frameAt(playheadAt(to), speed, axis);
 }
 
-/** Returns the frame that shows the run paused at a position of its axis. */
-export function stillFrameAt(axis: RunAxis, position: number, speed: number): ClipFrame {
-  const { at: time, events } = axis.pointAt(position);
-  return { time, speed, isStill: true, ...(events !== undefined && { events }) };
+/** Returns the frames that show the run paused at the start and at the end of a range. */
+export function stillFramesOf(
+  axis: RunAxis,
+  { from, to, speed, fromStop = 0, toStop = Infinity }: ClipTimeRange,
+): readonly [start: ClipFrame, end: ClipFrame] {
+  const stillAt = (position: number, stopNumber: number): ClipFrame => {
+    const { at: time, events } = axis.pointAt(position);
+    return { time, speed, stopNumber, isStill: true, ...(events !== undefined && { events }) };
+  };
+  return [stillAt(from, fromStop), stillAt(to, toStop)];
 }
 
 /** Adds a pause before and after the frames of a range. A playing run's headline would not tell where they are. */
 export function withStillEnds(
   frames: readonly ClipFrame[],
   axis: RunAxis,
-  { from, to, speed }: ClipTimeRange,
+  range: ClipTimeRange,
   framesPerSecond: number,
 ): readonly ClipFrame[] {
-  const hold = (position: number, ms: number): readonly ClipFrame[] => {
-    const still = stillFrameAt(axis, position, speed);
-    return Array.from({ length: (ms * framesPerSecond) / 1000 }, () => still);
-  };
-  return [...hold(from, STILL_MS.start), ...frames, ...hold(to, STILL_MS.end)];
+  const hold = (still: ClipFrame, ms: number): readonly ClipFrame[] =>
+    Array.from({ length: (ms * framesPerSecond) / 1000 }, () => still);
+  const [start, end] = stillFramesOf(axis, range);
+  return [...hold(start, STILL_MS.start), ...frames, ...hold(end, STILL_MS.end)];
 }
 
 function frameAt({ moment, ...position }: Playhead, speed: number, axis: RunAxis): ClipFrame {
@@ -221,6 +236,20 @@ export function rangeBetweenStops(
     positions.find((at) => at >= position),
   ];
   return from === undefined || to === undefined ? null : [from, to];
+}
+
+/**
+ * Chooses among stops that share an end of a range. An end at the playhead shows the current stop. The other end of a
+ * default range shows the nearest stop, whereas a selected range includes all of them.
+ */
+export function stopsAtRangeEnds(
+  { lastStop, timeWindow }: AppState,
+  [from, to]: readonly [number, number],
+  position: number,
+): Pick<ClipTimeRange, 'fromStop' | 'toStop'> {
+  const stopAt = (end: number): number | undefined =>
+    timeWindow === null || end === Math.round(position) ? lastStop?.number : undefined;
+  return { fromStop: stopAt(from), toStop: stopAt(to) };
 }
 
 /** The default duration of a clip, not counting pauses for highlight animations. */

@@ -1,6 +1,5 @@
 /* The store from which pictures and clips are drawn. */
 import { visibleLogSheet } from '../../../store/actions/log-sheet-actions.js';
-import { stopAtSameMoment } from '../../../store/playback/scenario-stops.js';
 import type { Preferences } from '../../../store/state/preferences.js';
 import { createRaftarium, type Raftarium } from '../../../store/store.js';
 import type { ClipFrame } from './clip-timing.js';
@@ -31,9 +30,6 @@ export function copyRun(
   else copy.attachLiveSource({ ...liveSource, close() {} });
   const offsetMs = raftarium.playhead().time - copy.playhead().time;
   if (offsetMs !== 0) copy.seekBy(offsetMs);
-  // The moment alone does not tell a question from its answer.
-  if (state.lastStop !== null && stopAtSameMoment(state, -1) !== null)
-    copy.goToStop(state.lastStop);
   copy.store.setState({
     selection,
     causalChain,

@@ -13,8 +13,8 @@ export function createStopLinker(page: Raftarium, title: string): () => Promise<
   if (state.runDescription?.savedAs === undefined) return () => createShareLink(page);
   const document = documentWithStops(page, title, activeStops(state));
   return async () => {
-    const { moment, time } = page.playhead();
-    const view = { ...document.view, events: moment.world.events, time };
+    const { moment, time, stopNumber: stop } = page.playhead();
+    const view = { ...document.view, events: moment.world.events, time, stop };
     // A view cannot lie beyond the saved events, and a scripted run saves none after its start.
     const branches = document.run.branches.map((branch) => ({
       ...branch,

@@ -1,13 +1,15 @@
 /* What the editor's controls do to whole classes. */
 import { deepEqual } from 'fast-equals';
-import type { ClassDocument } from '../../../../formats/class-document.js';
+import type { ClassDocument, ClassItem } from '../../../../formats/class-document.js';
 import { parseClassFile, parseClassItem } from '../../../../formats/class-file.js';
 import type { DraftKey } from '../../../store/state/drafts.js';
 import {
   ADDS_CURRENT_RUN,
   CLASSES_TO_EDIT,
-  LEFT_CLASS_AT,
+  LEFT_SLIDE,
+  PRESENTED_ITEM_IDS,
   ADDS_TYPED_LOGS,
+  type LeftSlide,
 } from '../../presenting/class/editor-drafts.js';
 import { presentClassDocument } from '../../presenting/class/open-class.js';
 import { returnToEditorAfterPresenting } from '../../presenting/class/return-to-editor.js';
@@ -21,7 +23,8 @@ import {
 import type { ClassEditor } from './class-editor.js';
 import { distinctTitle } from './distinct-title.js';
 import { addCurrentRun, addTypedLogs } from './item-actions.js';
-import { stopsOf } from './scratch-item.js';
+import { openForEditing, stopsOf } from './scratch-item.js';
+import { indexOfSameStop } from './stop-editing.js';
 
 const namesIn = ({ library }: ClassEditor): readonly string[] =>
   library.list().map(({ stored }) => stored.name);
@@ -91,7 +94,7 @@ function takeDraft<Value>(
 export async function openClassEditor(editor: ClassEditor): Promise<void> {
   const [files = [], left, note] = [
     takeDraft(editor, CLASSES_TO_EDIT),
-    takeDraft(editor, LEFT_CLASS_AT),
+    takeDraft(editor, LEFT_SLIDE),
     takeDraft(editor, ADDS_CURRENT_RUN),
   ];
   editor.notify(null);
@@ -99,10 +102,39 @@ export async function openClassEditor(editor: ClassEditor): Promise<void> {
   await editor.show();
   for (const parsed of files.map(parseClassFile))
     if (parsed.ok) await importClass(editor, parsed.value);
+  const presentedIds = takeDraft(editor, PRESENTED_ITEM_IDS);
+  // A class that was just imported has the presented order.
   if (left !== undefined)
-    await editor.show({ itemId: editor.class.order[left.item] ?? '', stop: left.stop });
+    await showLeftSlide(editor, left, files.length > 0 ? editor.class.order : presentedIds);
   if (note !== undefined) await addCurrentRun(editor, note);
   if (takeDraft(editor, ADDS_TYPED_LOGS) === true) await addTypedLogs(editor);
+}
+
+/** Selects the slide that was presented last, wherever it is in the class now. `ids` has the presented order. */
+async function showLeftSlide(
+  editor: ClassEditor,
+  left: LeftSlide,
+  ids = editor.class.order,
+): Promise<void> {
+  const itemId = ids[left.index] ?? '';
+  const item = editor.class.items[itemId];
+  const stop = item === undefined ? -1 : await findLeftStop(editor, left, item);
+  await editor.show({ itemId, stop: Math.max(0, stop) });
+  if (stop < 0) editor.notify('selectionDeleted');
+}
+
+/** Returns the index of a presented stop in the current version of its item, or -1 if it has been deleted. */
+async function findLeftStop(
+  { page }: ClassEditor,
+  left: LeftSlide,
+  item: ClassItem,
+): Promise<number> {
+  if (deepEqual(left.item, item)) return left.stop;
+  const before = stopsOf(await openForEditing(page, left.item));
+  const stop = before[left.stop];
+  return stop === undefined
+    ? 0
+    : indexOfSameStop(before, stop, stopsOf(await openForEditing(page, item)));
 }
 
 /** Starts the class at its beginning or at the selected stop. Leaving presenter mode returns to the editor. */
@@ -113,6 +145,7 @@ export async function presentClass(
   const { page, place } = editor;
   const [item, index] =
     from === 'start' ? [0, 0] : [editor.class.order.indexOf(place.itemId), place.stop];
+  page.drafts.write(PRESENTED_ITEM_IDS, editor.class.order);
   if (!(await presentClassDocument(page, classDocumentOf(editor.class), Math.max(0, item)))) return;
   const stop = stopsOf(page)[index];
   if (stop !== undefined) page.goToStop(stop);

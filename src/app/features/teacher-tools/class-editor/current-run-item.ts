@@ -58,7 +58,13 @@ export function itemOfCurrentRun(
   const speed = Math.min(page.store.getState().speed, DEFAULT_PLAYBACK_SPEED);
   const item = runItemOf(distinctTitle(title, takenTitles), {
     ...document,
-    view: { ...document.view, events, time: Math.max(time, start.time), speed, selected: null },
+    view: {
+      branch: document.view.branch,
+      events,
+      time: Math.max(time, start.time),
+      speed,
+      selected: null,
+    },
   });
   const checked = unlessTooLong(item);
   if (checked === item) markLessonShared(page.drafts, runDescription);

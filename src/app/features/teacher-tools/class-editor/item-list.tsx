@@ -26,6 +26,7 @@ import { countLessonSteps } from '../../course/progress/step-lookup.js';
 import { loadBuiltInLessons } from '../../course/progress/syllabus.js';
 import { useClassTitleLookup } from '../../presenting/class/use-item-titles.js';
 import { useScenarioWords } from '../../course/scenarios/words.js';
+import { ignoreDoubleClick } from '../../course/lesson/ignore-double-click.js';
 import { AddLinkForm } from './add-link-form.js';
 import type { ClassEditor, ClassEntry } from './class-editor.js';
 import {
@@ -80,12 +81,12 @@ export function ItemList({ editor }: { readonly editor: ClassEditor }): Markup {
         <button
           type="button"
           className="primary"
-          onClick={() => void putRunBack(editor, continued)}
+          onClick={ignoreDoubleClick(() => void putRunBack(editor, continued))}
         >
           {words.putBack(titleOf(continued.item))}
         </button>
       )}
-      <button type="button" onClick={() => void addCurrentRun(editor)}>
+      <button type="button" onClick={ignoreDoubleClick(() => void addCurrentRun(editor))}>
         {plus} {words.addRun}
       </button>
       <MenuButton
@@ -146,7 +147,7 @@ function AddItemField({
           {CAPABILITY_NAMES.map((comparison) => option({ comparison }))}
         </optgroup>
       </select>
-      <button type="button" onClick={() => onAdd(findBuiltInItem(selected)!)}>
+      <button type="button" onClick={ignoreDoubleClick(() => onAdd(findBuiltInItem(selected)!))}>
         {editor.add}
       </button>
     </p>

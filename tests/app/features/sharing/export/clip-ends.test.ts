@@ -49,7 +49,12 @@ function playClip(page: Raftarium, from: number): ClipEnds {
 /** Returns the page's headline, and what Share says about the clip from a time to the playhead. */
 const promiseOf = (page: Raftarium, from: number): ClipEnds => ({
   last: titleOf(page),
-  description: describeClipRange(page, [from, page.playhead().time], words.export.clip, words.page),
+  description: describeClipRange(
+    page,
+    { from, to: page.playhead().time, speed: 1 / 20 },
+    words.export.clip,
+    words.page,
+  ),
 });
 
 it('A clip ends with the headline of the step at which the user has paused', () => {
