@@ -69,8 +69,39 @@ function* allLinesIn(text: string): Generator<LineInText> {
 
 function damagedLinesIn(text: string, from: number, to: number): readonly LineInText[] {
   return [...text.slice(from, to).matchAll(DAMAGED_LINE)]
-    .map(({ 0: part, index }) => ({ line: part.replaceAll(EMAIL_NOISE, ''), start: from + index }))
+    .flatMap(({ 0: part, index }) => splitAtNames(part, from + index))
     .filter(({ line }) => line.startsWith(RESULT_LINE_PREFIX) || isResultFragment(line));
+}
+
+/** A name and the start of its answers fit in this many wrapped rows. */
+const ROWS_PER_NAME = 4;
+
+const nameBeforeAnswersIn = (rows: readonly LineInText[]): string | null =>
+  findString(decodeDamagedLine(rows.map(({ line }) => line).join('')), NAME_BEFORE_ANSWERS);
+
+/** Splits wrapped rows into damaged lines. A result has one name, so the row with another name begins the next. */
+function splitAtNames(part: string, start: number): readonly LineInText[] {
+  const rows = [...part.matchAll(/.+/g)]
+    .map(({ 0: row, index }) => ({ line: row.replaceAll(EMAIL_NOISE, ''), start: start + index }))
+    .filter(({ line }) => line !== '');
+  const nameFrom = (row: number): string | null =>
+    nameBeforeAnswersIn(rows.slice(row, row + ROWS_PER_NAME));
+  const starts = rows
+    .map((_, row) => row)
+    .filter(
+      (row) => rows.length > 1 && nameFrom(row) !== null && nameFrom(row + 1) !== nameFrom(row),
+    );
+  // The rows before the first name belong to it, unless they begin with a name whose answers were cut off.
+  const before = rows.slice(0, starts[0]).map(({ line }) => line);
+  const earlierName = findString(decodeDamagedLine(before.join('')), NAME_AFTER_START);
+  const hasOwnName = earlierName !== null && earlierName !== nameFrom(starts[0] ?? 0);
+  return [0, ...starts.slice(hasOwnName ? 0 : 1)].map((first, i, all) => ({
+    line: rows
+      .slice(first, all[i + 1])
+      .map(({ line }) => line)
+      .join(''),
+    start: rows[first]!.start,
+  }));
 }
 
 /** The undamaged line at a position, and the position after it; null if there is none. */
@@ -91,17 +122,19 @@ function intactLineAt(text: string, at: number): { line: string; end: number } |
 
 /**
  * Matches a line break that e-mail wrapping inserted into a result line. A break does not count as wrapping if it
- * follows the checksum, or more than 80 unbroken characters.
+ * follows the checksum, or is next to more than 80 unbroken characters.
  */
-const EMAIL_LINE_BREAK = String.raw`(?<![\w.-]{81}|\.\w{1,7})=?[^\S\n]*\n(?:>|[^\S\n])*(?!R1\.)`;
-const LINE_FRAGMENT = String.raw`[\w-]{24,}(?:\.\w{1,7})?`;
+const EMAIL_LINE_BREAK = String.raw`(?<![\w.-]{81}|\.\w{1,7})=?[^\S\n]*\n(?:>|[^\S\n])*(?!R1\.|[\w.-]{81})`;
+/** Fails where the next result begins. Content can end with `R1` too, but only a short checksum follows it. */
+const BEFORE_NEXT_LINE = String.raw`(?!R1\.[\w-]{8})`;
+const LINE_FRAGMENT = String.raw`(?:${BEFORE_NEXT_LINE}[\w-]){24,}(?:\.(?:${BEFORE_NEXT_LINE}\w){1,7})?`;
 
 /**
  * Matches a possibly damaged result line, which may be wrapped over several lines. It starts with `R1.`, or with a word
  * that is too long for prose.
  */
 const DAMAGED_LINE = new RegExp(
-  String.raw`(?:R1\.[\w.-]*|${LINE_FRAGMENT})(?:${EMAIL_LINE_BREAK}${LINE_FRAGMENT})*`,
+  String.raw`(?:R1\.(?:${BEFORE_NEXT_LINE}[\w.-])*|${LINE_FRAGMENT})(?:${EMAIL_LINE_BREAK}${LINE_FRAGMENT})*`,
   'g',
 );
 

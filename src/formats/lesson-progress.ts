@@ -54,6 +54,8 @@ export type SavedAnswers = Readonly<Record<number, number | null>>;
 export interface CarriedAnswer {
   readonly ask: string;
   readonly answer: string;
+  /** True if the learner had finished that edition, so that even a test does not let them change the answer. */
+  readonly isFinal?: true;
 }
 
 export const restartsOf = ({ restarts = 0 }: StoredProgress): number => restarts;
@@ -82,6 +84,8 @@ export interface StepIdentity {
   /** The background, the question and the button's label, on three lines. */
   readonly text: string;
   readonly answers: readonly AnswerIdentity[];
+  /** The id of the correct answer. It is missing in older records. */
+  readonly correctId?: number | undefined;
   /** The id of a step without a multiple-choice question, if the file states one. */
   readonly stepId?: number | undefined;
 }

@@ -1,6 +1,7 @@
 import { toBase64url } from '@exodus/bytes/base64.js';
 import type { ExerciseTask } from '../teaching/log-questions/exercises/exercise-task.js';
 import type { LocalizedText } from '../teaching/scenarios/localized-text.js';
+import type { AnswerIdentity } from './lesson-progress.js';
 
 /** What a student hands in for a lesson, test, challenge or exercise. */
 export interface LessonResult {
@@ -15,6 +16,12 @@ export interface LessonResult {
   readonly version?: string;
   /** True if the version is only a checksum of the wording, so that ids alone say which results belong together. */
   readonly hasLastingIds?: boolean;
+  /** True if the lesson states its ID, its version and its ids, so that all results with that ID and version belong together. */
+  readonly hasStatedIds?: boolean;
+  /** The code of this edition of a teacher's lesson. Lines from release 0.2.0 and earlier lack it. */
+  readonly edition?: string;
+  /** The code of the edition without ids that this one corrects. */
+  readonly corrects?: string;
   /** The title of a teacher's lesson. */
   readonly title?: string;
   /** True if the lesson has no title. `title` is then its first question, or else its ID. */
@@ -59,6 +66,8 @@ export interface ChosenAnswer extends ChoiceTexts {
   readonly chosen: number | null;
   /** The ids of the correct answers. Each of them earns the point. */
   readonly correct: readonly number[];
+  /** All answers of a teacher's question, in the lesson's first language. They match answers across editions. */
+  readonly options?: readonly AnswerIdentity[];
   /** True if the student may have seen other logs than the question has now. It is never part of a new line. */
   readonly hasUnknownLogs?: true;
 }
@@ -109,16 +118,24 @@ export function formatResultLine({
   return `${RESULT_LINE_PREFIX}${text}.${resultChecksum(text)}`;
 }
 
-/** Lists a choice's fields without their names, which would double the length of a line. */
+export const optionTextOf = (
+  options: readonly AnswerIdentity[] | undefined,
+  answerId: number | null | undefined,
+): string | undefined => options?.find(({ id }) => id === answerId)?.text;
+
+/** Lists a choice's fields without their names, which would double the length of a line. No text is listed twice. */
 function packChoice(choice: ChosenAnswer): readonly unknown[] {
-  const { id, chosen, correct, ask, answer } = choice;
+  const { id, chosen, correct, ask, answer, correctAnswer, options } = choice;
   const fields = [
     id,
     chosen,
     correct,
     ask,
-    answer,
-    isRight(choice) ? undefined : choice.correctAnswer,
+    answer === optionTextOf(options, chosen) ? undefined : answer,
+    isRight(choice) || correctAnswer === optionTextOf(options, correct[0])
+      ? undefined
+      : correctAnswer,
+    options && Object.fromEntries(options.map((one) => [one.id, one.text])),
   ];
   return fields.slice(0, fields.findLastIndex((one) => one !== undefined) + 1);
 }

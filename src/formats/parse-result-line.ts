@@ -15,8 +15,10 @@ import {
 import { throwUnexpectedValue, tryValidate, type Validator } from '../core/history/validation.js';
 import { localizedTextValidator } from '../teaching/scenarios/lesson-steps.js';
 import { submittedExerciseValidator } from './exercise-result.js';
+import type { AnswerIdentity } from './lesson-progress.js';
 import {
   EXERCISE_RESULT_NAME,
+  optionTextOf,
   RESULT_LINE_PREFIX,
   resultChecksum,
   type ChosenAnswer,
@@ -24,6 +26,7 @@ import {
   type Participation,
   type WrittenAnswer,
 } from './lesson-result.js';
+import { withEditorIdsStated } from './migrations/records/result-editions.js';
 import { upgradeResultContent } from './migrations/records/result-line.js';
 import { withEarlierQuestions } from './migrations/records/result-questions.js';
 
@@ -35,16 +38,32 @@ const count = integerRangeValidator(0, Number.MAX_SAFE_INTEGER);
 const time = numberRangeValidator(-8.64e15, 8.64e15);
 const correctIds = listValidator(Infinity, anyId);
 
+const optionsValidator: Validator<readonly AnswerIdentity[]> = (value, path, ctx) =>
+  isJsonObject(value)
+    ? Object.entries(value).map(([id, text]) => ({
+        id: anyId(Number(id), path, ctx),
+        text: anyText(text, path, ctx),
+      }))
+    : throwUnexpectedValue(path, 'object');
+
 const choiceValidator: Validator<ChosenAnswer> = (value, path, ctx) => {
   if (!Array.isArray(value)) return throwUnexpectedValue(path, 'list');
-  const [id, chosen, correct, ask, answer, correctAnswer] = value as readonly unknown[];
-  return {
+  const [id, chosen, correct, ask, ownAnswer, ownCorrectAnswer, packed] =
+    value as readonly unknown[];
+  const options = packed == null ? undefined : optionsValidator(packed, path, ctx);
+  const choice = {
     id: anyId(id, path, ctx),
     chosen: nullableValidator(anyId)(chosen, path, ctx),
     correct: correctIds(correct, path, ctx),
+  };
+  const answer = ownAnswer ?? optionTextOf(options, choice.chosen);
+  const correctAnswer = ownCorrectAnswer ?? optionTextOf(options, choice.correct[0]);
+  return {
+    ...choice,
     ...(ask != null && { ask: anyWording(ask, path, ctx) }),
     ...(answer != null && { answer: anyWording(answer, path, ctx) }),
     ...(correctAnswer != null && { correctAnswer: anyWording(correctAnswer, path, ctx) }),
+    ...(options && { options }),
   };
 };
 
@@ -63,6 +82,9 @@ const resultValidator: Validator<LessonResult> = mergeValidators(
   optionalFieldsValidator({
     version: anyText,
     hasLastingIds: booleanValidator,
+    hasStatedIds: booleanValidator,
+    edition: anyText,
+    corrects: anyText,
     title: anyText,
     isUntitled: booleanValidator,
     wording: anyText,
@@ -87,7 +109,7 @@ export function parseResultLine(line: string): LessonResult | null {
   const read = tryValidate((ctx) => resultValidator({ ...details, about, studentName }, '', ctx));
   if (!read.ok || (about === EXERCISE_RESULT_NAME && read.value.exercise === undefined))
     return null;
-  return withEarlierQuestions(read.value);
+  return withEditorIdsStated(withEarlierQuestions(read.value));
 }
 
 /** Returns the list that a line encodes, or an empty list if it encodes something else. */

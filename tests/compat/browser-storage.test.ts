@@ -150,6 +150,7 @@ describe('localStorage', () => {
               "text": "No",
             },
           ],
+          "correctId": 0,
           "id": 0,
           "isIdPermanent": false,
           "picture": "1yghotv",

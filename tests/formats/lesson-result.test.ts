@@ -143,6 +143,25 @@ describe('A result', () => {
     expect(findResultLines(wrapped.join('\n\n')).map(({ at }) => at)).toHaveLength(3);
   });
 
+  it('is reported apart from another cut line that follows it directly', () => {
+    const choices = Array.from({ length: 12 }, (_, id) => ({ id, chosen: 1, correct: [1] }));
+    const [ann, bo] = ['Ann', 'Bo'].map((studentName) =>
+      formatResultLine({ ...result, choices, studentName }),
+    ) as [string, string];
+    const wrapped = (line: string): string => line.replaceAll(/.{60}/g, '$&\n> ');
+    for (const end of [27, 40, 70, 100, 150])
+      for (const text of [
+        ann.slice(0, end) + bo.slice(0, 100),
+        `${ann.slice(0, end)}\n${bo.slice(8)}`,
+        `${ann.slice(0, end)}\n${bo.slice(8, 70)}`,
+        `${wrapped(ann.slice(0, end))}\n> ${wrapped(bo.slice(8, 158))}`,
+      ])
+        expect([text, findResultLines(text).map(({ studentName }) => studentName)]).toEqual([
+          text,
+          ['Ann', 'Bo'],
+        ]);
+  });
+
   it('is not found in a web address or another long word', () => {
     const address =
       'https://moodle.example/mod/assign/view.php?id=4711&sesskey=a8Fk2LmQ0zX7tYb3RvN1';

@@ -1,6 +1,10 @@
 import { BUILT_IN_TRACE_NAMES } from '../../teaching/scenarios/built-in-trace-loaders.js';
 import { ATTACH_HASH_PREFIX } from '../store/live-cluster/attach-hash-prefix.js';
-import { CLASS_EDITOR_OPEN_DRAFT_KEY, UNREAD_LOGS_OPEN_DRAFT_KEY } from '../store/state/drafts.js';
+import {
+  CLASS_EDITOR_OPEN_DRAFT_KEY,
+  RESULTS_OPEN_DRAFT_KEY,
+  UNREAD_LOGS_OPEN_DRAFT_KEY,
+} from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
 import { isEmbedded } from '../ui/is-embedded.js';
 import { decodeIfEncoded } from '../../formats/decode-if-encoded.js';
@@ -123,6 +127,8 @@ async function restoreTab(
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
   if (shouldRestore && raftarium.drafts.read(CLASS_EDITOR_OPEN_DRAFT_KEY) === true)
     raftarium.store.setState({ sheet: 'class' });
+  if (shouldRestore && raftarium.drafts.read(RESULTS_OPEN_DRAFT_KEY) === true)
+    raftarium.store.setState({ sheet: 'results' });
   if (shouldRestore && raftarium.drafts.read(UNREAD_LOGS_OPEN_DRAFT_KEY) === true)
     (await loadLogQuestions()).openLogSheetForRun(raftarium);
   return isOpen;

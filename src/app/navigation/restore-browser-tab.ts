@@ -72,7 +72,11 @@ export class BrowserTabRestorer {
     const { runDescription } = raftarium.store.getState();
     const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN_DRAFT_KEY) === true;
     if (runDescription?.lesson !== undefined && !wasEditing) {
-      (await loadLesson()).resumeLesson(raftarium, runDescription);
+      const { resumeLesson, asTrialLesson } = await loadLesson();
+      const isTrial = modes.some(
+        (one) => one.mode === 'demonstration' && one.leftSheet.sheet === 'make',
+      );
+      resumeLesson(raftarium, isTrial ? asTrialLesson(runDescription) : runDescription);
       // The lesson opens its step again, without the branch of a detour.
       await restoreModes(
         raftarium,

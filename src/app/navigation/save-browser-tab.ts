@@ -20,6 +20,7 @@ import {
 import {
   CLASS_EDITOR_OPEN_DRAFT_KEY,
   LESSON_EDITOR_OPEN_DRAFT_KEY,
+  RESULTS_OPEN_DRAFT_KEY,
   UNREAD_LOGS_OPEN_DRAFT_KEY,
 } from '../store/state/drafts.js';
 import type { Raftarium } from '../store/store.js';
@@ -45,6 +46,7 @@ export function saveBrowserTab(
   const { chosenView, logView, baseTab, areControlsRequested, wantsToPlay } = state;
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
+  raftarium.drafts.write(RESULTS_OPEN_DRAFT_KEY, sheet === 'results' ? true : undefined);
   raftarium.drafts.write(UNREAD_LOGS_OPEN_DRAFT_KEY, asksAboutUnreadText(state) || undefined);
   const open = raftarium.captureRun();
   const files = new ValidRunFiles();

@@ -39,6 +39,15 @@ export const enLessonUi = {
     result: (version: string) => `Copy your result from version ${version}`,
   },
   skipped: 'Question skipped. The run will show which answer is correct.',
+  firstAnswer: (answer: string) => `Only your first answer counts towards the score: “${answer}”`,
+  skippedFirst:
+    'You skipped this question earlier, so an answer no longer counts towards the score.',
+  student: {
+    reason:
+      'Work on this lesson has been handed in from this browser. Enter the same name to see that work. Another name starts afresh, and deletes nothing.',
+    working: (name: string) => `You are working as ${name}.`,
+    change: 'Change the name',
+  },
   did: (action: string) => `Done: ${action}`,
   field: 'Write your answer in the text field, then press Compare with the answer.',
   length: (typed: number, most: number) =>
@@ -124,6 +133,9 @@ export const enLessonUi = {
       question: 'Students may already have this lesson. What are you making?',
       correction: { label: 'A correction', effect: 'They keep their answers.' },
       'new-lesson': { label: 'A new lesson', effect: 'They start from the beginning.' },
+      beforeSharing:
+        'Students may already have this lesson. Before you share or save your changes, say whether they are a correction or a new lesson.',
+      toEditor: 'Answer in the editor',
     },
     effects: {
       kept: 'Students keep their answers to this question. To ask a different one, remove this step and add another.',
@@ -180,6 +192,8 @@ export const enLessonUi = {
     copy: 'Copy result',
     copied: 'Copied, but not handed in yet. Paste it into a message to your teacher.',
     note: 'This page sends nothing. To hand in your result, copy it and send it to your teacher.',
+    foreign: (name: string) =>
+      `These are ${name}’s answers. To start afresh under another name, choose “Change the name”.`,
     tooLong: 'This run is too long to hand in this way.',
   },
   check: {
@@ -202,6 +216,21 @@ export const enLessonUi = {
     withDetail: (heading: string, detail: string) => `${heading} (${detail})`,
     questionCount: (count: number) => `${count} scored ${count === 1 ? 'question' : 'questions'}`,
     keyDetail: (question: string, answer: string) => `correct answer to “${question}”: ${answer}`,
+    /** For a table whose results come from editions with different questions or correct answers. */
+    keys: {
+      title: 'Which answer key counts?',
+      reason:
+        'These results come from editions of the lesson that differ in their questions or correct answers. Under the key that you choose, a question that a student’s edition did not have counts as unanswered.',
+      none: 'None yet: each result keeps its own mark',
+      option: (number: number, results: number, isOpen: boolean) =>
+        `Key ${number} (${isOpen ? 'your open lesson, ' : ''}${results} ${results === 1 ? 'result' : 'results'})`,
+      markedBy: (number: number) => `marked by key ${number}`,
+      unanswered: (count: number) =>
+        count === 1
+          ? '1 added question counts as unanswered'
+          : `${count} added questions count as unanswered`,
+      notAsked: 'Not in this student’s edition',
+    },
     tableNumber: (number: number) => `table ${number}`,
     unknownWording: 'this student may have seen another wording',
     unknownWordingAdvice:

@@ -81,6 +81,8 @@ export const enPresenter = {
       textFull: 'This field is full. Shorten the text, or continue it at another stop.',
       notSimulated:
         'A class cannot contain a recording or real servers. Add a simulated run instead.',
+      editUndecided:
+        'Before you add this lesson, say whether your changes are a correction or a new lesson. Choose Lessons, then “Write or edit a lesson”.',
       runTooLong:
         'This run is too long for a class. Save it as a file from Share, or make a shorter run.',
     },

@@ -34,6 +34,14 @@ export const zhLessonUi: LessonWords = {
     result: (version) => `复制你在版本 ${version} 中的结果`,
   },
   skipped: '已跳过这个问题。继续往下看就能知道答案。',
+  firstAnswer: (answer) => `只有第一次的答案计入成绩：“${answer}”`,
+  skippedFirst: '你之前跳过了这个问题，现在作答不再计入成绩。',
+  student: {
+    reason:
+      '有人用这个浏览器上交过这节课的结果。输入同一个姓名，就能看到那些答案。输入别的姓名会从头开始，不会删除任何内容。',
+    working: (name) => `当前作答的是：${name}。`,
+    change: '更改姓名',
+  },
   did: (action) => `已执行：${action}`,
   field: '请在文本框中写下答案，然后按“对照参考答案”。',
   length: (typed, most) => `${typed} / ${most} 字`,
@@ -106,6 +114,9 @@ export const zhLessonUi: LessonWords = {
       question: '学生可能已经拿到了这节课。这次修改属于哪一种？',
       correction: { label: '更正', effect: '学生的答案会保留。' },
       'new-lesson': { label: '新的一课', effect: '学生从头开始。' },
+      beforeSharing:
+        '学生可能已经拿到了这节课。分享或保存之前，请先说明这次修改是更正，还是新的一课。',
+      toEditor: '到编辑器中选择',
     },
     effects: {
       kept: '学生对这道题的答案会保留。如果要换一道题，请删除这一步，再添加一步。',
@@ -158,6 +169,7 @@ export const zhLessonUi: LessonWords = {
     copy: '复制结果',
     copied: '已复制，但还没有上交。请把它粘贴到消息里发给老师。',
     note: '页面不会发送任何内容。要上交结果，请复制后自己发给老师。',
+    foreign: (name) => `这些是“${name}”的答案。要用别的姓名从头开始，请选择“更改姓名”。`,
     tooLong: '这次运行太长，无法用这种方式上交。',
   },
   check: {
@@ -177,6 +189,17 @@ export const zhLessonUi: LessonWords = {
     withDetail: (heading, detail) => `${heading}（${detail}）`,
     questionCount: (count) => `${count} 道计分题`,
     keyDetail: (question, answer) => `“${question}”的正确答案：${answer}`,
+    keys: {
+      title: '按哪一套答案评分？',
+      reason:
+        '这些结果来自这节课的不同修订版，它们的题目或正确答案不同。选定一套答案后，学生所用的修订版里没有的题按未作答计。',
+      none: '暂不选择：每份结果保留原来的成绩',
+      option: (number, results, isOpen) =>
+        `第 ${number} 套（${isOpen ? '当前打开的课程，' : ''}${results} 份结果）`,
+      markedBy: (number) => `按第 ${number} 套答案评分`,
+      unanswered: (count) => `${count} 道新增的题按未作答计`,
+      notAsked: '这位学生的修订版没有这道题',
+    },
     tableNumber: (number) => `表 ${number}`,
     unknownWording: '这位学生看到的措辞可能不同',
     unknownWordingAdvice: '部分结果来自这个页面的其他版本，题目的措辞可能不同。成绩不受影响。',

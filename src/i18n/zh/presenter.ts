@@ -76,6 +76,8 @@ export const zhPresenter: PresenterWords = {
       tooManyStops: '站数已达上限。请先删除一站。',
       textFull: '字数已达上限。请缩短文字，或在另一站接着写。',
       notSimulated: '一堂课不能包含运行记录或真实服务器。请添加模拟的运行。',
+      editUndecided:
+        '添加这节课之前，请先说明这次修改是更正，还是新的一课。请选择“课程”中的“编写或修改课程”。',
       runTooLong: '这次运行太长，无法加入。请在“分享”中把它保存为文件，或另做一次较短的运行。',
     },
     what: '课程或场景',

@@ -56,6 +56,9 @@ export const LESSON_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> =
 /** True if Plan a class was open when the tab was saved for a reload. */
 export const CLASS_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('playlist.open');
 
+/** True if a class's results were open when the tab was saved for a reload. */
+export const RESULTS_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('results.open');
+
 /** True if "Ask about any logs" was asking about unread text when the tab was saved. It has no address meanwhile. */
 export const UNREAD_LOGS_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('logs.asking');
 

@@ -49,6 +49,7 @@ const stepIdentitiesValidator = listValidator(
       Infinity,
       objectValidator<AnswerIdentity>({ id: numberValidator, text: anyText }),
     ),
+    correctId: validatorWithDefault(undefined, numberValidator),
     stepId: validatorWithDefault(undefined, numberValidator),
   }),
 );

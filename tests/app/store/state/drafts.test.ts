@@ -133,7 +133,7 @@ it('An edited lesson of the course stays open, and Try it returns from its last 
   expect(findUnopenedLessonDraft(page)).toBeUndefined();
   const runDescription = descriptionOf(page);
   previewLessonAsLearner(page, runDescription);
-  openLessonStep(page, runDescription, countLessonSteps(runDescription.lesson!) - 1);
+  openLessonStep(page, descriptionOf(page), countLessonSteps(runDescription.lesson!) - 1);
   page.exit();
   expect(page.store.getState()).toMatchObject({ sheet: 'make', runDescription, tool: null });
 });

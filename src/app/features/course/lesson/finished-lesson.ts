@@ -3,24 +3,22 @@
  * corrected lesson likewise shows the answers that it has kept.
  */
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
-import { findMode } from '../../../store/modes/mode-stack.js';
 import type { AppState } from '../../../store/state/app-state.js';
+import { questionsOf } from '../progress/lesson-id.js';
 import {
   isAttemptOver,
   savedAnswerIndex,
   stepsWithCarriedAnswers,
+  takesAnswer,
 } from '../progress/progress-storage.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 
 /**
- * True if the page asks every question again. A lesson that is presented, or tried out by its author, does so because
- * each answer gets its feedback at once. A test has no feedback other than its result.
+ * True if the page asks every question again. A lesson that is presented or edited does so, because each answer gets its
+ * feedback at once. A test has no feedback other than its result.
  */
 function asksAgain(state: AppState, { lesson }: RunDescription): boolean {
-  const isRehearsal =
-    state.presenting ||
-    state.sheet === 'make' ||
-    findMode(state.modeStack, 'demonstration') !== undefined;
+  const isRehearsal = state.presenting || state.sheet === 'make';
   return state.isScratch || (isRehearsal && lesson?.test !== true);
 }
 
@@ -35,11 +33,12 @@ export function finalAnswerAt(
   step: number,
 ): number | null | undefined {
   if (asksAgain(state, runDescription)) return undefined;
-  const isFinal =
-    isAttemptOver(runDescription) ||
-    (runDescription.lesson?.test === false &&
-      stepsWithCarriedAnswers(runDescription).includes(step));
-  return isFinal ? savedAnswerIndex(runDescription, step) : undefined;
+  const saved = savedAnswerIndex(runDescription, step);
+  const question = questionsOf(runDescription).find((one) => one.step === step);
+  const isOver = isAttemptOver(runDescription);
+  if (question === undefined) return isOver ? saved : undefined;
+  const isSettled = isOver || stepsWithCarriedAnswers(runDescription).includes(step);
+  return isSettled && !takesAnswer(runDescription, question.id) ? (saved ?? null) : undefined;
 }
 
 /** Returns the step that opens in place of `step`. A finished test passes over its answered questions. */

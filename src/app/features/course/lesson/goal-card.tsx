@@ -26,7 +26,7 @@ import { ignoreDoubleClick } from './ignore-double-click.js';
 import { LessonProse } from './lesson-prose.js';
 import { LessonSummary } from './lesson-step.js';
 import { NextLessonButton } from './next-lesson-button.js';
-import { isLessonFinished } from '../progress/syllabus.js';
+import { loadLessonProgress } from '../progress/load-progress.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import './goal-card.css';
@@ -72,7 +72,8 @@ export function GoalCard({ attempt, headline }: Props): Markup {
   const { goal, hint } = { ...challengeDescriptions[name], ...words.goals[name] };
   const { isStepwise, solution } = LESSON_GOALS[name];
   const hasEnded = isTurnOver && turn?.outcome != null;
-  const endsLesson = hasEnded && turn.outcome?.why === 'solved' && isLessonFinished(runDescription);
+  const endsLesson =
+    hasEnded && turn.outcome?.why === 'solved' && loadLessonProgress(runDescription).done;
   return (
     <section className="lesson-card goal-card" aria-label={yourTurn} tabIndex={-1}>
       <div

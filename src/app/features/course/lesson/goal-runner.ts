@@ -158,7 +158,10 @@ function setGoalTool(raftarium: Raftarium, progress: LessonProgress, attempt: Go
       }));
   }
 
-  saveGoalAttempt(attempt);
+  saveGoalAttempt(attempt.name, {
+    moves: attempt.moves,
+    isSolution: attempt.solutionMoves !== null,
+  });
   raftarium.setTool({
     name: 'lesson',
     lessonProgress: progress,

@@ -1,5 +1,4 @@
 import type { LessonGoalName } from '../../../../teaching/scenarios/scenario-names.js';
-import type { GoalAttempt } from '../../../store/state/app-state.js';
 import { readStoredFields, writeStored } from '../../../store/util/browser-storage.js';
 
 const STORAGE_KEY = 'raftarium.goal-attempt';
@@ -10,9 +9,9 @@ export interface SavedGoalAttempt {
   readonly isSolution: boolean;
 }
 
-/** Saves the open attempt for a reload of this tab. */
-export function saveGoalAttempt({ name, moves, solutionMoves }: GoalAttempt): void {
-  writeStored('session', STORAGE_KEY, { name, moves, isSolution: solutionMoves !== null });
+/** Saves an attempt for a reload of this tab. */
+export function saveGoalAttempt(name: LessonGoalName, attempt: SavedGoalAttempt): void {
+  writeStored('session', STORAGE_KEY, { name, ...attempt });
 }
 
 export function forgetGoalAttempt(): void {

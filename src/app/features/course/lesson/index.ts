@@ -4,4 +4,7 @@ export { resumeLessonOnDetour } from './lesson-runner.js';
 export { findLessonFileNotes } from './open-lesson.js';
 export { resumeLesson, openLessonByName } from './resume-lesson.js';
 export { WarnIfLessonHasProblems } from './lesson-problems-gate.js';
+export { UnlessEditIsUndecided } from './undecided-edit-gate.js';
+export { returnToLessonEditor } from './lesson-audience.js';
+export { asTrialLesson } from '../progress/progress-stores.js';
 export { loadBuiltInLessons } from '../progress/syllabus.js';

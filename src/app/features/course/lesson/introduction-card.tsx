@@ -3,8 +3,7 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import { useApp } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
-import { furthestStepReached } from '../progress/progress-storage.js';
-import { loadLessonProgress } from '../progress/load-progress.js';
+import { loadLessonPlace } from '../progress/load-progress.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { openLessonStep } from './lesson-runner.js';
 import { ContinueCourseButton } from './next-lesson-offer.js';
@@ -23,10 +22,10 @@ export function IntroductionCard({
   const localize = useLocalizer();
   const { title, watch, lesson } = runDescription;
   const { finished, again, toResult } = words.introduction;
-  const { step } = loadLessonProgress(runDescription);
+  const { step, reached } = loadLessonPlace(runDescription);
   const count = lesson === undefined ? 0 : countLessonSteps(lesson);
   const isAtEnd = step === count - 1;
-  const hasResult = furthestStepReached(runDescription) >= count - 1;
+  const hasResult = reached >= count - 1;
   const leadsOn = hasResult && next !== undefined;
   const forward = step === 0 ? words.start : words.goOn;
   return (

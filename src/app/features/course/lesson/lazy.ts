@@ -9,6 +9,7 @@ export const loadLesson = lesson.load;
 export const LessonPage = lesson.component((module) => module.LessonPage);
 export const NextLessonOffer = lesson.component((module) => module.NextLessonOffer, null);
 export const WarnIfLessonHasProblems = lesson.component((module) => module.WarnIfLessonHasProblems);
+export const UnlessEditIsUndecided = lesson.component((module) => module.UnlessEditIsUndecided);
 
 export const LessonListSheet = lazyComponent(
   async () => (await import('./lesson-list.js')).LessonListSheet,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { headlineKindOf } from '../../../diagrams/headline/headline-source.js';
-import { useAppState, useWords } from '../../../ui/app-context.js';
+import { useApp, useAppState, useWords } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { useAnnouncedRef } from '../../../ui/use-announced-ref.js';
 import { isOnDetour } from '../../../store/modes/detour.js';
@@ -14,6 +14,9 @@ import { followNewText } from './follow-new-text.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
+import { useProgressUpdates } from '../progress/use-progress-updates.js';
+import { asksForName } from './lesson-audience.js';
+import { StudentNameForm } from './student-name.js';
 import './lesson.css';
 
 interface Props {
@@ -29,9 +32,19 @@ export function LessonCard({ headline, children }: Props): Markup {
   const current = useActiveStep();
   const { modes } = useWords();
   const localize = useLocalizer();
+  const { store } = useApp().raftarium;
+  // Whether a name is needed depends on presenter mode and on what any tab has stored.
+  useAppState((state) => state.presenting);
+  useProgressUpdates();
   useLessonFocus();
   if (runDescription === null) return null;
   const title = localize(runDescription.title ?? '') || modes.lesson;
+  if (asksForName(store.getState()))
+    return (
+      <section className="lesson-card" aria-label={title}>
+        <StudentNameForm runDescription={runDescription} title={title} />
+      </section>
+    );
   const narration = headlineKind !== 'lesson' && headline;
   return (
     <section className="lesson-card" aria-label={title} tabIndex={-1}>

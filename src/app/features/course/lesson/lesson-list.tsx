@@ -11,7 +11,7 @@ import { goalOfferedBy } from './offered-goal.js';
 import { openChosenLesson, resumeLessonStep } from './open-lesson.js';
 import { countLessonSteps } from '../progress/step-lookup.js';
 import { lessonIdOf } from '../progress/lesson-id.js';
-import { loadLessonProgress } from '../progress/load-progress.js';
+import { loadLessonPlace } from '../progress/load-progress.js';
 import {
   loadBuiltInLessons,
   findEndOfCourseTest,
@@ -130,7 +130,7 @@ function LessonButton({
   const { raftarium } = useApp();
   const words = useLessonWords();
   const localize = useLocalizer();
-  const { step } = loadLessonProgress(runDescription);
+  const { step } = loadLessonPlace(runDescription);
   const isFinished = isLessonFinished(runDescription);
   const additions: Readonly<Record<string, string>> = words.revision.additions;
   const addition = isRevision(runDescription) ? additions[lessonIdOf(runDescription)] : undefined;

@@ -5,7 +5,8 @@ import { useApp, useAppState } from '../../../ui/app-context.js';
 import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { withNonBreakingPhrases } from '../../../ui/non-breaking-phrases.js';
 import { ignoreDoubleClick } from './ignore-double-click.js';
-import { questionsWithSavedAnswers } from '../progress/progress-storage.js';
+import { isScored } from '../../../../teaching/scenarios/lesson-questions.js';
+import { questionsWithSavedAnswers, savedAnswerIndex } from '../progress/progress-storage.js';
 import { builtInLessonOf } from '../progress/built-in-lesson.js';
 import { LessonProse } from './lesson-prose.js';
 import { answerLessonQuestion } from './lesson-runner.js';
@@ -66,6 +67,7 @@ export function LessonQuestion({
       {step.answers !== undefined && given === null && !isOutcomeShown && !presenting && (
         <small className="in-words">{words.skipped}</small>
       )}
+      {!presenting && <FirstAnswerNote current={current} runDescription={runDescription} />}
       {judged.length > 0 && <AnswerFeedback judged={judged} chosen={chosen} />}
       {step.answers !== undefined && isPictureLater && !hidesFeedback && (
         <small>{words.pictureLater}</small>
@@ -74,6 +76,24 @@ export function LessonQuestion({
         <WrittenAnswerField current={current} runDescription={runDescription} />
       )}
     </>
+  );
+}
+
+/** Says which answer is graded, if the learner has returned to a scored question of a lesson. */
+function FirstAnswerNote({
+  current: { lesson, step, progress },
+  runDescription,
+}: StepProps): Markup {
+  const words = useLessonWords();
+  const localize = useLocalizer();
+  if (lesson.test || step.answers === undefined || !isScored(step)) return null;
+  const first = savedAnswerIndex(runDescription, progress.step);
+  if (first === undefined || first === progress.said[progress.step]) return null;
+  const answer = first === null ? undefined : step.answers[first];
+  return (
+    <small className="first-answer">
+      {answer === undefined ? words.skippedFirst : words.firstAnswer(localize(answer.say))}
+    </small>
   );
 }
 

@@ -44,6 +44,7 @@ import {
   saveCurrentStep,
 } from '../progress/progress-storage.js';
 import { finalAnswerAt, stepToOpen } from './finished-lesson.js';
+import { asksForName, withTrialKept } from './lesson-audience.js';
 import { goalOfferedBy } from './offered-goal.js';
 import { forgetGoalAttempt } from './goal-storage.js';
 import { highlightTargetOfStep } from './step-highlight-target.js';
@@ -130,8 +131,10 @@ export function openLessonStep(
   const answer = finalAnswerAt(state, runDescription, step);
   const said = answer === undefined ? otherAnswers : { ...otherAnswers, [step]: answer };
   setLessonTool(raftarium, { step, path, said });
-  if (!state.isScratch) saveCurrentStep(runDescription, step);
-  forgetGoalAttempt();
+  if (!state.isScratch) {
+    saveCurrentStep(runDescription, step);
+    forgetGoalAttempt();
+  }
   raftarium.select(null);
   raftarium.toggleSheet(null);
   raftarium.hideControls();
@@ -147,9 +150,10 @@ export function openLessonStep(
  */
 export function resumeLessonOnDetour(
   raftarium: Raftarium,
-  runDescription: RunDescription,
+  stored: RunDescription,
   progress: LessonProgress,
 ): void {
+  const runDescription = withTrialKept(raftarium.store.getState(), stored);
   const { lesson } = runDescription;
   const located = lesson && locateLessonStep(lesson, progress.step);
   if (lesson === undefined || located == null) return;
@@ -167,7 +171,7 @@ export function resumeLessonOnDetour(
  */
 export function answerLessonQuestion(raftarium: Raftarium, answerIndex: number | null): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (current?.phase !== 'awaiting-answer') return;
+  if (current?.phase !== 'awaiting-answer' || asksForName(raftarium.store.getState())) return;
   const { progress, lesson } = current;
   const { runDescription } = raftarium.store.getState();
   if (runDescription !== null) saveLessonAnswer(runDescription, progress.step, answerIndex);
@@ -262,7 +266,8 @@ function revealLesson(raftarium: Raftarium): void {
 
 function playIfStepNeedsIt(raftarium: Raftarium): void {
   const current = activeStepAtPlayhead(raftarium);
-  if (hasEventsToPlay(current) && !raftarium.store.getState().playing) raftarium.play();
+  const state = raftarium.store.getState();
+  if (hasEventsToPlay(current) && !state.playing && !asksForName(state)) raftarium.play();
 }
 
 /** Lets Experiment's buttons move the run forward. Where the step would wait or end, the run goes on in a detour. */
@@ -415,6 +420,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
       const { runDescription, playing, tool } = state;
       if (current === null || runDescription === null || current.phase === 'other-branch')
         return false;
+      if (asksForName(state)) return true;
       const resumesRun = current.phase === 'running' && !playing;
       const skipsToAction = current.phase === 'awaiting-action' && playing;
       const isLastStep = progress.step === countLessonSteps(current.lesson) - 1;
@@ -444,7 +450,7 @@ function createLessonTool(raftarium: Raftarium, progress: LessonProgress): Tool 
         revealLesson(raftarium);
         return true;
       }
-      if (!canGoToPreviousStep(current)) return true;
+      if (!canGoToPreviousStep(current) || asksForName(state)) return true;
       const isAnswerFinal = finalAnswerAt(state, runDescription, progress.step) !== undefined;
       if (hasStepStarted(current, isAnswerFinal))
         openLessonStep(raftarium, runDescription, progress.step);

@@ -20,6 +20,7 @@ import { LessonProse } from './lesson-prose.js';
 import { LessonQuestion } from './lesson-question.js';
 import { FinishedNotice } from './finished-notice.js';
 import { StartOver } from './start-over.js';
+import { StudentNameLine } from './student-name.js';
 import { useProgressUpdates } from '../progress/use-progress-updates.js';
 import { useLessonFocus } from './use-lesson-focus.js';
 import { useLessonWords, useLocalizer } from '../../../ui/use-lesson-words.js';
@@ -56,6 +57,7 @@ export function LessonStepContent({
   const isKeyPoint = lesson.ending?.points.map(localize).includes(localize(step.seen ?? ''));
   return (
     <>
+      {progress.step === 0 && !isDone && <StudentNameLine runDescription={runDescription} />}
       {!presenting && !inClass && (
         <EarlierVersionNotice runDescription={runDescription} step={progress.step} />
       )}
@@ -147,8 +149,11 @@ export function LessonSummary({
             words.score(right, questions, runDescription.lesson?.test === true)}
         </p>
       )}
-      {canSubmit && <SubmitResultForm result={result} isFolded={isSingleQuestion} />}
+      {canSubmit && (
+        <SubmitResultForm result={result} lesson={runDescription} isFolded={isSingleQuestion} />
+      )}
       <StartOver runDescription={runDescription} />
+      <StudentNameLine runDescription={runDescription} />
     </div>
   );
 }

@@ -8,7 +8,7 @@ import type { RunDescription } from '../../../../teaching/scenarios/run-descript
 import type { Raftarium } from '../../../store/store.js';
 import { openGoalWhenLoaded } from './goal-loader.js';
 import { goalOfferedBy } from './offered-goal.js';
-import { loadGoalAttempt } from './goal-storage.js';
+import { loadGoalAttempt, saveGoalAttempt } from './goal-storage.js';
 import { continueOrRestartLesson, resumeLessonStep } from './open-lesson.js';
 import { loadLessonFile } from '../progress/syllabus.js';
 
@@ -17,7 +17,10 @@ export function resumeLesson(raftarium: Raftarium, runDescription: RunDescriptio
   const goal = goalOfferedBy(raftarium.store.getState(), runDescription);
   const attempt = goal && loadGoalAttempt(goal);
   resumeLessonStep(raftarium, runDescription);
-  if (goal && attempt) void openGoalWhenLoaded(raftarium, goal, attempt);
+  if (goal === undefined || attempt === undefined) return;
+  // Opening a step ends an attempt, but the page can be reloaded again before the goal's code has arrived.
+  saveGoalAttempt(goal, attempt);
+  void openGoalWhenLoaded(raftarium, goal, attempt);
 }
 
 /**

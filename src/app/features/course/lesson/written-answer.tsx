@@ -20,10 +20,10 @@ export function WrittenAnswerField({
   const words = useLessonWords();
   const localize = useLocalizer();
   const lengthId = useId();
-  const { wrote, restarts = 0 } = loadLessonProgress(runDescription);
+  const { wrote, began } = loadLessonProgress(runDescription);
   const text = wrote?.[progress.step] ?? '';
   const isUnanswered = progress.said[progress.step] === undefined;
-  const place = `${progressKeyOf(runDescription)}.${restarts}.${progress.step}`;
+  const place = `${progressKeyOf(runDescription)}.${began}.${progress.step}`;
   return (
     <>
       <small className="in-words" tabIndex={-1} data-open-question={isUnanswered || undefined}>

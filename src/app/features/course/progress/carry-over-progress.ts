@@ -1,8 +1,10 @@
 import {
   restartsOf,
   type CarriedAnswer,
+  type StepIdentity,
   type StoredProgress,
 } from '../../../../formats/lesson-progress.js';
+import { hasOtherCorrectAnswer, hasOtherText } from './changed-question.js';
 import { findCurrentAnswerId, pairSteps, questionOf, type Edition } from './matching-steps.js';
 
 /** The learner's progress in one edition of a teacher's lesson. */
@@ -21,7 +23,8 @@ export function carryOverProgress(
   open: Edition,
   editions: readonly EditionProgress[],
 ): StoredProgress | undefined {
-  const own = editions.find(({ isOwn }) => isOwn)?.progress;
+  const saved = editions.find(({ isOwn }) => isOwn);
+  const own = saved && hasOutdatedAnswer(saved, open) ? translate(saved, open) : saved?.progress;
   const related = editions.flatMap((one) => (one.isOwn ? [] : (translate(one, open) ?? [])));
   // Starting over ends an attempt, so answers are shared only between editions with the same number of restarts.
   const attempt = own === undefined ? Math.max(...related.map(restartsOf)) : restartsOf(own);
@@ -49,6 +52,26 @@ export function carryOverProgress(
   );
 }
 
+/** True if an answer was given to an earlier text of its question, and the correct answer has changed since. */
+function isOutdated(now: StepIdentity, before: StepIdentity, { carried }: StoredProgress): boolean {
+  const seen = before.id === null ? undefined : carried?.[before.id];
+  return (
+    seen !== undefined &&
+    hasOtherText(seen.ask, questionOf(now)) &&
+    hasOtherCorrectAnswer(now, before)
+  );
+}
+
+/** Editions that differ only in their correct answers share one record, which may therefore be out of date. */
+const hasOutdatedAnswer = ({ edition, progress }: EditionProgress, open: Edition): boolean =>
+  edition.steps.some((before, i) => isOutdated(open.steps[i] ?? before, before, progress));
+
+/** Returns the id of the answer to a step. A question that a finished attempt has passed over counts as skipped. */
+function answerTo({ id }: StepIdentity, progress: StoredProgress): number | null | undefined {
+  if (id === null) return undefined;
+  return progress.sawResult ? (progress.answers[id] ?? null) : progress.answers[id];
+}
+
 /**
  * Renumbers the progress in another edition for the current steps. The learner continues where they stopped, or at the
  * first step that is new to them. Returns undefined if the editions have no step in common.
@@ -70,14 +93,17 @@ function translate(
   for (const [i, now] of steps.entries()) {
     const index = indexes[i] ?? -1;
     const before = earlier[index];
-    const chosen = before?.id == null ? undefined : progress.answers[before.id];
+    const chosen =
+      before && !isOutdated(now, before, progress) ? answerTo(before, progress) : undefined;
     const answer = before && chosen != null ? findCurrentAnswerId(now, before, chosen) : chosen;
     const text = progress.wrote?.[index];
     if (now.id !== null && before?.id != null && answer !== undefined) {
       answers[now.id] = answer;
-      carried[now.id] = progress.carried?.[before.id] ?? {
+      carried[now.id] = {
         ask: questionOf(before),
         answer: before.answers.find(({ id }) => id === chosen)?.text ?? '',
+        ...progress.carried?.[before.id],
+        ...(progress.sawResult && { isFinal: true }),
       };
     }
     if (text !== undefined) wrote[i] = text;

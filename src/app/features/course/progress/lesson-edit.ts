@@ -65,8 +65,11 @@ export function findLessonEdit(
   return edit !== undefined && edit.lessonId === runDescription?.lesson?.name ? edit : undefined;
 }
 
+/** True while the editor's question is open. The lesson cannot be shared meanwhile, because that would answer it. */
+export const isEditUndecided = (drafts: Drafts, runDescription: RunDescription | null): boolean =>
+  findLessonEdit(drafts, runDescription)?.isDecided === false;
+
 /** Records that students may now have a lesson, so that the editor asks about its next change. */
 export function markLessonShared(drafts: Drafts, runDescription: RunDescription | null): void {
-  if (findLessonEdit(drafts, runDescription) !== undefined)
-    drafts.write(LESSON_EDIT_KEY, undefined);
+  if (findLessonEdit(drafts, runDescription)?.isDecided) drafts.write(LESSON_EDIT_KEY, undefined);
 }

@@ -25,6 +25,7 @@ import {
   readBuiltInProgress,
   readProgressWithoutQuestions,
 } from '../../../../formats/migrations/records/progress.js';
+import { INTRODUCTION_NAME } from '../../../../teaching/scenarios/lesson-names.js';
 import { lessonVersionKey } from '../../../../teaching/scenarios/lesson-versions.js';
 import {
   stepsOfLesson,
@@ -33,10 +34,10 @@ import {
 } from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf } from './built-in-lesson.js';
 import { carryOverProgress, type EditionProgress } from './carry-over-progress.js';
-import { lessonIdOf, questionsOf } from './lesson-id.js';
+import { hasOwnId, isEditionId, lessonIdOf, questionsOf } from './lesson-id.js';
+import { studentListIdOf } from './lesson-students.js';
 import { pairSteps, type Edition } from './matching-steps.js';
-import { loadProgressRecords } from './record-storage.js';
-import { isSameWording } from './same-wording.js';
+import { progressStoreOf, storeOfStudent } from './progress-stores.js';
 import { editionCodeOf, stepIdentitiesOf } from './step-identity.js';
 
 export type { EarlierAttempt };
@@ -67,21 +68,17 @@ const editionOf = (lesson: Lesson): Edition => ({
   steps: stepIdentitiesOf(lesson),
 });
 
-/** False if a lesson is known by its title, or was before the editor corrected it. Other lessons can have that title. */
-const hasOwnId = ({ name, corrects }: Lesson): boolean => name !== null && corrects === undefined;
-
 /** Lists the progress in every edition of a teacher's lesson that the learner has opened. */
 function findEditions(
   records: ProgressRecords,
-  id: string,
+  runDescription: RunDescription,
   lesson: Lesson,
 ): readonly EditionProgress[] {
+  const id = lessonIdOf(runDescription);
   return Object.entries(records).flatMap(([key, record]) => {
     const end = key.lastIndexOf('#');
     const [otherId, code] = [key.slice(0, end), key.slice(end + 1)];
-    // A title can have a typo too.
-    const isEdition = otherId === id || (!hasOwnId(lesson) && isSameWording(otherId, id));
-    const progress = isEdition ? readProgressRecord(record) : undefined;
+    const progress = isEditionId(runDescription, otherId) ? readProgressRecord(record) : undefined;
     if (progress?.steps === undefined) return [];
     const edition = { code, corrects: progress.corrects, steps: progress.steps };
     return { edition, progress, isOwn: otherId === id && code === editionCodeOf(lesson) };
@@ -89,12 +86,30 @@ function findEditions(
 }
 
 /** Returns the progress in a lesson, with the answers that the learner gave to its questions in any version or edition. */
-export function loadLessonProgress(runDescription: RunDescription): StoredProgress {
-  const records = loadProgressRecords();
+export const loadLessonProgress = (runDescription: RunDescription): StoredProgress =>
+  readLessonProgress(progressStoreOf(runDescription).load(), runDescription);
+
+/** Returns the learner's place in a lesson for a list of lessons. It reveals no answer, so it needs no name. */
+export function loadLessonPlace(runDescription: RunDescription): LessonPlace {
+  const records = storeOfStudent(studentListIdOf(runDescription)).load();
+  const { step, reached = 0, done } = readLessonProgress(records, runDescription);
+  return { step, reached: Math.max(step, reached), done };
+}
+
+type LessonPlace = Required<Pick<StoredProgress, 'step' | 'reached' | 'done'>>;
+
+/** False for a record that is damaged, or that a later release has written in another format. */
+export const isReadableRecord = (record: unknown, runDescription: RunDescription): boolean =>
+  readProgressRecord(record, openedLessonOf(runDescription)) !== undefined;
+
+function readLessonProgress(
+  records: ProgressRecords,
+  runDescription: RunDescription,
+): StoredProgress {
   const opened = openedLessonOf(runDescription);
   const lesson = customLessonOf(runDescription);
   if (lesson === undefined) return readBuiltInProgress(records, opened);
-  const editions = findEditions(records, opened.id, lesson);
+  const editions = findEditions(records, runDescription, lesson);
   return (
     carryOverProgress(editionOf(lesson), editions) ??
     readProgressWithoutQuestions(records, opened, {
@@ -109,17 +124,17 @@ export function loadLessonProgress(runDescription: RunDescription): StoredProgre
 export const findEarlierAttempts = (runDescription: RunDescription): readonly EarlierAttempt[] =>
   builtInLessonOf(runDescription) === null
     ? []
-    : listEarlierAttempts(loadProgressRecords(), openedLessonOf(runDescription));
+    : listEarlierAttempts(progressStoreOf(runDescription).load(), openedLessonOf(runDescription));
 
 export const findEarlierIntroduction = (): EarlierIntroduction | null =>
-  readEarlierIntroduction(loadProgressRecords());
+  readEarlierIntroduction(storeOfStudent(INTRODUCTION_NAME).load());
 
 /**
  * Lists what the learner typed in any version of a lesson, unless one of the lesson's text fields contains it now.
  * Starting over clears only the answers to questions that the lesson still asks.
  */
 export function listEarlierTexts(runDescription: RunDescription): readonly SavedText[] {
-  const records = loadProgressRecords();
+  const records = progressStoreOf(runDescription).load();
   const opened = openedLessonOf(runDescription);
   const lesson = customLessonOf(runDescription);
   const progress = loadLessonProgress(runDescription);
@@ -129,7 +144,9 @@ export function listEarlierTexts(runDescription: RunDescription): readonly Saved
   return [
     ...(lesson === undefined
       ? listTextsOfEarlierVersions(records, opened)
-      : findEditions(records, opened.id, lesson).flatMap((one) => textsOfEdition(one, lesson))),
+      : findEditions(records, runDescription, lesson).flatMap((one) =>
+          textsOfEdition(one, lesson),
+        )),
     ...listTextsWithoutQuestions(records, opened),
   ]
     .filter(({ isStillAsked, restarts }) => !isStillAsked || restarts >= restartsOf(progress))

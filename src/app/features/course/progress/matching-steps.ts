@@ -4,7 +4,15 @@
  */
 import { distance } from 'fastest-levenshtein';
 import type { StepIdentity } from '../../../../formats/lesson-progress.js';
-import { isSameWording } from './same-wording.js';
+import {
+  findSameAnswer,
+  hasOtherCorrectAnswer,
+  hasOtherText,
+  pairAnswersByText,
+  type KeyedAnswers,
+} from './changed-question.js';
+import { pairUp } from './pair-up.js';
+import { isSameWording, wordsOf } from './same-wording.js';
 import { defaultStepId, type StepWording } from './step-identity.js';
 
 /** One edition of a teacher's lesson. */
@@ -13,15 +21,6 @@ export interface Edition {
   readonly corrects: string | undefined;
   readonly steps: readonly StepIdentity[];
 }
-
-const wordSegmenter = new Intl.Segmenter('en', { granularity: 'word' });
-
-const wordsOf = (text: string): ReadonlySet<string> =>
-  new Set(
-    [...wordSegmenter.segment(text)].flatMap(({ segment, isWordLike }) =>
-      isWordLike ? segment : [],
-    ),
-  );
 
 /** True if at least half of a text has changed, unless words were only added or removed: "One", "One server". */
 export function isRewritten(first: string, second: string): boolean {
@@ -45,32 +44,12 @@ export function isReplaced(now: StepWording, before: StepWording): boolean {
   );
 }
 
-/**
- * Returns the index of each current item among the earlier items, or -1. Each earlier item is used once, and a match
- * under an earlier rule takes precedence.
- */
-function pairUp<Item>(
-  current: readonly Item[],
-  earlier: readonly Item[],
-  rules: readonly ((now: Item, before: Item) => boolean)[],
-): readonly number[] {
-  const indexes = current.map(() => -1);
-  const unused = new Set(earlier.keys());
-  for (const matches of rules)
-    for (const [i, now] of current.entries()) {
-      if (indexes[i] !== -1) continue;
-      const index = earlier.findIndex((before, j) => unused.has(j) && matches(now, before));
-      indexes[i] = index;
-      unused.delete(index);
-    }
-  return indexes;
-}
+/** True if a step's correct answer has changed together with its text or its picture. It is then a new question. */
+export const asksSomethingElse = (now: SeenStep, before: SeenStep): boolean =>
+  hasOtherCorrectAnswer(now, before) &&
+  (hasOtherText(now.text, before.text) || now.picture !== before.picture);
 
-const pairAnswersByText = (now: StepIdentity, before: StepIdentity): readonly number[] =>
-  pairUp(now.answers, before.answers, [
-    (a, b) => a.text === b.text,
-    (a, b) => isSameWording(a.text, b.text),
-  ]);
+type SeenStep = Pick<StepIdentity, 'text' | 'picture'> & KeyedAnswers;
 
 /** A step, with its id if the other edition uses the same ids. */
 interface ComparedStep extends StepIdentity {
@@ -101,7 +80,7 @@ const looksAlike = (now: StepIdentity, before: StepIdentity): boolean =>
   now.picture === before.picture &&
   isSameKind(now, before) &&
   isSameWording(now.text, before.text) &&
-  !pairAnswersByText(now, before).includes(-1);
+  !pairAnswersByText(now.answers, before.answers).includes(-1);
 
 const hasSameId = (now: ComparedStep, before: ComparedStep): boolean =>
   now.commonId !== null && now.commonId === before.commonId && isSameKind(now, before);
@@ -110,15 +89,20 @@ const hasSameId = (now: ComparedStep, before: ComparedStep): boolean =>
 const isUnrelated = (now: StepIdentity, before: StepIdentity): boolean =>
   now.picture !== before.picture && isRewritten(questionOf(now), questionOf(before));
 
+const STEP_RULES: readonly ((now: ComparedStep, before: ComparedStep) => boolean)[] = [
+  (now, before) => now.text === before.text && hasSameId(now, before),
+  (now, before) => now.text === before.text && looksAlike(now, before),
+  (now, before) => hasSameId(now, before) && !isReplaced(now, before) && !isUnrelated(now, before),
+  looksAlike,
+];
+
 /** Returns the index of each step of the current edition among the steps of another edition, or -1 for a new step. */
 export const pairSteps = (current: Edition, other: Edition): readonly number[] =>
-  pairUp(comparedSteps(current, other), comparedSteps(other, current), [
-    (now, before) => now.text === before.text && hasSameId(now, before),
-    (now, before) => now.text === before.text && looksAlike(now, before),
-    (now, before) =>
-      hasSameId(now, before) && !isReplaced(now, before) && !isUnrelated(now, before),
-    looksAlike,
-  ]);
+  pairUp(
+    comparedSteps(current, other),
+    comparedSteps(other, current),
+    STEP_RULES.map((rule) => (now, before) => rule(now, before) && !asksSomethingElse(now, before)),
+  );
 
 /**
  * Returns the current id of an answer that was chosen in another edition. Returns undefined if that answer is gone, or if
@@ -129,14 +113,12 @@ export function findCurrentAnswerId(
   before: StepIdentity,
   chosenId: number,
 ): number | undefined {
-  // The text decides first, because an author reorders answers by exchanging their texts.
-  const earlierIds = pairAnswersByText(now, before).map((index) => before.answers[index]?.id);
-  const unchanged = now.answers.find((_, i) => earlierIds[i] === chosenId);
-  if (unchanged !== undefined) return unchanged.id;
-  const reworded = now.answers.find(({ id }, i) => id === chosenId && earlierIds[i] === undefined);
+  const same = findSameAnswer(now.answers, before.answers, chosenId);
   const chosen = before.answers.find(({ id }) => id === chosenId);
-  if (reworded === undefined || chosen === undefined) return undefined;
+  if (same === undefined || chosen === undefined) return undefined;
   const isAnother =
-    isRewritten(questionOf(now), questionOf(before)) && isRewritten(reworded.text, chosen.text);
-  return isAnother ? undefined : chosenId;
+    isRewritten(questionOf(now), questionOf(before)) &&
+    !isSameWording(same.text, chosen.text) &&
+    isRewritten(same.text, chosen.text);
+  return isAnother ? undefined : same.id;
 }

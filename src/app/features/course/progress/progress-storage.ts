@@ -6,8 +6,14 @@ import {
 } from '../../../../teaching/scenarios/lesson-questions.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { questionsOf } from './lesson-id.js';
-import { customLessonOf, loadLessonProgress, progressKeyOf } from './load-progress.js';
-import { saveProgressRecord } from './record-storage.js';
+import {
+  customLessonOf,
+  isReadableRecord,
+  loadLessonProgress,
+  progressKeyOf,
+} from './load-progress.js';
+import { progressStoreOf } from './progress-stores.js';
+import { setAside } from './record-storage.js';
 import { stepIdentitiesOf } from './step-identity.js';
 import { countLessonSteps } from './step-lookup.js';
 
@@ -60,6 +66,17 @@ export function saveFreeTextAnswer(
 }
 
 /**
+ * True if a new answer to a question would be graded. A finished lesson takes none, even to a question that was passed
+ * over. A test lets no question be passed over, so a finished one still takes the answer to an added question.
+ */
+export function takesAnswer(runDescription: RunDescription, questionId: number): boolean {
+  const { answers, carried } = loadLessonProgress(runDescription);
+  const [isAnswered, isOver] = [questionId in answers, isAttemptOver(runDescription)];
+  if (runDescription.lesson?.test !== true) return !isAnswered && !isOver;
+  return !isAnswered || !(isOver || carried?.[questionId]?.isFinal === true);
+}
+
+/**
  * Saves an answer. A lesson grades the first answer to each question. A test grades the last answer given before the
  * test ends.
  */
@@ -74,8 +91,7 @@ export function saveLessonAnswer(
     saveProgress(runDescription, { ...progress, compared: { ...progress.compared, [step]: true } });
     return;
   }
-  const canStillChange = runDescription.lesson?.test === true && !isAttemptOver(runDescription);
-  if (question.id in progress.answers && !canStillChange) return;
+  if (!takesAnswer(runDescription, question.id)) return;
   const answer = answerIndex === null ? null : (question.answers[answerIndex]?.id ?? null);
   const { [question.id]: _, ...carried } = progress.carried ?? {};
   saveProgress(runDescription, {
@@ -150,11 +166,15 @@ export function resetLessonProgress(runDescription: RunDescription): void {
 
 function saveProgress(runDescription: RunDescription, progress: StoredProgress): void {
   const lesson = customLessonOf(runDescription);
-  saveProgressRecord(progressKeyOf(runDescription), {
+  const record = {
     ...progress,
     ...(lesson === undefined
       ? { asked: questionStepsOf(questionsOf(runDescription)) }
       : { steps: stepIdentitiesOf(lesson) }),
     ...(lesson?.corrects !== undefined && { corrects: lesson.corrects }),
-  });
+  };
+  const [store, key] = [progressStoreOf(runDescription), progressKeyOf(runDescription)];
+  const earlier = store.load()[key];
+  const isSuccessor = earlier === undefined || isReadableRecord(earlier, runDescription);
+  store.save({ ...(!isSuccessor && setAside(key, earlier)), [key]: record });
 }

@@ -9,7 +9,7 @@ import {
   type RunDescription,
 } from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf, questionChecksumOf } from './built-in-lesson.js';
-import { lessonIdOf, questionsOf } from './lesson-id.js';
+import { hasOwnId, lessonIdOf, questionsOf } from './lesson-id.js';
 
 /**
  * Returns the version that a lesson's results state. It is the label that the author gave the lesson. In a teacher's
@@ -31,9 +31,14 @@ export function resultVersionOf(runDescription: RunDescription): string | undefi
  * True for a teacher's lesson that states an ID, an id for each question and answer, and no version. The version in its
  * results is then only a checksum of its wording, and the ids say which results belong together.
  */
-export function hasLastingIds(runDescription: RunDescription): boolean {
-  const { version, lesson } = runDescription;
-  if (lesson?.name == null || version !== undefined || isBuiltInLesson(lesson.name)) return false;
+export const hasLastingIds = (runDescription: RunDescription): boolean =>
+  runDescription.version === undefined &&
+  !isBuiltInLesson(lessonIdOf(runDescription)) &&
+  statesQuestionIds(runDescription);
+
+/** True for a lesson that states an ID which no other lesson has, and an id for each question and answer. */
+export function statesQuestionIds({ lesson }: RunDescription): boolean {
+  if (lesson === undefined || !hasOwnId(lesson)) return false;
   return stepsOfLesson(lesson).every(
     ({ id, answers }) =>
       answers === undefined || (id !== undefined && answers.every((one) => one.id !== undefined)),

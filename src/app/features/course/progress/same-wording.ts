@@ -29,3 +29,13 @@ export function isSameWording(a: string, b: string): boolean {
     first.every((word, i) => word === second[i] || isMisspelling(word, second[i] ?? ''))
   );
 }
+
+const wordSegmenter = new Intl.Segmenter('en', { granularity: 'word' });
+
+/** Returns a text's words in lower case. */
+export const wordsOf = (text: string): ReadonlySet<string> =>
+  new Set(
+    [...wordSegmenter.segment(text.toLowerCase())].flatMap(({ segment, isWordLike }) =>
+      isWordLike ? segment : [],
+    ),
+  );

@@ -30,12 +30,14 @@ function identifySteps(lesson: Lesson): readonly StepIdentity[] {
     .map((step, index) => {
       const question = questions.find((one) => one.step === index);
       const { text, answers } = wordingOf(step);
+      const correct = question?.answers.find(({ right }) => right);
       return {
         id: question?.id ?? null,
         isIdPermanent: lesson.name !== null && step.id !== undefined,
         picture: resultChecksum(JSON.stringify([clusters[index], step.figure])),
         text,
         answers,
+        ...(correct && { correctId: correct.id }),
         ...(question === undefined && step.id !== undefined && { stepId: step.id }),
       };
     });
@@ -63,7 +65,9 @@ export function editionCodeOf(lesson: Lesson): string {
   const steps = stepIdentitiesOf(lesson);
   const code =
     codeCache.get(steps) ??
-    resultChecksum(JSON.stringify(steps.map((step) => ({ ...step, stepId: undefined }))));
+    resultChecksum(
+      JSON.stringify(steps.map((step) => ({ ...step, correctId: undefined, stepId: undefined }))),
+    );
   codeCache.set(steps, code);
   return code;
 }

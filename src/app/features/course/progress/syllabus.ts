@@ -15,8 +15,8 @@ import { versionKeyCoversLesson } from '../../../../teaching/scenarios/lesson-ve
 import { builtInLessonOf } from './built-in-lesson.js';
 import { readIntroductionStatus } from './introduction-status.js';
 import { lessonIdOf } from './lesson-id.js';
-import { loadLessonProgress } from './load-progress.js';
-import { loadProgressRecords } from './record-storage.js';
+import { loadLessonPlace } from './load-progress.js';
+import { storeOfStudent } from './progress-stores.js';
 
 /** Loads a built-in lesson. */
 export async function loadLessonFile(
@@ -53,14 +53,14 @@ export function loadCourseTests(): Promise<readonly RunDescription[]> {
 
 /** True if the learner has finished a lesson, even if it was started over since. */
 export const isLessonFinished = (runDescription: RunDescription): boolean =>
-  loadLessonProgress(runDescription).done;
+  loadLessonPlace(runDescription).done;
 
 /** True for a lesson outside the core course, which the tests do not ask about. */
 export const isOptionalLesson = (runDescription: RunDescription): boolean =>
   !CORE_LESSON_NAMES.some((name) => name === lessonIdOf(runDescription));
 
 const hasFinishedIntroduction = (): boolean =>
-  readIntroductionStatus(loadProgressRecords()) === 'finished';
+  readIntroductionStatus(storeOfStudent(INTRODUCTION_NAME).load()) === 'finished';
 
 const LESSONS_IN_INTRODUCTION: readonly string[] = CORE_LESSON_NAMES.slice(
   0,
@@ -79,7 +79,7 @@ export const continuesIntroduction = (runDescription: RunDescription): boolean =
   isRequired(runDescription) && hasFinishedIntroduction();
 
 const isLessonBegun = (runDescription: RunDescription): boolean =>
-  isLessonFinished(runDescription) || loadLessonProgress(runDescription).step > 0;
+  isLessonFinished(runDescription) || loadLessonPlace(runDescription).step > 0;
 
 /** The first lesson that the learner still has to finish; undefined if there is none. */
 const firstUnfinishedLesson = (course: readonly RunDescription[]): RunDescription | undefined =>

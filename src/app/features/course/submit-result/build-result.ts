@@ -23,7 +23,8 @@ import {
 import { builtInLessonOf, questionChecksumOf } from '../progress/built-in-lesson.js';
 import { lessonIdOf, questionsOf } from '../progress/lesson-id.js';
 import { loadLessonProgress, type EarlierAttempt } from '../progress/load-progress.js';
-import { hasLastingIds, resultVersionOf } from '../progress/result-version.js';
+import { hasLastingIds, resultVersionOf, statesQuestionIds } from '../progress/result-version.js';
+import { editionCodeOf, wordingOf } from '../progress/step-identity.js';
 
 /** The checksum of each built-in lesson as this page words it. An old link can contain another wording. */
 const CURRENT_WORDINGS = new Map(
@@ -62,11 +63,11 @@ function describeAttempt(
 export function buildLessonResult(
   runDescription: RunDescription,
   localize: Localize,
+  progress: StoredProgress = loadLessonProgress(runDescription),
 ): UnsignedResult {
   const { lesson, title } = runDescription;
   const about = lessonIdOf(runDescription);
   const version = resultVersionOf(runDescription);
-  const progress = loadLessonProgress(runDescription);
   const questions = questionsOf(runDescription);
   const isBuiltIn = builtInLessonOf(runDescription) !== null;
   const wording = questionChecksumOf(runDescription);
@@ -76,6 +77,7 @@ export function buildLessonResult(
       id: question.id,
       chosen: progress.answers[question.id] ?? null,
       correct: question.answers.filter(({ right }) => right).map(({ id }) => id),
+      ...(!isBuiltIn && { options: wordingOf({ answers: question.answers }).answers }),
     };
     return needsTexts
       ? withTexts(choice, question, progress.carried?.[question.id], localize)
@@ -95,7 +97,7 @@ export function buildLessonResult(
     : {
         title: localize(title ?? questions[0]?.ask ?? about),
         ...(title === null && { isUntitled: true }),
-        ...(hasLastingIds(runDescription) && { hasLastingIds: true }),
+        ...describeEdition(runDescription),
       };
   const questionIds = questions.map(({ id }) => id);
   return {
@@ -104,6 +106,18 @@ export function buildLessonResult(
     ...(version !== undefined && { version }),
     ...source,
     ...describeAttempt(progress, questionIds, written),
+  };
+}
+
+/** Says with which other editions of a teacher's lesson a result belongs in one table. */
+function describeEdition(runDescription: RunDescription): Partial<LessonResult> {
+  const { lesson } = runDescription;
+  return {
+    ...(lesson && { edition: editionCodeOf(lesson) }),
+    ...(lesson?.corrects !== undefined && { corrects: lesson.corrects }),
+    ...(hasLastingIds(runDescription)
+      ? { hasLastingIds: true }
+      : statesQuestionIds(runDescription) && { hasStatedIds: true }),
   };
 }
 

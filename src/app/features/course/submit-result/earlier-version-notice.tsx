@@ -75,7 +75,14 @@ export function EarlierVersionNotice({
       )}
       {results.map((result) => {
         const version = result.version ?? '1';
-        return <SubmitResultForm key={version} result={result} title={words.result(version)} />;
+        return (
+          <SubmitResultForm
+            key={version}
+            result={result}
+            lesson={runDescription}
+            title={words.result(version)}
+          />
+        );
       })}
     </div>
   );

@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'react';
 import { isBuiltInLesson } from '../../../../teaching/scenarios/lesson-versions.js';
+import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { encodeRunLink } from '../../../../formats/run-link.js';
 import { toRunDocument } from '../../../store/runs/run-document.js';
 import type { UnsignedResult } from '../../../../formats/lesson-result.js';
 import { useApp, useAppState } from '../../../ui/app-context.js';
 import { mayTakeFocus } from '../../../ui/is-embedded.js';
 import { CopyResultForm } from './copy-result-form.js';
+import { handInIdOf } from '../progress/progress-stores.js';
 import { isProgressSaved } from '../progress/record-storage.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
 import './submit-result.css';
@@ -26,12 +28,15 @@ function keepInView(section: HTMLDetailsElement): () => void {
 export function SubmitResultForm({
   result,
   student,
+  lesson,
   isFolded = false,
   title,
 }: {
   readonly result: UnsignedResult;
   /** The student's name, if the result depends on it, as in a log exercise. The form then has no name field. */
   readonly student?: string;
+  /** The lesson whose saved work gets the student's name when the result is copied. */
+  readonly lesson?: RunDescription;
   /** Keeps the form closed at first, even for a teacher's own lesson. */
   readonly isFolded?: boolean;
   /** Replaces the usual heading. */
@@ -49,7 +54,11 @@ export function SubmitResultForm({
        */}
       <details className="submit-form" ref={keepInView} open={!isFolded && isByTeacher}>
         <summary>{title ?? words.title}</summary>
-        <CopyResultForm result={result} student={student} />
+        <CopyResultForm
+          result={result}
+          student={student}
+          lessonId={(lesson && handInIdOf(lesson)) ?? null}
+        />
       </details>
     </>
   );

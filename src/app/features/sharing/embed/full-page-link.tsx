@@ -3,6 +3,8 @@ import { useState, type MouseEvent } from 'react';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { useApp, useLocalizedCatalog, useWords } from '../../../ui/app-context.js';
 import { CopyableTextField } from '../../../ui/copy-field.js';
+import { loadLesson } from '../../course/lesson/lazy.js';
+import { isEditUndecided } from '../../course/progress/lesson-edit.js';
 import { createWholePageLink, embeddedContentUrl } from '../hand-out/whole-page-link.js';
 
 /** A link that opens the frame's content in a new tab. */
@@ -14,6 +16,9 @@ export function OpenFullPageLink() {
   const [blockedLink, setBlockedLink] = useState<string | null>(null);
   async function open(event: MouseEvent): Promise<void> {
     event.preventDefault();
+    // The new tab would have the changed lesson without the editor's question.
+    if (isEditUndecided(raftarium.drafts, raftarium.store.getState().runDescription))
+      return (await loadLesson()).returnToLessonEditor(raftarium);
     const link = await createWholePageLink(raftarium);
     const tab = window.open(link, '_blank');
     if (tab === null) setBlockedLink(link);

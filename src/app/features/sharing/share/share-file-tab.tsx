@@ -8,6 +8,7 @@ import {
   useIsLive,
   useIsRecorded,
 } from '../../../ui/app-context.js';
+import { markLessonShared } from '../../course/progress/lesson-edit.js';
 import { SaveRecordingButton } from '../../real-systems/live-cluster/lazy.js';
 import { runDocumentWithSenderNote } from '../../../urls/use-share-link.js';
 import { downloadFile } from '../../../ui/download-file.js';
@@ -25,8 +26,9 @@ export function ShareFileTab({ note }: { readonly note: string }) {
     const text = formatRunFile(runDocumentWithSenderNote(raftarium, note));
     const problems = findReopenProblems(text);
     const name = `raftarium-${raftarium.run().origin.seed}.json`;
-    if (problems.length > 0) raftarium.showProblems(problems);
-    else downloadFile(new Blob([text], { type: 'application/json' }), name);
+    if (problems.length > 0) return raftarium.showProblems(problems);
+    downloadFile(new Blob([text], { type: 'application/json' }), name);
+    markLessonShared(raftarium.drafts, raftarium.store.getState().runDescription);
   }
 
   return (

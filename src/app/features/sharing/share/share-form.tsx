@@ -19,7 +19,7 @@ import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { DiscardDraftButton } from '../../../ui/discard-draft-button.js';
 import { PictureExportForm } from '../export/lazy.js';
 import { PrintRunTab } from '../hand-out/lazy.js';
-import { WarnIfLessonHasProblems } from '../../course/lesson/lazy.js';
+import { UnlessEditIsUndecided, WarnIfLessonHasProblems } from '../../course/lesson/lazy.js';
 import { ADDS_CURRENT_RUN, ADDS_TYPED_LOGS } from '../../presenting/class/editor-drafts.js';
 import { ClassTab } from './class-tabs.js';
 import { noteDraftKey } from './note-draft-key.js';
@@ -110,15 +110,22 @@ function ShareTabs({ onClose }: { readonly onClose: () => void }) {
       return <PictureExportForm kind={tab} note={note.trim()} />;
     if (sharedClass !== null) return <ClassTab tab={tab} shared={sharedClass} />;
     if (tab === 'pdf') return <PrintRunTab />;
-    if (tab === 'file') return <ShareFileTab note={note} />;
-    return (
-      <WarnIfLessonHasProblems>
-        {tab === 'link' ? (
-          <ShareLinkTab note={note} onNote={acceptsNote ? setNote : null} />
-        ) : (
-          <EmbedTab note={note} />
-        )}
-      </WarnIfLessonHasProblems>
+    const controls =
+      tab === 'file' ? (
+        <ShareFileTab note={note} />
+      ) : (
+        <WarnIfLessonHasProblems>
+          {tab === 'link' ? (
+            <ShareLinkTab note={note} onNote={acceptsNote ? setNote : null} />
+          ) : (
+            <EmbedTab note={note} />
+          )}
+        </WarnIfLessonHasProblems>
+      );
+    return isLesson ? (
+      <UnlessEditIsUndecided onLeave={onClose}>{controls}</UnlessEditIsUndecided>
+    ) : (
+      controls
     );
   }
   return (

@@ -12,7 +12,7 @@ import { toRunDocument } from '../../../store/runs/run-document.js';
 import { DEFAULT_PLAYBACK_SPEED } from '../../../store/state/playback-speeds.js';
 import type { Raftarium } from '../../../store/store.js';
 import { needsDraft } from '../../presenting/class/own-run-stops.js';
-import { markLessonShared } from '../../course/progress/lesson-edit.js';
+import { isEditUndecided, markLessonShared } from '../../course/progress/lesson-edit.js';
 import { distinctTitle } from './distinct-title.js';
 import { ownTitleOf } from './scratch-item.js';
 
@@ -35,7 +35,7 @@ export function itemOfCurrentRun(
   page: Raftarium,
   takenTitles: readonly string[] = [],
   chooseStart = (start: Moment): Moment => start,
-): ClassItem | 'notSimulated' | 'runTooLong' {
+): ClassItem | 'notSimulated' | 'runTooLong' | 'editUndecided' {
   const { liveSource, runDescription, branch, preferences, comparison } = page.store.getState();
   if (typeof comparison === 'string') return { comparison };
   if (liveSource !== null || page.run().isRecorded) return 'notSimulated';
@@ -45,6 +45,7 @@ export function itemOfCurrentRun(
     const title = distinctTitle(label, takenTitles);
     return unlessTooLong(runItemOf(title, { run, view, compare: comparison }));
   }
+  if (isEditUndecided(page.drafts, runDescription)) return 'editUndecided';
   const scenario = findBuiltInItem(`scenario/${builtInScenarioOf(runDescription)}`);
   if (scenario !== undefined && branch.actions.length === 0) return scenario;
   const { says: _, ...document } = toRunDocument(page);

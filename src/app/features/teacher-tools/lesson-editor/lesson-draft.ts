@@ -1,4 +1,5 @@
 import { deepEqual } from 'fast-equals';
+import { throwUnexpectedValue } from '../../../../core/history/validation.js';
 import { toRunFileJson } from '../../../../core/history/run-file-json.js';
 import { RUN_FILE_DEFAULTS } from '../../../../core/history/run-validators.js';
 import type { RunData } from '../../../../core/history/run.js';
@@ -9,15 +10,27 @@ import {
   type ScenarioDocument,
 } from '../../../../teaching/scenarios/scenario-document.js';
 import { lessonToolOf } from '../../../store/state/app-state.js';
-import { textDraftKey, type DraftKey } from '../../../store/state/drafts.js';
+import type { DraftKey } from '../../../store/state/drafts.js';
 import { isFreePlay } from '../../../store/modes/mode-stack.js';
 import { openRunDocumentWithProgress, toRunDocument } from '../../../store/runs/run-document.js';
 import type { Raftarium } from '../../../store/store.js';
+import { withTrialKept } from '../../course/lesson/lesson-audience.js';
 import { openLessonStep } from '../../course/lesson/lesson-runner.js';
-import { LESSON_EDIT_KEY } from '../../course/progress/lesson-edit.js';
+import { LESSON_EDIT_KEY, type LessonEdit } from '../../course/progress/lesson-edit.js';
+import { asTrialLesson } from '../../course/progress/progress-stores.js';
 
-/** The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. */
-export const LESSON_DRAFT_KEY: DraftKey<string> = { ...textDraftKey('lesson'), outlastsTab: true };
+/**
+ * The storage key for the lesson or scenario that was last edited. The value is the JSON file, including the run. A
+ * file that does not open, such as a later release's, is not this tab's draft, so no edit replaces it.
+ */
+export const LESSON_DRAFT_KEY: DraftKey<string> = {
+  name: 'lesson',
+  outlastsTab: true,
+  validate(file, path) {
+    const isUsable = typeof file === 'string' && (!file.startsWith('{') || parseFile(file));
+    return isUsable ? file : throwUnexpectedValue(path, 'text');
+  },
+};
 
 export const EMPTY_DESCRIPTION: RunDescription = {
   name: null,
@@ -38,16 +51,14 @@ function stopTakingLesson({ store }: Raftarium): void {
   if (lessonToolOf(store.getState().tool) !== undefined) store.setState({ tool: null });
 }
 
-/** Applies an edited description to the run, and saves both as the lesson draft. */
+/** Applies an edited description to the run, and saves both as the lesson draft, unless that draft would not open. */
 export function saveEditedDescription(raftarium: Raftarium, runDescription: RunDescription): void {
   if (runDescription.lesson === undefined) stopTakingLesson(raftarium);
-  raftarium.setRunDescription(runDescription);
+  raftarium.setRunDescription(withTrialKept(raftarium.store.getState(), runDescription));
   const { lesson, title, watch, marks = {} } = runDescription;
   const isEmpty = (lesson ?? title ?? watch) === null && Object.keys(marks).length === 0;
-  raftarium.drafts.write(
-    LESSON_DRAFT_KEY,
-    isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), runDescription }),
-  );
+  const file = isEmpty ? undefined : fileOf({ ...toRunDocument(raftarium), runDescription });
+  if (isEmpty || parseFile(file) !== undefined) raftarium.drafts.write(LESSON_DRAFT_KEY, file);
 }
 
 /** Returns the saved lesson draft, unless the open run already has the same description. */
@@ -60,7 +71,10 @@ export function findUnopenedLessonDraft({
   if (draft === undefined || runDescription === null) return draft;
   // Saving and parsing drops what a file does not keep.
   const open = parseFile(fileOf({ ...draft, runDescription }));
-  return deepEqual(open?.runDescription, draft.runDescription) ? undefined : draft;
+  const name = runDescription.lesson?.name;
+  // An edit that would not open has left its lesson's earlier draft in place.
+  const isAhead = open === undefined && name != null && name === draft.runDescription?.lesson?.name;
+  return isAhead || deepEqual(open?.runDescription, draft.runDescription) ? undefined : draft;
 }
 
 /** Returns a run's origin and commands, which are equal for runs that differ only in how far they have played. */
@@ -93,20 +107,33 @@ export async function openLessonDraft(raftarium: Raftarium): Promise<void> {
   if (raftarium.store.getState().sheet !== 'make') raftarium.toggleSheet('make');
 }
 
-/** Removes the draft, also from the open run. */
-export function discardLessonDraft(raftarium: Raftarium): void {
-  raftarium.drafts.write(LESSON_EDIT_KEY, undefined);
+/** Removes the draft, also from the open run. Returns what `restoreLessonDraft` needs besides the file. */
+export function discardLessonDraft(raftarium: Raftarium): LessonEdit | undefined {
+  const edit = raftarium.drafts.read(LESSON_EDIT_KEY);
   if (findUnopenedLessonDraft(raftarium) === undefined)
     saveEditedDescription(raftarium, EMPTY_DESCRIPTION);
   else raftarium.drafts.write(LESSON_DRAFT_KEY, undefined);
+  raftarium.drafts.write(LESSON_EDIT_KEY, undefined);
+  return edit;
 }
 
-/** Shows the lesson as a learner sees it. Exit returns to the editor. */
+/** Opens a discarded draft again. If the editor's question was open, it still is. */
+export async function restoreLessonDraft(
+  raftarium: Raftarium,
+  file: string,
+  edit: LessonEdit | undefined,
+): Promise<void> {
+  raftarium.drafts.write(LESSON_EDIT_KEY, edit);
+  raftarium.drafts.write(LESSON_DRAFT_KEY, file);
+  await openLessonDraft(raftarium);
+}
+
+/** Shows the lesson as a new learner sees it, and stores nothing. Exit returns to the editor. */
 export function previewLessonAsLearner(raftarium: Raftarium, runDescription: RunDescription): void {
   // Leave any lesson in progress first, or it would continue in the author's run.
   stopTakingLesson(raftarium);
   const suspended = raftarium.captureRun();
-  openLessonStep(raftarium, runDescription, 0);
+  openLessonStep(raftarium, asTrialLesson(runDescription), 0);
   if (raftarium.run() !== suspended.position.run)
     raftarium.showDemonstration(suspended, { sheet: 'make' });
 }

@@ -70,6 +70,7 @@ export function decideKindOfEdit(raftarium: Raftarium, kind: 'correction' | 'new
   if (edit === undefined || description.lesson === undefined) return;
   if (kind === 'correction') return drafts.write(LESSON_EDIT_KEY, { ...edit, isDecided: true });
   const separate = asNewLesson(description, description.lesson);
-  drafts.write(LESSON_EDIT_KEY, newLessonEdit(separate));
+  // The draft comes first. Without its new ID, it would count as a correction if only the answer could be stored.
   saveEditedDescription(raftarium, separate);
+  drafts.write(LESSON_EDIT_KEY, newLessonEdit(separate));
 }

@@ -2,9 +2,15 @@
 import type { LessonStep } from '../../../../teaching/scenarios/lesson-steps.js';
 import type { Lesson, RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { builtInLessonOf } from '../../course/progress/built-in-lesson.js';
+import { findSameAnswer, hasOtherCorrectAnswer } from '../../course/progress/changed-question.js';
 import type { SharedStep } from '../../course/progress/lesson-edit.js';
 import { lessonIdOf, questionsOf } from '../../course/progress/lesson-id.js';
-import { isReplaced, isRewritten, questionOf } from '../../course/progress/matching-steps.js';
+import {
+  asksSomethingElse,
+  isReplaced,
+  isRewritten,
+  questionOf,
+} from '../../course/progress/matching-steps.js';
 import { resultVersionOf } from '../../course/progress/result-version.js';
 import {
   defaultStepId,
@@ -45,19 +51,19 @@ const correctIdOf = ({ answers }: LessonStep): number | null =>
   answers?.find(({ right }) => right)?.id ?? null;
 
 /**
- * True if a step no longer asks what students answered. A rewritten question stays the same one only with its answers, its
- * correct answer and its picture.
+ * True if a step no longer asks what students answered. A rewritten question stays the same one only with its answers and
+ * its picture.
  */
 function isAnotherQuestion(step: LessonStep, picture: () => string, shared: SharedStep): boolean {
-  const wording = wordingOf(step);
-  if (isReplaced(wording, shared)) return true;
-  if (!isRewritten(questionOf(wording), questionOf(shared))) return false;
-  const hasRewrittenAnswer = wording.answers.some((now) =>
-    shared.answers.some(({ id, text }) => id === now.id && isRewritten(now.text, text)),
+  const now = { ...wordingOf(step), correctId: correctIdOf(step) };
+  if (isReplaced(now, shared)) return true;
+  if (hasOtherCorrectAnswer(now, shared))
+    return asksSomethingElse({ ...now, picture: picture() }, shared);
+  if (!isRewritten(questionOf(now), questionOf(shared))) return false;
+  const hasRewrittenAnswer = shared.answers.some(({ id, text }) =>
+    isRewritten(findSameAnswer(now.answers, shared.answers, id)?.text ?? text, text),
   );
-  return (
-    hasRewrittenAnswer || correctIdOf(step) !== shared.correctId || picture() !== shared.picture
-  );
+  return hasRewrittenAnswer || picture() !== shared.picture;
 }
 
 /** Says whether students keep their answers to a shared question. Returns null if it is new or unchanged, or has lost an answer. */

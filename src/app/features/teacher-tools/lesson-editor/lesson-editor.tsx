@@ -43,6 +43,7 @@ import {
   findLessonEdit,
   LESSON_EDIT_KEY,
   markLessonShared,
+  type LessonEdit,
 } from '../../course/progress/lesson-edit.js';
 import { lessonPartsInEditor, stepsWithStartMoments } from './lesson-editing-parts.js';
 import { EditRejectionNotice, StepFields } from './lesson-editor-step.js';
@@ -53,6 +54,7 @@ import {
   openLessonDraft,
   reattachLessonDraft,
   previewLessonAsLearner,
+  restoreLessonDraft,
 } from './lesson-draft.js';
 import { LocalizedTextField } from './localized-text-field.js';
 import { findCustomLessonProblems } from '../../course/lesson/open-lesson.js';
@@ -63,7 +65,8 @@ import './lesson-editor.css';
 export function LessonEditorSheet() {
   const { raftarium } = useApp();
   useLayoutEffect(() => reattachLessonDraft(raftarium), [raftarium]);
-  const [file, setFile] = usePersistedDraft(LESSON_DRAFT_KEY);
+  const [file] = usePersistedDraft(LESSON_DRAFT_KEY);
+  const [discardedEdit, setDiscardedEdit] = useState<LessonEdit>();
   // Render again when the run description changes, because it determines whether the draft is open.
   useAppState(({ runDescription }) => runDescription);
   const closed = findUnopenedLessonDraft(raftarium)?.runDescription;
@@ -71,9 +74,8 @@ export function LessonEditorSheet() {
   const isLive = useAppState(({ liveSource }) => liveSource !== null);
   const isSimulated = !useIsRecorded() && !isLive;
   function changeDraft(restored: string | undefined): void {
-    if (restored === undefined) return discardLessonDraft(raftarium);
-    setFile(restored);
-    void openLessonDraft(raftarium);
+    if (restored === undefined) setDiscardedEdit(discardLessonDraft(raftarium));
+    else void restoreLessonDraft(raftarium, restored, discardedEdit);
   }
   return (
     <div className="lesson-editor">

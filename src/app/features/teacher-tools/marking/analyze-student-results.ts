@@ -64,6 +64,8 @@ export interface QuestionAndAnswerText {
   /** The text of the correct answer. Like `isRight`, it is null for a free-text question. */
   readonly correctAnswer: string | null;
   readonly isRight: boolean | null;
+  /** True if the student's edition did not have the question. */
+  readonly isAdded?: boolean;
   /** True if the correct answer is named by its number, because its text is not known. */
   readonly lacksCorrectText?: boolean;
   /**

@@ -7,6 +7,7 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { formatLogSheetHash } from '../../../urls/log-sheet-hash.js';
 import { pageBaseUrl } from '../../../urls/page-urls.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
+import { AnswerKeyChoice } from './answer-key-choice.js';
 import { averageMarkOf, countWrongAnswers } from './class-summary.js';
 import type { ResultRow, ResultTable } from './result-tables.js';
 import { useLessonWords } from '../../../ui/use-lesson-words.js';
@@ -22,13 +23,14 @@ export function AssignmentResults({
   /** The button that saves the table. */
   readonly children?: ReactNode;
 }): Markup {
-  const { heading, versions, rows } = table;
+  const { heading, versions, keys, rows } = table;
   const words = useLessonWords().check;
   const mark = useMemo(() => averageMarkOf(rows.map(({ result }) => result)), [rows]);
   const facts = [
     words.handedIn(rows.length),
     ...(mark === null ? [] : [words.average(mark.average.toFixed(1), mark.questions)]),
     ...versions.map(words.versionName),
+    ...keys.filter(({ isChosen }) => isChosen).map(({ number }) => words.keys.markedBy(number)),
   ];
   return (
     <section className="stack">
@@ -37,6 +39,7 @@ export function AssignmentResults({
         <p>{facts.join(' · ')}</p>
         {children}
       </div>
+      {keys.length > 0 && <AnswerKeyChoice keys={keys} />}
       <TableContent table={table} />
     </section>
   );
@@ -171,27 +174,29 @@ function AnswerList({
       </summary>
       {isOpen && isWordingUnknown && <p className="note">({words.check.unknownWording})</p>}
       <ol>
-        {(isOpen ? answers : []).map(({ key, question, answer, correctAnswer, isRight, logs }) => (
-          <li key={key}>
-            {question} <b>{answer ?? words.unknown}</b>{' '}
-            {isRight === true && <Check size={14} role="img" aria-label={words.isRight} />}
-            {isRight === false && <X size={14} role="img" aria-label={words.check.wrong} />}
-            {correctAnswer !== null && (
-              <p className="note">
-                {words.check.correctAnswer(correctAnswer)}{' '}
-                {logs && (
-                  <a
-                    href={`${pageBaseUrl()}${formatLogSheetHash({ question: logs, hidden: [] })}`}
-                    target="_blank"
-                    rel="noreferrer"
-                  >
-                    {openLogs}
-                  </a>
-                )}
-              </p>
-            )}
-          </li>
-        ))}
+        {(isOpen ? answers : []).map(
+          ({ key, question, answer, correctAnswer, isRight, isAdded, logs }) => (
+            <li key={key}>
+              {question} <b>{answer ?? (isAdded ? words.check.keys.notAsked : words.unknown)}</b>{' '}
+              {isRight === true && <Check size={14} role="img" aria-label={words.isRight} />}
+              {isRight === false && <X size={14} role="img" aria-label={words.check.wrong} />}
+              {correctAnswer !== null && (
+                <p className="note">
+                  {words.check.correctAnswer(correctAnswer)}{' '}
+                  {logs && (
+                    <a
+                      href={`${pageBaseUrl()}${formatLogSheetHash({ question: logs, hidden: [] })}`}
+                      target="_blank"
+                      rel="noreferrer"
+                    >
+                      {openLogs}
+                    </a>
+                  )}
+                </p>
+              )}
+            </li>
+          ),
+        )}
       </ol>
     </details>
   );

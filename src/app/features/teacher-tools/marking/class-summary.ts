@@ -2,13 +2,14 @@ import { greatest, group, mean, rollups } from 'd3';
 import { scoreLessonResult, type LessonResult } from '../../../../formats/lesson-result.js';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
 
-/** Averages the marks of results that count the same questions. Returns null if they count none. */
+/** Averages the marks of results. Returns null if they count no questions, or different numbers of them. */
 export function averageMarkOf(
   results: readonly LessonResult[],
 ): { readonly questions: number; readonly average: number } | null {
   const scores = results.map(scoreLessonResult);
   const questions = scores[0]?.questions ?? 0;
-  return questions === 0 ? null : { questions, average: mean(scores, ({ right }) => right) ?? 0 };
+  if (questions === 0 || scores.some((one) => one.questions !== questions)) return null;
+  return { questions, average: mean(scores, ({ right }) => right) ?? 0 };
 }
 
 /**

@@ -1,4 +1,4 @@
-import { group, greatest, least } from 'd3';
+import { group, least } from 'd3';
 import type { LessonResult } from '../../../../formats/lesson-result.js';
 import { normalizeName } from '../../../../teaching/log-questions/exercises/exercise-assignment.js';
 import type { CheckedSubmission } from './analyze-student-results.js';
@@ -21,6 +21,10 @@ function workOf({ result, solution }: CheckedSubmission, written = result.writte
 
 export const finishTimeOf = ({ result }: CheckedSubmission): number => result.finishedAt ?? 0;
 
+/** A copy from an older edition's link can be made later, but then has less of the attempt's work. */
+const byTimeOfWork = (a: CheckedSubmission, b: CheckedSubmission): number =>
+  finishTimeOf(a) - finishTimeOf(b) || (a.result.copiedAt ?? 0) - (b.result.copiedAt ?? 0);
+
 /**
  * Keeps one submission for each attempt under one name, ordered by time.
  *
@@ -36,11 +40,7 @@ export function distinctAttemptsOf<Submission extends CheckedSubmission>(
   // A copy that does not name its attempt may also lack the written answers.
   const namedWork = new Set(named.flatMap((one) => [workOf(one), workOf(one, [])]));
   const latest = [...group(named, ({ result }) => `${result.attempt} ${result.restarts}`)].flatMap(
-    ([, copies]) =>
-      greatest(
-        copies.toReversed(),
-        (one: Submission) => one.result.copiedAt ?? finishTimeOf(one),
-      ) ?? [],
+    ([, copies]) => copies.toSorted(byTimeOfWork).at(-1) ?? [],
   );
   const earliest = [...group(unnamed, (one) => workOf(one))].flatMap(([work, copies]) =>
     namedWork.has(work)

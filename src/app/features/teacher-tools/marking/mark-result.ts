@@ -1,3 +1,4 @@
+import { emptyProgress } from '../../../../formats/lesson-progress.js';
 import type { LessonResult } from '../../../../formats/lesson-result.js';
 import { formatExerciseTitle } from '../../../../i18n/catalogs/log-exercise.js';
 import { scenarioTitle } from '../../../../i18n/catalogs/scenarios.js';
@@ -13,6 +14,7 @@ import {
 import type { LocalizedText } from '../../../../teaching/scenarios/localized-text.js';
 import type { RunDescription } from '../../../../teaching/scenarios/run-description.js';
 import { SCENARIO_NAMES } from '../../../../teaching/scenarios/scenario-names.js';
+import { buildLessonResult } from '../../course/submit-result/build-result.js';
 import {
   describeAnswers,
   findLessonOfResult,
@@ -47,7 +49,7 @@ export interface MarkedResult extends CheckedSubmission {
 }
 
 /** Identifies a lesson, challenge or exercise, with the questions that count and their correct answers. */
-const answerKeyOf = ({ about, run, choices }: LessonResult): string =>
+const keyIdsOf = ({ about, run, choices }: LessonResult): string =>
   JSON.stringify([
     normalizeName(about),
     // A challenge may have the name of a lesson.
@@ -58,7 +60,7 @@ const answerKeyOf = ({ about, run, choices }: LessonResult): string =>
   ]);
 
 /** Adds the version to the answer key. Versions of a built-in lesson that ask the same questions count as one. */
-export const assignmentKeyOf = (result: LessonResult, answerKey = answerKeyOf(result)): string =>
+export const assignmentKeyOf = (result: LessonResult, answerKey = keyIdsOf(result)): string =>
   `${answerKey} ${normalizeName(result.sameAsVersion ?? result.version ?? '')}`;
 
 function headingOf(
@@ -93,7 +95,7 @@ function markResult(submission: CheckedSubmission, context: MarkingContext): Mar
   const versionLabel = version ?? (lesson?.version === undefined ? undefined : '1');
   // An exercise's heading already identifies its version, and the editor labels every new lesson as version 1.
   const isLabelled = exercise === undefined && (result.title === undefined || version !== '1');
-  const answerKey = answerKeyOf(result);
+  const answerKey = keyIdsOf(result);
   return {
     ...submission,
     heading: headingOf(result, title, context),
@@ -126,4 +128,15 @@ export function createResultMarker(
     cache.set(submission, marked);
     return marked;
   };
+}
+
+/** Marks a blank result of the lesson that the teacher has open, which gives its answer key. */
+export function markOpenLesson(
+  open: RunDescription | null | undefined,
+  language: Language,
+  mark: (submission: CheckedSubmission) => MarkedResult,
+): MarkedResult | undefined {
+  if (open?.lesson === undefined) return undefined;
+  const blank = buildLessonResult(open, (text) => localizeText(text, language), emptyProgress());
+  return mark({ line: '', result: { ...blank, studentName: '' }, solution: null });
 }

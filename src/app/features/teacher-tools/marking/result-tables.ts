@@ -1,11 +1,14 @@
 import { greatest, group } from 'd3';
 import type { QuestionAndAnswerText } from './analyze-student-results.js';
+import { listAnswerKeys, type KeyOption } from './answer-keys.js';
 import {
   findChallengeMismatches,
   findStudentsWithSameRun,
   type OriginalChallenge,
 } from './challenge-notes.js';
 import { distinctAttemptsOf, finishTimeOf, studentKeyOf } from './distinct-attempts.js';
+import { groupLinkedEditions } from './linked-editions.js';
+import { markByKey, withAnswerIdsOf } from './mark-by-key.js';
 import type { MarkedResult, MarkingContext } from './mark-result.js';
 import { withDistinctNames } from './table-names.js';
 
@@ -16,7 +19,7 @@ export interface ResultRow extends MarkedResult {
   readonly note: string | null;
 }
 
-/** The results of one assignment in which the same questions count and the same answers are right. */
+/** The results of one version of an assignment, in all its editions. */
 export interface ResultTable {
   readonly key: string;
   /** The table's name on the page. */
@@ -24,37 +27,51 @@ export interface ResultTable {
   /** The table's name in the CSV file. */
   readonly title: string;
   readonly versions: readonly string[];
+  /** The keys between which the teacher can choose. The list is empty if all editions have the same key. */
+  readonly keys: readonly KeyOption[];
   readonly rows: readonly ResultRow[];
 }
 
-/**
- * Groups results by assignment and version. The version does not count between results with lasting ids, nor for any
- * other result that has the version of one of them.
- */
-function groupByAssignment(
-  results: readonly MarkedResult[],
-): ReadonlyMap<string, readonly MarkedResult[]> {
-  const withLastingIds = new Set(
-    results.filter(({ result }) => result.hasLastingIds).map(({ assignmentKey }) => assignmentKey),
-  );
-  return group(results, ({ answerKey, assignmentKey }) =>
-    withLastingIds.has(assignmentKey) ? answerKey : assignmentKey,
-  );
+/** What the teacher has said about answer keys. */
+export interface KeySelection {
+  /** A blank result of the teacher's open lesson. It gets no row, but its key can be chosen. */
+  readonly open?: MarkedResult | undefined;
+  readonly chosenIds?: readonly string[] | undefined;
 }
 
 const lacksText = ({ lacksCorrectText }: QuestionAndAnswerText): boolean =>
   lacksCorrectText === true;
 
-/** Takes the text of a correct answer from another result in the table, if a result lacks it. */
-function withCorrectAnswerTexts(results: readonly MarkedResult[]): readonly MarkedResult[] {
-  if (!results.some(({ answers }) => answers.some(lacksText))) return results;
-  const known = results.flatMap(({ answers }) => answers.filter((one) => !lacksText(one)));
-  const texts = new Map(known.map(({ key, correctAnswer }) => [key, correctAnswer]));
-  const withText = (one: QuestionAndAnswerText): QuestionAndAnswerText =>
-    lacksText(one) ? { ...one, correctAnswer: texts.get(one.key) ?? one.correctAnswer } : one;
-  return results.map((one) =>
-    one.answers.some(lacksText) ? { ...one, answers: one.answers.map(withText) } : one,
-  );
+/** Takes the text of a correct answer from another result with the same key, if an attempt lacks it. */
+function withCorrectAnswerTexts(attempt: MarkedResult, all: readonly MarkedResult[]): MarkedResult {
+  if (!attempt.answers.some(lacksText)) return attempt;
+  const known = all
+    .filter(({ answerKey }) => answerKey === attempt.answerKey)
+    .flatMap(({ answers }) => answers.filter((one) => !lacksText(one)));
+  const withText = (one: QuestionAndAnswerText): QuestionAndAnswerText => {
+    const source = lacksText(one) ? known.find(({ key }) => key === one.key) : undefined;
+    return source === undefined ? one : { ...one, correctAnswer: source.correctAnswer };
+  };
+  return { ...attempt, answers: attempt.answers.map(withText) };
+}
+
+/** Marks an attempt by the chosen key, or else by its own. If a table has several keys, a note says which it was. */
+function markInTable(
+  attempt: MarkedResult,
+  keys: readonly KeyOption[],
+  words: MarkingContext['words'],
+): MarkedResult {
+  const own = keys.find(({ results }) => results.has(attempt));
+  if (own === undefined) return attempt;
+  const key = keys.find(({ isChosen }) => isChosen) ?? own;
+  const marked = key === own ? withAnswerIdsOf(key, attempt) : markByKey(key, attempt);
+  if (keys.length === 1) return marked;
+  const added = marked.answers.filter(({ isAdded }) => isAdded).length;
+  const notes = [
+    words.keys.markedBy(key.number),
+    ...(added > 0 ? [words.keys.unanswered(added)] : []),
+  ];
+  return { ...marked, notes: [...marked.notes, ...notes] };
 }
 
 /** Arranges a class's results in tables, sorted by heading. Each attempt has one row, and the rows are sorted by name. */
@@ -62,13 +79,27 @@ export function buildResultTables(
   results: readonly MarkedResult[],
   original: OriginalChallenge | null,
   { words, language }: Pick<MarkingContext, 'words' | 'language'>,
+  { open, chosenIds = [] }: KeySelection = {},
 ): readonly ResultTable[] {
   const collator = new Intl.Collator(language, { numeric: true });
   const sameRuns = findStudentsWithSameRun(results);
 
-  function buildTable(key: string, members: readonly MarkedResult[]): ResultTable {
-    const byStudent = group(withCorrectAnswerTexts(members), ({ result }) => studentKeyOf(result));
-    const students = [...byStudent.values()].map(distinctAttemptsOf);
+  function buildTable(linked: readonly MarkedResult[]): ResultTable {
+    const members = linked.filter((one) => one !== open);
+    const isByTeacher = members.some(({ result }) => result.title !== undefined);
+    const keys = isByTeacher
+      ? listAnswerKeys(
+          members,
+          linked.find((one) => one === open),
+          chosenIds,
+        )
+      : [];
+    const students = [...group(members, ({ result }) => studentKeyOf(result)).values()].map(
+      (copies) =>
+        distinctAttemptsOf(copies).map((one) =>
+          withCorrectAnswerTexts(markInTable(one, keys, words), members),
+        ),
+    );
     const mismatches = findChallengeMismatches(students.flat(), original);
     const rows = students.flatMap((attempts) =>
       attempts.map((one, i): ResultRow => {
@@ -91,15 +122,18 @@ export function buildResultTables(
     const hasVersion = versions.length > 0 || result?.exercise !== undefined;
     const version = hasVersion ? (result?.sameAsVersion ?? result?.version) : undefined;
     return {
-      key,
+      key: linked[0]!.assignmentKey,
       heading,
       title: version === undefined ? title : words.version(title, version),
       versions: [...new Set(versions)].toSorted(),
+      keys: keys.length > 1 ? keys : [],
       rows: rows.toSorted((a, b) => collator.compare(a.result.studentName, b.result.studentName)),
     };
   }
 
-  const tables = [...groupByAssignment(results)].map(([key, members]) => buildTable(key, members));
+  const tables = groupLinkedEditions(open === undefined ? results : [...results, open])
+    .filter(([first]) => first !== open)
+    .map(buildTable);
   return withDistinctNames(tables, words).toSorted((a, b) =>
     collator.compare(a.heading, b.heading),
   );

@@ -8,8 +8,9 @@ import type { Markup } from '../../../ui/jsx/jsx-runtime.js';
 import { textDraftKey } from '../../../store/state/drafts.js';
 import { usePersistedDraft } from '../../../ui/use-draft.js';
 import { loadBuiltInLessons, loadCourseTests } from '../../course/progress/syllabus.js';
+import { CHOSEN_KEYS } from './answer-key-choice.js';
 import { AssignmentResults } from './assignment-results.js';
-import { createResultMarker } from './mark-result.js';
+import { createResultMarker, markOpenLesson } from './mark-result.js';
 import { NO_RESULTS, ResultReader, type DamagedLine, type ParsedResults } from './parse-results.js';
 import { buildResultTables, type ResultTable } from './result-tables.js';
 import { SaveCsvButton } from './save-csv-button.js';
@@ -103,9 +104,17 @@ function useResultTables({ submissions, original }: ParsedResults): readonly Res
     const lessons = [...builtIn, ...tests, ...(open === null ? [] : [open])];
     return createResultMarker({ language, words, exerciseWords, scenarios, lessons });
   }, [builtIn, tests, open, language, words, exerciseWords, scenarios]);
+  const openEdition = useMemo(() => markOpenLesson(open, language, mark), [open, language, mark]);
+  const [chosenIds] = usePersistedDraft(CHOSEN_KEYS);
   return useMemo(
-    () => buildResultTables(submissions.map(mark), original, { words, language }),
-    [submissions, mark, original, words, language],
+    () =>
+      buildResultTables(
+        submissions.map(mark),
+        original,
+        { words, language },
+        { open: openEdition, chosenIds },
+      ),
+    [submissions, mark, original, words, language, openEdition, chosenIds],
   );
 }
 

@@ -122,6 +122,39 @@ it('A step of a finished lesson shows the saved answer, says why, and lets ← g
   expect(placeOf(page)).toEqual([0, 'complete', 1]);
 });
 
+it('A finished lesson takes no answer to a question that was passed over, even after a correction', () => {
+  const lesson = lessonOf([0, 1].map(question));
+  saveCurrentStep(lesson, 1);
+  saveLessonAnswer(lesson, 1, 0);
+  saveResultSeen(lesson);
+  for (const edition of [lesson, lessonOf([0, 1, 2].map(question))]) {
+    const page = newPage();
+    openLessonStep(page, edition, 0);
+    expect(placeOf(page)).toEqual([0, 'complete', null]);
+    saveLessonAnswer(edition, 0, 0);
+    expect(loadLessonProgress(edition).answers[0] ?? null).toBeNull();
+  }
+});
+
+it('A finished test lets no answer change when a question is added at its end', () => {
+  finished(true);
+  const longer = lessonOf([0, 1, 2, 3].map(question), true);
+  for (const step of [0, 3]) saveLessonAnswer(longer, step, 0);
+  expect(loadLessonProgress(longer).answers).toEqual({ 0: 1, 1: 1, 2: 1, 3: 0 });
+});
+
+it('A question that is asked again after Back says which answer counts', () => {
+  const [page, lesson] = [newPage(), lessonOf([0, 1].map(question))];
+  const hasNote = (): boolean => htmlOf(page).includes(enLessonUi.firstAnswer('No'));
+  openLessonStep(page, lesson, 0);
+  answerLessonQuestion(page, 1);
+  expect(hasNote()).toBe(false);
+  openLessonStep(page, lesson, 0);
+  expect(hasNote()).toBe(true);
+  answerLessonQuestion(page, 0);
+  expect(hasNote()).toBe(true);
+});
+
 it('A presented lesson hides the answers from the lecturer’s rehearsal', () => {
   const page = newPage();
   page.store.setState({ presenting: true });

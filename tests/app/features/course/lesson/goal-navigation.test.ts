@@ -89,3 +89,8 @@ it('Screen readers are not told of a timer that the goal has switched off', () =
   const { world } = state().moment;
   expect(describeCountdown(world.servers[0]!, world, en, areElectionsScripted(state()))).toBe('');
 });
+
+it('An attempt stays saved while a reload waits for the goal’s code', () => {
+  resumeLesson(createRaftarium({ seed: 1 }, returningVisitorPreferences), lesson);
+  expect(loadGoalAttempt(GOAL)?.moves).toEqual([CRASH]);
+});

@@ -52,9 +52,13 @@ function lessonWith(steps: readonly object[], fields: object = {}): RunDescripti
   return read.value.runDescription!;
 }
 
-const question = (ask: string, answers: readonly string[] = ['Yes', 'No']) => ({
+const question = (
+  ask: string,
+  answers: readonly string[] = ['Yes', 'No'],
+  correct = answers[0],
+) => ({
   ask,
-  answers: answers.map((say, i) => ({ say, right: i === 0 })),
+  answers: answers.map((say) => ({ say, right: say === correct })),
 });
 
 const chosenTexts = (lesson: RunDescription) =>
@@ -212,7 +216,11 @@ describe('An edited lesson', () => {
             const lessons = editions.map((edition) =>
               lessonWith(
                 edition.map(({ topic, hasTypo, answers }) =>
-                  question(`Is entry ${topic} ${hasTypo ? 'comitted' : 'committed'}?`, answers),
+                  question(
+                    `Is entry ${topic} ${hasTypo ? 'comitted' : 'committed'}?`,
+                    answers,
+                    'Yes',
+                  ),
                 ),
               ),
             );

@@ -1,5 +1,13 @@
 import * as fc from 'fast-check';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { createElement } from 'react';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import {
+  activeLessonStep,
+  answerLessonQuestion,
+} from '../../../../../src/app/features/course/lesson/lesson-runner.js';
+import { UnlessEditIsUndecided } from '../../../../../src/app/features/course/lesson/undecided-edit-gate.js';
+import { loadAllLanguages } from '../../../../../src/i18n/languages.js';
+import { renderInPage } from '../../../../support/render-in-page.js';
 import { findCustomLessonProblems } from '../../../../../src/app/features/course/lesson/open-lesson.js';
 import {
   findLessonEdit,
@@ -21,10 +29,16 @@ import {
   saveResultSeen,
 } from '../../../../../src/app/features/course/progress/progress-storage.js';
 import { resultVersionOf } from '../../../../../src/app/features/course/progress/result-version.js';
-import { discardLessonDraft } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-draft.js';
+import {
+  discardLessonDraft,
+  LESSON_DRAFT_KEY,
+  previewLessonAsLearner,
+  restoreLessonDraft,
+} from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-draft.js';
 import { decideKindOfEdit } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-edition.js';
 import { buildLessonResult } from '../../../../../src/app/features/course/submit-result/build-result.js';
 import { effectOnAnswers } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-ids.js';
+import { itemOfCurrentRun } from '../../../../../src/app/features/teacher-tools/class-editor/current-run-item.js';
 import { removeStep } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-removal.js';
 import { editorSteps } from '../../../../../src/app/features/teacher-tools/lesson-editor/lesson-editing-run.js';
 import {
@@ -52,6 +66,7 @@ import { markClass } from '../marking/marked-class.js';
 /* A teacher edits a lesson that students already have. */
 
 const clearStorage = () => stubBrowserStorage('{"localStorage":{},"sessionStorage":{}}');
+beforeAll(loadAllLanguages);
 beforeEach(clearStorage);
 
 const answersOf = (...texts: readonly string[]): readonly LessonAnswer[] =>
@@ -74,8 +89,9 @@ const fileWithoutIds = (steps: readonly object[], fields: object = { title: 'Wek
   ...fields,
 });
 
-/** Hands out the lesson as it is now, and returns its file. */
+/** Hands out the lesson as it is now, as a correction if the editor asks, and returns its file. */
 function share(page: Raftarium): unknown {
+  decideKindOfEdit(page, 'correction');
   markLessonShared(page.drafts, page.store.getState().runDescription);
   return JSON.parse(JSON.stringify(scenarioToJson(toRunDocument(page))));
 }
@@ -108,6 +124,11 @@ const answersAt = (page: Raftarium, index: number) => editorSteps(page)[index]!.
 
 function retypeAnswers(page: Raftarium, index: number, ...texts: readonly string[]): void {
   const answers = answersAt(page, index).map((one, i) => ({ ...one, say: texts[i] ?? one.say }));
+  updateStep(page, index, { answers });
+}
+
+function moveTick(page: Raftarium, index: number, to: number): void {
+  const answers = answersAt(page, index).map((one, i) => ({ ...one, right: i === to }));
   updateStep(page, index, { answers });
 }
 
@@ -160,7 +181,7 @@ describe.each([
       expect(read(lessonIn(after))).toBe(read(lessonIn(before)));
   });
 
-  it('keeps its results in one table until a question is replaced', async () => {
+  it('keeps its results in one table, with another key once a question is replaced', async () => {
     const [before, page] = finished();
     const lines = [lineOf(before, 'Ann')];
     updateStep(page, 0, { ask: 'Who will be the next leader?' });
@@ -171,7 +192,10 @@ describe.each([
     lines.push(lineOf(share(page), 'Cy'));
     const { tables } = await markClass(lines);
     const names = tables.map(({ rows }) => rows.map(({ result }) => result.studentName).join());
-    expect(names.toSorted()).toEqual(['Ann,Bo', 'Cy']);
+    expect(names).toEqual(['Ann,Bo,Cy']);
+    expect(tables[0]!.keys.map(({ results }) => results.size).toSorted((a, b) => a - b)).toEqual([
+      1, 2,
+    ]);
     expect(tables.flatMap(({ versions }) => versions)).not.toContain('1');
   });
 
@@ -262,6 +286,53 @@ describe.each([
     updateStep(page, 1, { ask: 'Has S2 voted?' });
     expect(effectsIn(page)).toEqual([null, 'asked-again']);
     expect(chosenTexts(share(page))).toEqual(['S2', undefined]);
+  });
+
+  it.each<[string, object]>([
+    ['one word of the question', { ask: 'Is it lost?' }],
+    ['the background', { say: 'Two servers have crashed.' }],
+  ])('asks again if the tick moves and %s changes', (_name, change) => {
+    const [, page] = finished();
+    updateStep(page, 1, change);
+    moveTick(page, 1, 1);
+    expect(effectsIn(page)).toEqual([null, 'asked-again']);
+    expect(chosenTexts(share(page))).toEqual(['S2', undefined]);
+  });
+
+  it('asks again if the tick moves in a later correction than the text', () => {
+    const [, page] = finished();
+    updateStep(page, 1, { ask: 'Is it lost?' });
+    saveCurrentStep(lessonIn(share(page)), 1);
+    moveTick(page, 1, 1);
+    expect(chosenTexts(share(page))).toEqual(['S2', undefined]);
+  });
+
+  it('keeps the answer to a corrected question if the tick follows its text', () => {
+    const [, page] = finished();
+    updateStep(page, 1, { ask: 'Can S1 rely on the entry?' });
+    retypeAnswers(page, 1, 'No', 'Yes');
+    moveTick(page, 1, 1);
+    expect(chosenTexts(share(page))).toEqual(['S2', 'No']);
+  });
+
+  it('is not handed out while the editor’s question is open', () => {
+    const [, page] = finished();
+    updateStep(page, 0, { ask: 'Who?' });
+    const props = { onLeave() {}, children: 'The link' };
+    const menu = () => renderInPage(page, createElement(UnlessEditIsUndecided, props));
+    markLessonShared(page.drafts, page.store.getState().runDescription);
+    expect(itemOfCurrentRun(page)).toBe('editUndecided');
+    expect([isAsking(page), menu().includes('The link')]).toEqual([true, false]);
+    decideKindOfEdit(page, 'correction');
+    expect(menu()).toContain('The link');
+  });
+
+  it('still has the editor’s question after its draft was discarded and restored', async () => {
+    const [, page] = finished();
+    updateStep(page, 0, { ask: 'Who?' });
+    const file = page.drafts.read(LESSON_DRAFT_KEY)!;
+    await restoreLessonDraft(page, file, discardLessonDraft(page));
+    expect(isAsking(page)).toBe(true);
   });
 
   it('hands in the words that the student answered, after two corrections', () => {
@@ -356,10 +427,49 @@ it.each(['write', 'leader'] as const)(
 const fileAsking = (ask: string, ...texts: readonly string[]) =>
   fileWithoutIds([{ ask, answers: answersOf(...texts), id: 7 }], { lesson: 'week' });
 
+it.each([
+  ['Two servers', 'Three servers', undefined],
+  ['2 servers', '3 servers', undefined],
+  ['It is safe', 'It is not safe', undefined],
+  ['The leadr', 'The leader', 'Nobody'],
+  ['A server', 'A running server', 'Nobody'],
+])(
+  'If a file changes a question, and its correct answer "%s" to "%s", the kept answer is %s',
+  (before, after, kept) => {
+    saveLessonAnswer(lessonIn(fileAsking('What does S1 need?', before, 'Nobody')), 0, 1);
+    expect(chosenTexts(fileAsking('What does S2 need?', after, 'Nobody'))).toEqual([kept]);
+  },
+);
+
+it.each([false, true])('Try it starts without answers, and stores none (test: %s)', (test) => {
+  const file = fileWithoutIds([SAFE], { title: 'Week 4', test });
+  saveLessonAnswer(lessonIn(file), 0, 1);
+  const stored = localStorage.getItem('raftarium.lessons');
+  const page = open(file);
+  const shown = () => page.store.getState().runDescription!;
+  for (const answer of [1, 0]) {
+    previewLessonAsLearner(page, shown());
+    expect(activeLessonStep(page.store.getState())?.phase).toBe('awaiting-answer');
+    answerLessonQuestion(page, answer);
+    expect(loadLessonProgress(shown()).answers).toEqual({ 0: answer });
+    page.exit();
+  }
+  expect(localStorage.getItem('raftarium.lessons')).toBe(stored);
+});
+
+it('A draft that does not open is not replaced, and replaces none', () => {
+  const newer = JSON.stringify({ raftarium: 999, title: 'From a later release' });
+  localStorage.setItem('raftarium.draft.lesson', JSON.stringify([newer]));
+  const page = write([SAFE]);
+  const own = page.drafts.read(LESSON_DRAFT_KEY);
+  updateRunDescription(page, { title: 'x'.repeat(100_000) });
+  expect(JSON.parse(localStorage.getItem('raftarium.draft.lesson')!)).toEqual([newer, own]);
+});
+
 it('A copied id carries an answer to a rewritten question only if that answer is still there', () => {
   saveLessonAnswer(lessonIn(fileAsking('Is it safe?', 'Yes', 'No')), 0, 1);
   const copies = [
-    fileAsking('Does S3 lead?', 'Later', 'No'),
+    fileAsking('Does S3 lead?', 'Yes', 'No', 'Later'),
     fileAsking('Does S3 lead?', 'Yes', 'Later'),
   ];
   expect(copies.map(chosenTexts)).toEqual([['No'], [undefined]]);
@@ -441,6 +551,8 @@ function playEdits(hasIds: boolean, edits: readonly { kind: string; a: number; b
   const given = new Map<unknown, unknown>();
   const tagsOfIds = new Map<number, unknown>();
   const replaced = new Set<unknown>();
+  // A question whose tick has moved gets no other change, and the reverse, because the two would make it a new one.
+  const [ticked, changed] = [new Set<unknown>(), new Set<unknown>()];
   function takeAsStudent(file: unknown, seed: number): void {
     const lesson = lessonIn(file);
     const all = stepsOfLesson(lesson.lesson!);
@@ -461,8 +573,13 @@ function playEdits(hasIds: boolean, edits: readonly { kind: string; a: number; b
     const at = b % answers.length;
     const change = (next: readonly LessonAnswer[]) => updateStep(page, index, { answers: next });
     const typo = (text: unknown) => (text as string).replace(/.$/u, 'abcdefg'[b % 7]!);
+    const isChange = ['correct', 'correct-answer', 'drop-answer', 'move'].includes(kind);
+    if (kind === 'tick' ? changed.has(seen) : isChange && ticked.has(seen)) continue;
+    if (kind === 'tick') ticked.add(seen);
+    else if (isChange) changed.add(seen);
     if (kind === 'correct') updateStep(page, index, { ask: typo(ask) });
-    else if (kind === 'correct-answer')
+    // Each typo replaces a whole character, which would make the correct answer another one.
+    else if (kind === 'correct-answer' && !answers[at]!.right)
       change(answers.with(at, { ...answers[at]!, say: typo(answers[at]!.say) }));
     else if (kind === 'add-answer' && answers.length < 4) change([...answers, newAnswer()]);
     // The first two answers stay, so that dropping others never replaces the question.

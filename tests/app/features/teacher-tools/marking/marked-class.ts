@@ -1,4 +1,7 @@
-import { createResultMarker } from '../../../../../src/app/features/teacher-tools/marking/mark-result.js';
+import {
+  createResultMarker,
+  markOpenLesson,
+} from '../../../../../src/app/features/teacher-tools/marking/mark-result.js';
 import { ResultReader } from '../../../../../src/app/features/teacher-tools/marking/parse-results.js';
 import {
   buildResultTables,
@@ -27,6 +30,7 @@ interface MarkedClass {
 export async function markClass(
   lines: readonly string[],
   lessons: readonly RunDescription[] = [],
+  { open, chosenIds }: { open?: RunDescription | undefined; chosenIds?: readonly string[] } = {},
 ): Promise<MarkedClass> {
   const { submissions, damaged } = (await newReader().read(lines.join('\n'), () => true))!;
   const words = enLessonUi.check;
@@ -37,7 +41,9 @@ export async function markClass(
     scenarios: enScenarios,
     lessons,
   } as const;
-  const tables = buildResultTables(submissions.map(createResultMarker(context)), null, context);
+  const mark = createResultMarker(context);
+  const selection = { open: markOpenLesson(open, 'en', mark), chosenIds };
+  const tables = buildResultTables(submissions.map(mark), null, context, selection);
   const sheet = toSpreadsheetRows(tables, damaged, words);
   const column = (heading: string) => sheet.slice(1).map((row) => row[sheet[0]!.indexOf(heading)]);
   return { tables, sheet, column };

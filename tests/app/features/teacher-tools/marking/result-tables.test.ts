@@ -106,10 +106,10 @@ describe('Results', () => {
     expect(new Set(sheet[0]).size).toBe(sheet[0]!.length);
   });
 
-  it('with lasting ids get separate tables if another answer is right', async () => {
+  it('with lasting ids share a table with two keys if another answer is right', async () => {
     const changed = { version: 'bbbb', choices: [{ ...WHO, correct: [1] }, WHEN] };
     const { tables } = await markAll({ hasLastingIds: true }, { hasLastingIds: true, ...changed });
-    expect(tables).toHaveLength(2);
+    expect(tables.map(({ keys }) => keys.length)).toEqual([2]);
   });
 
   it('without lasting ids stay out of the table of another version', async () => {
