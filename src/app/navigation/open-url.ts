@@ -71,10 +71,18 @@ async function openFirstRunFromUrl(raftarium: Raftarium): Promise<boolean> {
   return isOpen;
 }
 
+function isReload(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation');
+  return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
+}
+
 /** Restores a tab's runs, and sets aside those that do not open. */
 async function openRunFromUrlOrTab(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
   const restorer = new BrowserTabRestorer(raftarium, tab);
   const isOpen = await restoreTab(raftarium, tab, restorer);
+  // A hosted lesson is fetched again instead of being restored, and the results can be open over it too.
+  if (isReload() && raftarium.drafts.read(RESULTS_OPEN_DRAFT_KEY) === true)
+    raftarium.store.setState({ sheet: 'results' });
   if (restorer.unopened.length > 0) setRunsAside(restorer.unopened);
   raftarium.showProblems([
     ...raftarium.store.getState().problems,
@@ -89,10 +97,7 @@ async function restoreTab(
   savedTab: SavedBrowserTab,
   restorer: BrowserTabRestorer,
 ): Promise<boolean> {
-  const [navigation] = performance.getEntriesByType('navigation');
-  const isReload =
-    navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
-  const shouldRestore = isReload && canRestore(savedTab);
+  const shouldRestore = isReload() && canRestore(savedTab);
   await restorer.restoreFreePlayRuns();
   const openUrl = restorer.hasOwnRun ? openRunFromUrl : openFirstRunFromUrl;
   if (!shouldRestore && (await openUrl(raftarium))) return true;
@@ -127,8 +132,6 @@ async function restoreTab(
   if (shouldRestore && coversRun) await openRunFromUrl(raftarium);
   if (shouldRestore && raftarium.drafts.read(CLASS_EDITOR_OPEN_DRAFT_KEY) === true)
     raftarium.store.setState({ sheet: 'class' });
-  if (shouldRestore && raftarium.drafts.read(RESULTS_OPEN_DRAFT_KEY) === true)
-    raftarium.store.setState({ sheet: 'results' });
   if (shouldRestore && raftarium.drafts.read(UNREAD_LOGS_OPEN_DRAFT_KEY) === true)
     (await loadLogQuestions()).openLogSheetForRun(raftarium);
   return isOpen;
