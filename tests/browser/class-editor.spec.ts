@@ -32,6 +32,15 @@ test('Keys that follow Undo at once go into the restored text', async ({ app, pa
   await expect(page.locator('.class-editor-items li')).toHaveCount(1);
 });
 
+test('A double click adds the current run once', async ({ app, page }) => {
+  await addCrashOfLeader(app);
+  const items = page.locator('.class-editor-items li');
+  await button(page, editor.addRun).dblclick();
+  await expect(items).toHaveCount(2);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(items).toHaveCount(1);
+});
+
 test('A typed headline shows at once, and survives a reload, presenting and a second tab', async ({
   app,
   page,

@@ -8,6 +8,7 @@ import { useApp, useAppState, useLocalizedCatalog, useWords } from '../ui/app-co
 import { deleteSetAsideRun, readSetAsideRuns } from '../store/runs/set-aside-runs.js';
 import type { SavedRun } from '../store/runs/saved-browser-tab.js';
 import { downloadFile } from '../ui/download-file.js';
+import { ignoreDoubleClick } from '../features/course/lesson/ignore-double-click.js';
 import { hasUnfetchedFile } from './save-browser-tab.js';
 import { offerSetAsideRuns, openSetAsideRun } from './set-aside-offer.js';
 
@@ -39,10 +40,13 @@ export function LoadProblemsBanner() {
           {again}
         </button>
       )}
-      {offeredRun !== undefined && <SetAsideRunButtons run={offeredRun} />}
-      <button type="button" onClick={() => raftarium.showProblems([])}>
-        {offeredRun === undefined ? words.dismiss : words.setAside.later}
-      </button>
+      {offeredRun === undefined ? (
+        <button type="button" onClick={() => raftarium.showProblems([])}>
+          {words.dismiss}
+        </button>
+      ) : (
+        <SetAsideRunButtons run={offeredRun} />
+      )}
     </div>
   );
 }
@@ -55,7 +59,7 @@ function SetAsideRunButtons({ run }: { readonly run: SavedRun }) {
     offerSetAsideRuns(raftarium);
   }
   return (
-    <>
+    <div className="row">
       <button type="button" onClick={() => void openSetAsideRun(raftarium, run)}>
         {words.open}
       </button>
@@ -69,10 +73,13 @@ function SetAsideRunButtons({ run }: { readonly run: SavedRun }) {
           {words.save}
         </button>
       )}
-      <button type="button" onClick={deleteRun}>
+      <button type="button" onClick={ignoreDoubleClick(deleteRun)}>
         {words.delete}
       </button>
-    </>
+      <button type="button" onClick={() => raftarium.showProblems([])}>
+        {words.later}
+      </button>
+    </div>
   );
 }
 
