@@ -237,7 +237,7 @@ test('Unread text gets a question, and no answer or link until the user has answ
   await expect(page.locator('.menu:popover-open')).toHaveText(logSheet.unread.notShared);
   await page.keyboard.press('Escape');
 
-  await sheet.getByRole('button', { name: logSheet.unread.ignoreRest }).press('Enter');
+  await sheet.getByRole('button', { name: logSheet.unread.ignore }).press('Enter');
   await expect(sheet).toBeFocused();
   await expect(sheet.locator('.log-votes .result > button > b')).toHaveText([
     logSheet.no,
@@ -245,4 +245,33 @@ test('Unread text gets a question, and no answer or link until the user has answ
     logSheet.no,
   ]);
   await expect(page).toHaveURL(/#logs=1,1,2,2\/1,1,2\/1,1&crashed=1$/);
+});
+
+test('On a phone, a question’s button stays in view, and two logs get no answer about elections', async ({
+  app,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await app.open('/#logs=1/1/1');
+  const sheet = app.sheet();
+  await sheet.getByRole('textbox', { name: logSheet.logOf('S1') }).evaluate((element) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'node,voting,log\na,yes,1 1 2 2\nb,yes,1 1');
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  });
+  const answer = sheet.getByRole('button', { name: logSheet.unread.ignore });
+  await expect(answer).toBeInViewport({ ratio: 1 });
+  await sheet.getByText(logSheet.unread.others).scrollIntoViewIfNeeded();
+  await expect(answer).toBeInViewport({ ratio: 1 });
+
+  await answer.click();
+  await expect(sheet.locator('h1')).toHaveText(sentence('possible'));
+  await expect(sheet.getByText(logSheet.added.withheld)).toHaveCount(2);
+  await expect(sheet.locator('.log-votes, .committed, .may-be-lost')).toHaveCount(0);
+  await expect(sheet).not.toContainText('can win');
+  await expect(page).not.toHaveURL(/#/);
+
+  await sheet.getByRole('button', { name: logSheet.added.confirm(['S3']) }).click();
+  await expect(sheet.locator('.log-votes .result > button > b')).toHaveCount(3);
+  await expect(page).toHaveURL(/#logs=1,1,2,2\/1,1\/-/);
 });

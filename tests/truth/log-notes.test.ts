@@ -31,7 +31,7 @@ it.each([
   ['S1: [a][b] | S2: [a]', 'all were given term 1', '1 1 | 1 | -'],
   ['1 1 2\n1 2 3\n1', '“1 2 3” was read as a log', '1 1 2 | 1 2 3 | 1'],
   ['谁能当选？\n1 2\n1', '“谁能当选？” is not a log', '1 2 | 1 | -'],
-  ['Node,Log,Rack\nS1,1 2,r1\nS2,1,r1\nS3,1,r2', 'left out: “Rack”', '1 2 | 1 | 1'],
+  ['Node,Log,Port\nS1,1 2,81\nS2,1,82\nS3,1,83', 'left out: “Port”', '1 2 | 1 | 1'],
   ['7 8\nS1: 1 2\nS2: 1\nS3: 1', 'counts from 7 was read as indexes', '1 2 | 1 | 1'],
   ['S1,,1\nS2,,1\nS3,,2', 'each log starts at entry 1', '1 | 1 | 2'],
 ])('the note on %j says how the input was interpreted', (text, claim, logs) => {

@@ -24,6 +24,12 @@ const ADVICE: Readonly<Record<LogInputProblem['kind'], Advice>> = {
   'too-many-entries': [`1 2${' 2'.repeat(19)}`, 'the limit is 20', /( 2){19}$/, ''],
   'index-too-high': ['index: 901 902\nS1: 1 2', 'Subtract the same number', '901 902', '900 901'],
   'no-log-column': ['Node,Last index\nS1,2\nS2,1', 'has no logs', /.*/s, 'S1: 1 2\nS2: 1'],
+  'servers-as-columns': [
+    'S1,S2,S3\n1,1,1\n2,,',
+    'Give each server a row',
+    /.*/s,
+    'S1: 1 2\nS2: 1\nS3: 1',
+  ],
   'not-a-term': ['S1: 1 two', 'as a whole number', 'two', '2'],
   'no-terms': [
     'S1: [a][b] | S2: [a][x]',
@@ -63,7 +69,7 @@ const ADVICE: Readonly<Record<LogInputProblem['kind'], Advice>> = {
     'Server',
   ],
   'log-as-number': ['S1 term=3 log=2\nS2 term=3 log=1', 'in brackets', /log=2/, 'log=[1,2]'],
-  'bad-name': ['Ann\uE000: 1 2\nBo: 1', 'its own name', 'Ann\uE000', 'S1'],
+  'bad-name': ['Ann\uE000: 1 2\nBo: 1', 'its own name', /.*/s, 'S1: 1 2\nS2: 1'],
   'given-twice': ['S1: 1 2\nS2: 1\nS2: 1', 'Give each name and setting once', /S2: 1$/, 'S3: 1'],
   'entries-as-objects': [
     'S1: [{term: 1, op: a}, {term: 2, op: b}]',
@@ -71,7 +77,7 @@ const ADVICE: Readonly<Record<LogInputProblem['kind'], Advice>> = {
     /\[.*/,
     '1 2',
   ],
-  'unclear-empty-log': ['A 1 2\nB 1\nC 1\nx', 'Write - for one', 'x', 'x: -'],
+  'unclear-empty-log': ['A 1 2\nB 1\nC 1\ne', 'Write - for one', 'e', 'e: -'],
   'unclear-commands': ['S1: 1 x=1, 2\nS2: 1 x=1', 'Give every entry one command', ', 2', ', 2 x=2'],
   'bad-current-terms': [
     'index: 5 6\nS1: 1 2\ncurrentTerm: 0',

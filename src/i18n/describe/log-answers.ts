@@ -353,6 +353,7 @@ export function logHeadlinePhrases(question: LogQuestion, answer: LogAnswer) {
     ({ safety, holders }) => safety !== 'safe' && holders.length >= majorityOf(logs),
   );
   const assumed = earlierEntriesPhrases(question);
+  if (question.added) return [phrase('possible'), ...addedLogsPhrases(question), ...assumed];
   if (!entry) return [phrase('possible'), ...electablePhrases(question, answer), ...assumed];
   const { term, holders } = entry;
   const index = shownIndex(question, entry.index);
@@ -385,17 +386,24 @@ export function logParseNotePhrase(note: LogParseNote) {
     first: 'first' in note ? note.first : 0,
     columns: columns.map(quote),
     count: columns.length,
-    given: 'given' in note ? note.given : 0,
-    servers: 'names' in note ? namesOf(note, [...note.names.keys()]) : '',
   });
 }
 
 /** Quotes text that was not read, with its column and its server. */
 export function unreadTextPhrase(question: Named, { text, column, server }: UnreadText) {
   const written = column === undefined ? text : `${column}: ${text}`;
-  return server === undefined
-    ? phrase('unread-line', { written })
+  if (server === undefined) return phrase('unread-line', { written });
+  return written === question.names?.[server]
+    ? phrase('unread-name', { written })
     : phrase('unread-in-row', { written, server: nameOf(question, server) });
+}
+
+/** Says which logs the user has not given, and which answers are withheld for that reason. */
+export function addedLogsPhrases(question: LogQuestion) {
+  const { added } = question;
+  return added
+    ? [phrase('logs-added', { servers: namesOf(question, added), count: added.length })]
+    : [];
 }
 
 /** Says how a simulated run differs from the user's logs: it calls the servers S1, S2, …, and has no index 0. */
@@ -409,6 +417,7 @@ const shorten = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` 
 export type LogAnswerPhrase = PhrasesReturnedBy<{
   possibility: typeof possibilityPhrases;
   unread: typeof unreadTextPhrase;
+  added: typeof addedLogsPhrases;
   pair: typeof logPairPhrases;
   tenures: typeof tenurePhrases;
   vote: typeof logVotePhrase;

@@ -118,6 +118,8 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
     'These logs start at index {written}, and the limit is {maxFirstIndex}. Subtract the same number from every index.',
   'no-log-column':
     'This text has no logs, only values such as one index for each server. The answers need the term of every entry, as in “S1: 1 1 2”.',
+  'servers-as-columns':
+    'This table has a column for each server. Give each server a row instead, as in “S1: 1 1 2”.',
   'or-remark': '{advice} Write a remark in words at the end of its row, after //.',
   'not-a-term':
     '“{written}” was not understood. Write each term as a whole number from 1 to {maxTerm}, as in “S1: 1 1 2”.',
@@ -189,11 +191,11 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'outer-empty-log': 'A separator at the start or end of a line was read as adding an empty log.',
   'margin-skipped':
     'The dashes or empty cells before the logs were skipped, so each log starts at entry 1.',
-  'read-as-servers': 'These names were read as servers: {servers}.',
   'empty-row-skipped': 'An empty row was skipped. Write - for an empty log.',
   'columns-skipped': '{count|This column was|These columns were} left out: {columns}.',
   'line-skipped': '“{written}” is not a log, and was skipped.',
   'unread-line': '“{written}”',
+  'unread-name': '“{written}”, which may not be the name of a voting server',
   'unread-in-row': '“{written}”, in the row of {server}',
   'read-as-leader': 'The server marked “{written}” was taken to be the leader now.',
   'read-as-crashed': 'The server marked “{written}” was taken to be down now.',
@@ -206,6 +208,6 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'term-second': 'The second number of each pair was read as the term.',
   'names-in-run': 'A run calls these servers {servers}, in the order of their rows.',
   'indexes-in-run': 'A run counts entries from 1, so your entry 0 is its entry 1.',
-  completed:
-    '{given|Two empty logs were|An empty log was} added to make three servers. That does not change whether your {given|log|logs} can occur, but it does affect elections and safety.',
+  'logs-added':
+    'A cluster needs three servers. Elections and safety also depend on the {count|log|logs} of {servers}, which you have not given.',
 });

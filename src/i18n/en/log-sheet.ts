@@ -31,13 +31,20 @@ export const enLogSheet = {
   correctFirst: 'There is no answer until the input is corrected.',
   unread: {
     title: 'Does this text change the answers?',
-    why: 'The highlighted text was not read, so there is no answer yet.',
+    why: 'The highlighted text cannot be checked, so there is no answer yet.',
     crashes: 'If it says that a server is down, mark that server:',
     others:
-      'Remove a server that does not vote, such as a learner, with its ×. At least three must remain. If a log lacks entries, such as those in a snapshot, add them.',
-    ignore: 'No, ignore it',
-    ignoreRest: 'Ignore the rest, and answer',
-    notShared: 'These logs can be shared once you have checked the highlighted text.',
+      'If a row is not a voting server, such as a learner or a heading, remove it with its ×. At least three must remain. If a log lacks entries, such as those in a snapshot, add them.',
+    ignore: 'Answer for the logs as shown',
+    notShared: 'These logs can be shared once you have checked what is highlighted.',
+  },
+  added: {
+    mark: 'not given',
+    withheld: 'To get this answer, type each missing log, or confirm that it is empty.',
+    confirm: (servers: readonly string[]) =>
+      servers.length === 1
+        ? `${servers[0]}’s log is empty`
+        : `The logs of ${servers.join(' and ')} are empty`,
   },
   earlierEntries: (count: number) => (count === 1 ? '1 earlier entry' : `${count} earlier entries`),
   working: 'Working out the answer…',

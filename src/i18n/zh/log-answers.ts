@@ -109,6 +109,7 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
     '这些日志从索引 {written} 开始，起始索引最大只能是 {maxFirstIndex}。请把每个索引都减去同一个数。',
   'no-log-column':
     '这段文字里没有日志，每台服务器只有索引之类的单个值。回答需要每个条目的任期，例如“S1: 1 1 2”。',
+  'servers-as-columns': '这张表里每台服务器占一列。请改为每台服务器占一行，例如“S1: 1 1 2”。',
   'or-remark': '{advice}备注请用文字写在行尾，前面加 //。',
   'not-a-term': '无法理解“{written}”。任期请写成 1 到 {maxTerm} 的整数，例如“S1: 1 1 2”。',
   'no-terms':
@@ -170,11 +171,11 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'pairs-as-logs': '每对数字按一份含两个条目的日志读取，而不是最后的任期和索引。',
   'outer-empty-log': '行首或行尾的分隔符之外按一份空日志读取。',
   'margin-skipped': '已跳过日志前的横线或空单元格，每份日志都从条目 1 开始。',
-  'read-as-servers': '这些名称按服务器读取：{servers}。',
   'empty-row-skipped': '已跳过空行。空日志请写作 -。',
   'columns-skipped': '已略去的列：{columns}。',
   'line-skipped': '“{written}”不是日志，已跳过。',
   'unread-line': '“{written}”',
+  'unread-name': '“{written}”，它未必是投票服务器的名称',
   'unread-in-row': '{server} 所在行的“{written}”',
   'read-as-leader': '标有“{written}”的服务器已视为当前的领导者。',
   'read-as-crashed': '标有“{written}”的服务器已视为当前处于宕机状态。',
@@ -185,6 +186,6 @@ export const zhLogAnswers = defineChineseTemplates<LogAnswerPhrase>()({
   'term-second': '每对数字中的第二个按任期读取。',
   'names-in-run': '在运行中，这些服务器按行的顺序称为 {servers}。',
   'indexes-in-run': '运行中的条目从 1 开始编号，所以你的条目 0 在运行中是条目 1。',
-  completed:
-    '已补上空日志，凑足三台服务器。这不影响所给日志能否出现，但会影响谁能当选、哪些条目安全。',
+  'logs-added':
+    '集群至少需要三台服务器。谁能当选、哪些条目安全，还取决于 {servers} 的日志，而你没有给出。',
 });

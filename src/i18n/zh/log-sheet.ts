@@ -30,13 +30,17 @@ export const zhLogSheet: LogSheetWords = {
   correctFirst: '改正输入后才有答案。',
   unread: {
     title: '这些文字会改变答案吗？',
-    why: '高亮的文字没有被读取，所以还没有答案。',
+    why: '无法核对高亮的文字，所以还没有答案。',
     crashes: '如果文字说某台服务器已宕机，请勾选它：',
     others:
-      '不投票的服务器（如学习者）请点 × 移除，但至少要留下三台。如果日志缺少条目（如快照中的条目），请补上。',
-    ignore: '不会，忽略它们',
-    ignoreRest: '忽略其余文字，给出答案',
-    notShared: '确认高亮的文字之后，才能分享这些日志。',
+      '如果某一行不是投票的服务器（如学习者或表头），请点 × 移除，但至少要留下三台。如果日志缺少条目（如快照中的条目），请补上。',
+    ignore: '按显示的日志给出答案',
+    notShared: '确认高亮的内容之后，才能分享这些日志。',
+  },
+  added: {
+    mark: '未给出',
+    withheld: '输入缺少的日志，或确认它为空之后，才有这个答案。',
+    confirm: (servers) => `${servers.join('、')} 的日志为空`,
   },
   earlierEntries: (count) => `之前的 ${count} 个条目`,
   working: '正在计算答案…',

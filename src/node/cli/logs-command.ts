@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { logDemoScenarioWords } from '../../i18n/catalogs/witness.js';
 import {
+  addedLogsPhrases,
   electablePhrases,
   electionTermPhrases,
   entryVerdictPhrases,
@@ -69,21 +70,23 @@ export async function runLogsCommand(
   const isStdin = argument === STDIN_FILE_NAME;
   const input = isStdin ? await readInputFile(argument, TEXT_LIMIT) : { text: argument };
   if ('error' in input) return refuse(`Standard input: ${input.error}`);
-  // If standard input is empty, - has its other meaning: one empty log.
-  const parsed = parseLogs(input.text.trim() === '' ? argument : input.text);
+  if (isStdin && input.text.trim() === '') return refuse(words.emptyInput);
+  const parsed = parseLogs(input.text);
   if ('problem' in parsed && !isStdin && existsSync(argument)) return refuse(words.file(argument));
   if ('problem' in parsed)
     return refuse(say(logProblemPhrase(parsed.problem, LOG_QUESTION_LIMITS)));
 
   const { question, notes } = parsed;
   const unread = (question.unread ?? []).map((text) => say(unreadTextPhrase(question, text)));
+  const guesses = notes.map((note) => say(logParseNotePhrase(note)));
   if (unread.length > 0 && !args.includes(IGNORE_UNREAD))
-    return refuse(words.unread(unread, serverInUnreadText(question)));
+    return refuse([...guesses, words.unread(unread, serverInUnreadText(question))].join('\n'));
 
   const answer = answerLogQuestion(question);
   const read = [
-    ...notes.map((note) => say(logParseNotePhrase(note))),
+    ...guesses,
     ...unread.map(words.ignored),
+    ...(answer.possible ? addedLogsPhrases(question).map((one) => words.added(say(one))) : []),
   ];
   for (const sentence of read) err(sentence);
   if (args.includes('--json')) {
@@ -122,15 +125,17 @@ function toJsonReport(question: LogQuestion, answer: LogAnswer): object {
   const whole = withEarlierEntries(question, answer);
   return {
     possible: true,
-    electable: answer.elections.flatMap(({ candidate, wins }) =>
-      wins ? serverName(candidate) : [],
-    ),
+    ...(!question.added && {
+      electable: answer.elections.flatMap(({ candidate, wins }) =>
+        wins ? serverName(candidate) : [],
+      ),
+      safe: answer.entries.flatMap(({ index, term, safety }) =>
+        safety === 'safe' ? { index: index + firstIndex - 1, term } : [],
+      ),
+    }),
     ...(question.names && {
       names: Object.fromEntries(question.names.map((name, server) => [serverName(server), name])),
     }),
-    safe: answer.entries.flatMap(({ index, term, safety }) =>
-      safety === 'safe' ? { index: index + firstIndex - 1, term } : [],
-    ),
     // Programs that read this run expect only key-value commands.
     run: scenarioToJson(
       scenarioFromTenures(
@@ -153,7 +158,8 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
   const drawing = [
     ...(firstIndex === 1 ? [] : [`index: ${indexes.join(' ')}`]),
     ...logs.map(
-      (log, server) => `${userEnteredServerName(question, server)}: ${log.join(' ') || '-'}`,
+      (log, server) =>
+        `${userEnteredServerName(question, server)}: ${log.join(' ') || (question.added?.includes(server) ? '?' : '-')}`,
     ),
     '',
   ];
@@ -168,6 +174,13 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
   const tenures = pairTenuresWithPriorLogs(logs.length, whole.tenures).map(
     ([before, tenure]) => `  ${say(...tenurePhrases(before, tenure, whole.question))}`,
   );
+  const occurrence = [
+    ...drawing,
+    ...earlierEntriesPhrases(question).map((one) => say(one)),
+    say(...possibilityPhrases(question, answer, whole.tenures)),
+    ...tenures,
+  ];
+  if (question.added) return occurrence;
   const elections = answer.elections.flatMap((election) => [
     `  ${say(...logElectionPhrases(question, election))}`,
     ...election.votes
@@ -178,10 +191,7 @@ function formatReport(question: LogQuestion, answer: LogAnswer): readonly string
     say(...entryVerdictPhrases(question, answer, range)),
   );
   return [
-    ...drawing,
-    ...earlierEntriesPhrases(question).map((one) => say(one)),
-    say(...possibilityPhrases(question, answer, whole.tenures)),
-    ...tenures,
+    ...occurrence,
     '',
     say(...electablePhrases(question, answer), ...electionTermPhrases(question, answer)),
     ...elections,
@@ -202,18 +212,21 @@ const words = {
 
 Write the term of each entry, with | between the logs and - for an empty log: at most ${maxServers} logs of ${maxEntries} entries, with terms up to ${maxTerm}.
 You can add "| currentTerm: 4", "| leader: S1" and "| crashed: S2 S3". Logs can have names, as in "(a) 1 1 2 | (b) 1 1", or be a pasted table.
-A lone - reads the logs from standard input. If that is empty, it means one empty log.
+A lone - reads the logs from standard input. With fewer than three logs, the only answer is whether they can occur.
 --json prints the answer as JSON; its "run" is a scenario file that leads from empty disks to these logs.
-${IGNORE_UNREAD} answers although some text, such as a remark or a column, was not read.
+${IGNORE_UNREAD} answers although some text, such as a remark, a column or a name, cannot be checked.
 
 The exit code is 2 if the logs cannot be read or if unread text could change an answer, and otherwise 0, even if they cannot occur.`,
   unread: (texts: readonly string[], server: string) =>
     [
-      'There is no answer, because this text was not read and could change it:',
+      'There is no answer, because this text cannot be checked and could change it:',
       ...texts.map((text) => `  ${text}`),
-      `If it says that a server is down, add a line such as “crashed: ${server}”. Delete the row of a server that does not vote, and add any entries that a log lacks.`,
+      `If it says that a server is down, add a line such as “crashed: ${server}”. Delete any row that is not a voting server, and add any entries that a log lacks.`,
       `Then, or if the text does not matter, add ${IGNORE_UNREAD}.`,
     ].join('\n'),
+  emptyInput: `Standard input is empty. Give the logs there, or in quotes: ${example}`,
+  added: (missing: string) =>
+    `${missing} For those answers, give three logs, with - for an empty one.`,
   ignored: (text: string) => `Ignored: ${text}`,
   unknownOption: (option: string) => `There is no option ${option}. See --help.`,
   file: (name: string) =>

@@ -42,9 +42,18 @@ export interface LogQuestion {
   readonly firstIndex?: number;
   /** While this is set, the question must be neither answered nor shared. Only the user can say that it is complete. */
   readonly unread?: readonly UnreadText[];
+  /**
+   * The servers that were given empty logs to make three. While this is set, the question must not be shared, and has no
+   * answer about elections or safety.
+   */
+  readonly added?: readonly number[];
 }
 
-/** Text that the reader left out, and that could change an answer, as `lost power` does. */
+/** True until the user has dealt with all unread text and all added logs. */
+export const needsConfirmation = ({ unread, added }: LogQuestion): boolean =>
+  (unread ?? added) !== undefined;
+
+/** Text that the reader cannot check, and that could change an answer, as `lost power` or the name `learner` does. */
 export interface UnreadText {
   readonly text: string;
   /** The title of its column, if it is a cell. */
@@ -219,6 +228,7 @@ export interface LogInputProblem {
     | 'too-many-entries'
     | 'index-too-high'
     | 'no-log-column'
+    | 'servers-as-columns'
     | 'not-a-term'
     | 'no-terms'
     | 'terms-missing'
@@ -268,11 +278,6 @@ export type LogParseNote =
   | { readonly kind: 'crashed-as-log'; readonly text: string }
   | { readonly kind: 'first-column-as-names' | 'first-column-as-terms' | 'named-by-order' }
   | { readonly kind: 'pairs-as-logs' | 'outer-empty-log' | 'margin-skipped' }
-  /**
-   * The row labels are arbitrary words and were read as server names. A remark such as `Note: 2` may therefore have
-   * been read as a log.
-   */
-  | { readonly kind: 'read-as-servers'; readonly names: readonly string[] }
   | { readonly kind: 'empty-row-skipped' }
   /** The columns with these titles cannot change an answer. */
   | { readonly kind: 'columns-skipped'; readonly columns: readonly string[] }
@@ -287,9 +292,7 @@ export type LogParseNote =
   /** Which number of each pair, such as `(3,2)`, was read as the term. */
   | { readonly kind: 'term-first' | 'term-second' }
   /** Every log counts up, so its numbers could have been meant as indexes. */
-  | { readonly kind: 'numbers-as-terms' }
-  /** Empty logs were added after the `given` ones, to make three. */
-  | { readonly kind: 'completed'; readonly given: number };
+  | { readonly kind: 'numbers-as-terms' };
 
 export type ParsedLogs =
   | { readonly question: LogQuestion; readonly notes: readonly LogParseNote[] }

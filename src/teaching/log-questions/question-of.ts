@@ -11,6 +11,7 @@ interface QuestionFields {
   readonly differentCommands?: LogQuestion['differentCommands'] | undefined;
   readonly firstIndex?: number | undefined;
   readonly unread?: LogQuestion['unread'] | undefined;
+  readonly added?: LogQuestion['added'] | undefined;
 }
 
 /** Builds a `LogQuestion` without undefined or empty fields, and notes any conflict between its commands. */
@@ -24,6 +25,7 @@ export function questionOf({
   differentCommands: stated,
   firstIndex = 1,
   unread = [],
+  added = [],
 }: QuestionFields): LogQuestion {
   const commands = logs.map((log, server) => log.map((_, i) => typed[server]?.[i] ?? ''));
   const hasCommands = commands.flat().some(Boolean);
@@ -39,6 +41,7 @@ export function questionOf({
     ...(differentCommands !== undefined && { differentCommands }),
     ...(firstIndex !== 1 && { firstIndex }),
     ...(unread.length > 0 && { unread }),
+    ...(added.length > 0 && { added }),
   };
 }
 

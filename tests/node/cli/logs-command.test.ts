@@ -165,17 +165,27 @@ describe('raftarium logs', () => {
     expect(await run('-')).toEqual(await run(text));
   });
 
-  it.each(['', '\r\n'])('takes - as one empty log when standard input is %j', async (text) => {
+  it.each(['', '\r\n'])('refuses the standard input %j', async (text) => {
     const reading = vi.spyOn(process.stdin, Symbol.asyncIterator);
     onTestFinished(() => reading.mockRestore());
     reading.mockImplementation(() => Readable.from([Buffer.from(text)])[Symbol.asyncIterator]());
-    const { code, out } = await run('-', '--json');
-    expect(code).toBe(0);
-    expect(JSON.parse(out)).toMatchObject({
-      possible: true,
-      electable: ['S1', 'S2', 'S3'],
-      safe: [],
-    });
+    const err: unknown = expect.stringContaining('is empty');
+    expect(await run('-', '--json')).toEqual({ code: 2, out: '', err });
+  });
+
+  it.each([[[]], [['--json']], [['--ignore-unread']]])(
+    'says of two logs only whether they can occur (%j)',
+    async (flags) => {
+      const { code, out, err } = await run('Leader: 1 1 2 2 | Follower: 1 1', ...flags);
+      expect(code).toBe(0);
+      expect(out).toMatch(/These logs can occur|"possible":true/);
+      expect(out).not.toMatch(/can win|is safe|are safe|"electable"|"safe"/);
+      expect(err).toContain('the log of S3, which you have not given');
+    },
+  );
+
+  it('answers all questions once the third log is given as empty', async () => {
+    expect(await jsonOf('Leader: 1 1 2 2 | Follower: 1 1 | S3: -')).toHaveProperty('electable');
   });
 
   it('says how to read a file when given its name', async () => {

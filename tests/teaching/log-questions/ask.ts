@@ -52,12 +52,16 @@ export const unreadTextsOf = ({ unread = [] }: LogQuestion): readonly string[] =
       .join(' '),
   );
 
-/** Returns the logs of a text with the kinds of its notes, and `unread` if it raises a question, or else its problem. */
+/** Returns the logs of a text with the kinds of its notes, `unread` or `completed` if it raises a question, or else its problem. */
 export function summarizeReading(text: string): string {
   const parsed = parseLogs(text);
   if ('problem' in parsed) return `${parsed.problem.kind} in line ${parsed.problem.line}`;
   const unread = parsed.question.unread ? ['unread'] : [];
-  return [formatLogs(parsed.question), ...unread, ...parsed.notes.map(({ kind }) => kind)].join(
-    '; ',
-  );
+  const added = parsed.question.added ? ['completed'] : [];
+  return [
+    formatLogs(parsed.question),
+    ...unread,
+    ...parsed.notes.map(({ kind }) => kind),
+    ...added,
+  ].join('; ');
 }

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { AppState } from '../state/app-state.js';
+import { needsConfirmation } from '../../../teaching/log-questions/log-question.js';
 import {
   LOG_ANSWER_NAMES,
   type LogAnswerName,
@@ -36,9 +37,11 @@ export function createLogSheetActions({ getState: get, setState: set }: StoreApi
 export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null =>
   sheet === 'logs' ? logSheet : null;
 
-/** True while the open sheet asks about unread text. Until the user answers, its logs have no link. */
-export const asksAboutUnreadText = (state: AppState): boolean =>
-  visibleLogSheet(state)?.question.unread !== undefined;
+/** True while the open sheet asks about unread text or an added log. Until the user answers, its logs have no link. */
+export const asksAboutUnreadText = (state: AppState): boolean => {
+  const sheet = visibleLogSheet(state);
+  return sheet !== null && needsConfirmation(sheet.question);
+};
 
 /** The code of the open exercise; otherwise null. */
 export const visibleExerciseCode = ({ sheet, exerciseCode }: AppState): string | null =>

@@ -1,5 +1,5 @@
 /* Chooses one format for the whole text. The format says where each row ends. */
-import { isFollower, isServerName } from './log-labels.js';
+import { isFollower, isServerName, SERVER_KEYWORD_PATTERN } from './log-labels.js';
 import {
   areConsecutiveNumbers,
   hasNoEntries,
@@ -51,27 +51,41 @@ const combine = (readings: readonly RowsWithNotes[]): RowsWithNotes => ({
   notes: readings.flatMap(({ notes }) => notes),
 });
 const readOneRow: Format = (line) => ({ rows: [rowOf(line)], notes: [] });
-const dashIfEmpty = (log: string) => (log.trim() === '' ? '-' : log);
 
 /* Plain text: `1 1 2 | 1 1 | 1 3`, or a log on each line */
 
 const STARTS_WITH_LOG = /^(?:\W*logs *:)?\P{L}*[\d[]/iu;
-/** Matches a separator between logs on one line: `|`, `;`, ` / `, or the gap before a label such as `S2:`. */
-const SEPARATOR = /[|;]| \/ |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))/iu;
+/** Matches a separator between logs on one line: `|`, `;`, ` / `, or the gap before `S2:` or `S2 [1, 2]`. */
+const SEPARATOR = new RegExp(
+  String.raw`[|;]| / |(?<=[\d\]-])(?:, *(?=\p{L}+\d* *:(?!=))| +(?=S\d *:))|(?<=\])(?:,? and |, *| +)(?=(?:[sn]|${SERVER_KEYWORD_PATTERN} ?)\d *\[)|(?<=^[a-z] \[.*\])(?:,? and |, *)(?=[a-z] \[)`,
+  'iu',
+);
 const partsOf = ({ text }: Line) => text.split(SEPARATOR);
 
 function readParts(line: Line, readPart: Format): RowsWithNotes {
   const parts = partsOf(line);
   if (parts.length === 1) return readPart(line);
-  const outerBars = [parts[0], parts.at(-1)].filter((part) => part?.trim() === '').length;
-  const mayBeBorder = outerBars > 0 && parts.length > 3;
   // Reject `| 1 | 1 | 2 |` as ambiguous: it could be five logs (two of them empty), three logs, or one table row.
-  if (mayBeBorder && line.text.startsWith('| ') && line.text.endsWith(' |'))
+  if (parts.length > 3 && line.text.startsWith('| ') && line.text.endsWith(' |'))
     throw new LogParseError('unclear-empty-log', line);
-  const { rows, notes } = combine(
-    parts.map((part) => readPart({ ...line, text: dashIfEmpty(part) })),
+  return readBetweenSeparators(line, parts, readPart);
+}
+
+/** An empty part is an empty log. At either end of the line, it may instead be the outside of a border. */
+function readBetweenSeparators(
+  line: Line,
+  parts: readonly string[],
+  readPart: Format,
+): RowsWithNotes {
+  return combine(
+    parts.map((part, i) => {
+      if (part.trim() !== '') return readPart({ ...line, text: part });
+      const row = rowOf({ ...line, text: '-' });
+      if (i > 0 && i < parts.length - 1) return { rows: [row], notes: [] };
+      const impliedBy = line.text.trim().at(i === 0 ? 0 : -1)!;
+      return { rows: [{ ...row, impliedBy }], notes: [{ kind: 'outer-empty-log' }] };
+    }),
   );
-  return { rows, notes: mayBeBorder ? [...notes, { kind: 'outer-empty-log' }] : notes };
 }
 
 /* A table: `| S1 | 1 | 1 | 2 |` on several lines */
@@ -124,8 +138,9 @@ const isAddress = (text: string) =>
   /^[\d,/-]+$/.test(text.trim()) && !SLASHED_PAIRS.test(text.trim());
 
 function readAddress(part: Line): RowsWithNotes {
-  const logs = isAddress(part.text) ? part.text.split('/').map(dashIfEmpty) : [part.text];
-  return { rows: logs.map((text) => rowOf({ ...part, text })), notes: [] };
+  return isAddress(part.text)
+    ? readBetweenSeparators(part, part.text.split('/'), readOneRow)
+    : readOneRow(part);
 }
 
 /* A list of lists: `[[1, 1, 2], [1, 1], [1, 3]]` */

@@ -1,5 +1,5 @@
 /* Finds the rows of indexes, such as one under each log, and a heading row that names the column of logs. */
-import { countRowEntries, filledCellsOf, parseTermCell } from './log-entries.js';
+import { countRowEntries, filledCellsOf } from './log-entries.js';
 import {
   isFreeFormName,
   containsKeyword,
@@ -31,6 +31,7 @@ export const WORD_BEFORE_INDEX =
 const SECOND_NAME = /^\D*2\W?$|^\W?b\W?$/i;
 const firstColumnCountsUp = (rows: readonly Row[]) =>
   rows.length > 1 && areConsecutiveNumbers(rows.map((row) => wordsOf(row)[0] ?? ''));
+const hasEmptyCorner = ({ label, body }: Row): boolean => label === '' && /^ *[\t,]/.test(body);
 const areNamed = (logs: readonly Row[]) => logs.every(({ label }) => label !== '');
 
 export function splitOffHeading(headingRows: readonly Row[], logRows: readonly Row[]): Table {
@@ -45,8 +46,9 @@ export function splitOffHeading(headingRows: readonly Row[], logRows: readonly R
   if (kind === 'heading') return readHeading(first, others);
   const doubtful = kind === 'probably-log' ? first : all.find((row) => mayNumberOtherRow(row, all));
   if (doubtful) {
-    const isUnclear = kind === 'probably-log' && isUnlikeLogs(first, others);
-    const asked = isUnclear ? [{ ...noteSkipped(first.text), row: 0 }] : [];
+    const asked = looksLikeLog(doubtful, all)
+      ? []
+      : [{ ...noteSkipped(doubtful.text), row: all.indexOf(doubtful) }];
     return { rows: all, notes: [{ kind: 'header-kept', text: doubtful.text }, ...asked] };
   }
   const isUnnamedTable =
@@ -55,17 +57,11 @@ export function splitOffHeading(headingRows: readonly Row[], logRows: readonly R
   return { rows: all, notes: mayBeNumbered ? [{ kind: 'first-column-as-terms' }] : [] };
 }
 
-const startOf = (row: Row): number => parseTermCell(filledCellsOf(row)[0] ?? '0');
-
-/** True for a first row such as `5 6 7` above a whole cluster in which every log starts with a lower term. */
-function isUnlikeLogs(first: Row, logs: readonly Row[]): boolean {
-  return (
-    logs.length >= LOG_QUESTION_LIMITS.minServers &&
-    !first.text.startsWith('[') &&
-    startOf(first) > 1 &&
-    logs.every((log) => startOf(log) < startOf(first))
-  );
-}
+/** True for a row that counts up, if it is a list in brackets, or if all other logs are copies of its beginning. */
+const looksLikeLog = (row: Row, rows: readonly Row[]): boolean =>
+  row.text.startsWith('[') ||
+  (!hasEmptyCorner(row) &&
+    rows.every((other) => filledCellsOf(other).every((cell, i) => cell === filledCellsOf(row)[i])));
 
 /** True for an unnamed row 1 2 3 that is exactly as long as another log. */
 function mayNumberOtherRow(row: Row, rows: readonly Row[]): boolean {
@@ -94,8 +90,8 @@ function kindOfFirstRow(first: Row, logs: readonly Row[]): 'heading' | 'log' | '
     return standsOut && (spansLogs || startsAtOne) ? 'heading' : 'log';
   }
   const minIndexes = first.body.includes('\t') ? 2 : 3;
-  const hasEmptyCorner = first.label === '' && /^ *[\t,]/.test(first.body) && numbers.length > 1;
-  if (!spansLogs || numbers.length < minIndexes) return hasEmptyCorner ? 'probably-log' : 'log';
+  if (!spansLogs || numbers.length < minIndexes)
+    return hasEmptyCorner(first) && numbers.length > 1 ? 'probably-log' : 'log';
   if (isFreeFormName(first.name)) throw new LogParseError('no-name', top);
   if (first.label !== '') return 'log';
   // Few logs start with 1 2 3 4, or with 10 11 12 above lower terms, so assume a heading if a cluster remains.
@@ -118,7 +114,11 @@ function readHeading(heading: Row, rows: readonly Row[]): Table {
   const first = Number(columns[0]);
   const note: LogParseNote = { kind: 'header-skipped', first };
   const table = { heading, firstIndex: first, rows, notes: [note] };
-  if (heading.label === '' || areNamed(rows)) return table;
+  if (areNamed(rows)) return table;
+  // Only an empty corner sets a heading apart from logs without labels.
+  const mayBeLog = !hasEmptyCorner(heading) && rows.every(isBare);
+  if (heading.label === '')
+    return mayBeLog ? { ...table, notes: [note, noteSkipped(heading.text)] } : table;
 
   const hasRowNumbers = firstColumnCountsUp(rows);
   const mayNameRows = heading.label === '#' ? hasRowNumbers : !isIndexLabel(heading.label);

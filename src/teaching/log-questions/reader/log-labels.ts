@@ -156,6 +156,9 @@ export const hasServer = (rows: readonly LabelledText[], server: string): boolea
 const NUMBER_OR_LETTER = /\d+(?:\.\d+)*|(?<![\p{Script=Latin}\d_])[a-z](?![\p{Script=Latin}\d_])/u;
 export const isFreeFormName = (name: string): boolean =>
   name !== '' && !NUMBER_OR_LETTER.test(name.toLowerCase());
+/** Replaces a name's number or letter with `#`. */
+export const patternOfName = (name: string): string =>
+  name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
 /** The style is the same for S1 and S2, for (a) and (b), and for Alice and Bob. */
 export const styleOf = ({ name }: LabelledText): string =>
-  isFreeFormName(name) ? 'free' : name.toLowerCase().replace(NUMBER_OR_LETTER, '#');
+  isFreeFormName(name) ? 'free' : patternOfName(name);

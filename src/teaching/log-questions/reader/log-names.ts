@@ -5,7 +5,6 @@ import {
   FOLLOWER_KEYWORD_PATTERN,
   hasServer,
   styleOf,
-  isLeaderLabel,
   isFollower,
   isFreeFormName,
   isServerName,
@@ -23,12 +22,9 @@ import {
   LogParseError,
   isLoneLabel,
   repeatedIn,
-  noteSkipped,
-  type LeftOutText,
   type Row,
   type RowsWithNotes,
 } from './log-rows.js';
-import { hasWordAboutNumbers } from './log-titles.js';
 import { serverName } from '../term-logs.js';
 
 const numbersIn = (rows: readonly Row[], pattern: RegExp) =>
@@ -185,13 +181,12 @@ function isStrayWord(row: Row, server: number, logs: readonly Row[]): boolean {
   );
 }
 
-/** True if a row is a log although its name differs in style from the others: `L: 1` is, but `Servers: 3` is not. */
-function isClearlyLog(row: Row, server: number): boolean {
+/** True if a row can be a log although its name differs in style from the others: `L: 1` is, but `Servers: 3` is not. */
+function canBeLog(row: Row, server: number): boolean {
   const mayBeHeading = /^\p{L}+ 1[ ,]+2[ ,]+3/u.test(row.text);
   if (isRoleName(row.name)) return true;
   if (mayBeHeading) return false;
-  if (fitsPlace(row, server)) return true;
-  return (server === 0 || isServerName(row.name)) && TERM_SEQUENCE_REGEX.test(row.body);
+  return fitsPlace(row, server) || TERM_SEQUENCE_REGEX.test(row.body);
 }
 
 /** Throws if a row with a missing or repeated name could be the continuation of another log. */
@@ -209,9 +204,6 @@ function checkOneLogPerRow(logs: readonly Row[]): void {
       throw new LogParseError('given-twice', row, row.label);
   }
 }
-
-/** True for a row like `leader: 2`, which could be a setting or a one-entry log. */
-const looksLikeSetting = ({ label, body }: Row) => isLeaderLabel(label) && /^ *\d *$/.test(body);
 
 /** Returns the servers in a label, remark or title, but not those of a sentence such as `S1 lacks it`. */
 const serversIn = (text: string): readonly string[] =>
@@ -236,43 +228,6 @@ function numberRows(logs: readonly Row[], titles: readonly Row[]): string[] {
   throw new LogParseError(given[at] ? 'given-twice' : 'no-name', logs[at]!, given[at] || undefined);
 }
 
-/** Matches the words for several servers. A number that stands alone or ends `Server two` is a name. */
-const GROUP_WORD = String.raw`others?|rest|remaining|all|both|(?:two|three|four|five|six)(?= \p{L})|其[余他它]|剩[余下]|所有|(?<!第)[两三四五六][个台]`;
-const PLURAL = /[^isu]s$/;
-
-/** True for a name that may stand for several servers or for a count, such as `Other three` or `Votes`. */
-function mayNameQuantity({ name }: Row, logs: readonly Row[]): boolean {
-  if (!isFreeFormName(name)) return false;
-  // Beside a row called `Leader`, a label may describe its row instead of naming it.
-  const mayBePlural = PLURAL.test(name) && logs.some(({ label }) => isLeaderLabel(label));
-  return mayBePlural || containsKeyword(GROUP_WORD, name) || hasWordAboutNumbers(name);
-}
-
-/**
- * Reports the names that may say more than a name: `Learner` beside followers, `dead S1` or `Spare` beside S2, and
- * `Votes` or the lower-case `quorum: 3` beside Ann and Bob.
- */
-export function notesForDoubtfulNames(logs: readonly Row[]): readonly LeftOutText[] {
-  const hasRoles = logs.some(
-    ({ label, name }) => isFollower(label) || (name.length > 1 && isRoleName(name)),
-  );
-  const sharedStyles = repeatedIn(logs.filter(({ name }) => name !== '').map(styleOf));
-  const hasUsualStyle =
-    sharedStyles.size > 0 || (logs.length > 2 && logs.some(({ name }) => isServerName(name)));
-  const hasCapitals = logs.filter(({ name }) => /^\p{Lu}/u.test(name)).length > 1;
-  const mayBeSetting = ({ name, body }: Row): boolean =>
-    hasCapitals && /^\p{Ll}/u.test(name) && /^ *\d+ *$/.test(body);
-  const isDoubtful = (log: Row): boolean =>
-    log.name !== '' &&
-    !isRoleName(log.name.replace(/ \w\d?$/, '')) &&
-    !isServerName(log.name) &&
-    (mayBeSetting(log) ||
-      mayNameQuantity(log, logs) ||
-      (hasRoles && isFreeFormName(log.name)) ||
-      (hasUsualStyle && !sharedStyles.has(styleOf(log))));
-  return logs.flatMap((log, row) => (isDoubtful(log) ? { ...noteSkipped(log.name), row } : []));
-}
-
 const isUsable = (name: string) => name !== '' && name.length <= LOG_QUESTION_LIMITS.maxNameLength;
 
 export function readNames(logs: readonly Row[], titles: readonly Row[]) {
@@ -285,7 +240,7 @@ export function readNames(logs: readonly Row[], titles: readonly Row[]) {
   const oddRows = named.filter((row) => styleOf(row) !== styleOf(typical));
   const rowsBesides = (name: string): Row[] => named.filter((row) => row.name !== name);
   const isRespelled = ({ name }: Row): boolean => hasServer(rowsBesides(name), name);
-  const unclear = oddRows.find((row) => !isClearlyLog(row, logs.indexOf(row)) || isRespelled(row));
+  const unclear = oddRows.find((row) => !canBeLog(row, logs.indexOf(row)) || isRespelled(row));
   if (unclear) {
     // If only two rows have names, a numbered one such as `Follower 1` is more likely to be a log than a free one.
     const isTie = named.length === 2 && isFreeFormName(typical.name) && !isRoleName(typical.name);
@@ -304,8 +259,5 @@ export function readNames(logs: readonly Row[], titles: readonly Row[]) {
   const isInOrder = numbered.every((name, server) => name === serverName(server));
   if (!areUsable || (mayCountRows && !isInOrder && numbered.includes(names[0]!)))
     return { names: numbered, notes: isInOrder ? [{ kind: 'named-by-order' } as const] : [] };
-  // Add a note that lists the names if one could be a remark, because `Note: 2` looks just like the log `Ann: 2`.
-  const mayBeOtherWords =
-    isFreeFormName(typical.name) || oddRows.length > 0 || logs.some(looksLikeSetting);
-  return { names, notes: mayBeOtherWords ? [{ kind: 'read-as-servers', names } as const] : [] };
+  return { names, notes: [] };
 }

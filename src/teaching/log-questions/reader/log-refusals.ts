@@ -1,9 +1,9 @@
 /* Looks at a refusal again: whether leaving out a sentence or a mark avoids it, and which cause gives advice that works. */
 import type { LogInputProblem } from '../log-question.js';
 import { isBlank } from './log-entries.js';
-import { isFreeFormName, isServerName } from './log-labels.js';
+import { isFreeFormName, isServerName, patternOfName } from './log-labels.js';
 import { LINE_BREAK, linesOf, withoutCommentMarks } from './log-lines.js';
-import { rowOf, TERM_SEQUENCE_REGEX } from './log-rows.js';
+import { rowOf, TERM_SEQUENCE_REGEX, type Line } from './log-rows.js';
 import { lacksLogColumn } from './log-table-heading.js';
 
 /** Any other problem concerns the whole text, or a heading that gives the numbers below it their meaning. */
@@ -86,6 +86,24 @@ const LAST_INDEX = /(?:raft|last|applied)[\w ]{0,5}index\W{1,3}\d/i;
 
 /** Matches a row of `etcdctl endpoint status` without its table: an address, an ID and a version. */
 const ENDPOINT_STATUS = /^\S+:\d+, [\da-f]{8,}, \d+\./m;
+
+/** True for a line such as `Index,S1,S2,S3` above rows of numbers. */
+function headsColumnsOfServers({ text }: Line, i: number, lines: readonly Line[]): boolean {
+  const cells = text.split(/[,;|\t]|(?<=\d|^\w+) +(?!\d)/).flatMap((cell) => cell.trim() || []);
+  const names = cells.slice(1);
+  return (
+    names.length > 1 &&
+    names.every((name) => isServerName(name) && patternOfName(name) === patternOfName(names[0]!)) &&
+    !/^\P{L}*\d/u.test(text) &&
+    /^\W*t?\d/.test(lines[i + 1]?.text ?? '')
+  );
+}
+
+/** Refuses a table with a column for each server, whose rows would otherwise pass for logs. */
+export function findTransposedTable(text: string): LogInputProblem | null {
+  const heading = linesOf(text).find(headsColumnsOfServers);
+  return heading ? { kind: 'servers-as-columns', line: heading.line } : null;
+}
 
 /** Chooses the problem to report, and quotes only what the user typed. `canRead` tries out a correction. */
 export function withFittingCause(

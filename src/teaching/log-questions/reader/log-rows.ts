@@ -13,6 +13,8 @@ export interface Row extends Line, LabelledText {
   readonly rolesAfter?: string;
   /** The commands in the row under this log. */
   readonly commands?: readonly string[];
+  /** The separator at the start or end of a line, if this empty log is only what lies beyond it. */
+  readonly impliedBy?: string;
   /** The line of `body`, if the label has a line of its own. */
   readonly entriesLine?: number;
 }

@@ -8,14 +8,17 @@ import {
   normalizeServerLabel,
   TERM_KEYWORD_PATTERN,
 } from './log-labels.js';
-import { LOG_QUESTION_LIMITS, type LogParseNote, type LogQuestion } from '../log-question.js';
+import { LOG_QUESTION_LIMITS, type LogQuestion } from '../log-question.js';
 import { numbersToCurrentTerms } from '../question-of.js';
 import { declaresRole, notesForLabel, serversNamedIn, withoutMentions } from './log-roles.js';
 import {
+  hasNoEntries,
   LogParseError,
+  noteSkipped,
   wordsOf,
   type GuessedLeader,
   type LogReading,
+  type ReaderNote,
   type Row,
 } from './log-rows.js';
 import { findTenuresProducingLogs } from '../solver/log-history.js';
@@ -107,11 +110,18 @@ function mayListCrashedServers(row: Row, logs: readonly Row[]): boolean {
   );
 }
 
-export function settingNotes({ logs, settings, names }: Table): readonly LogParseNote[] {
+export function settingNotes({ logs, settings, names }: Table): readonly ReaderNote[] {
   const listed = settings.filter((row) => !givesTerm(row)).flatMap((row) => namesIn(row, names));
   const notes = logs
     .filter((row) => mayListCrashedServers(row, logs))
-    .map(({ text }): LogParseNote => ({ kind: 'crashed-as-log', text }));
+    .flatMap(({ text }): ReaderNote[] => [
+      { kind: 'crashed-as-log', text },
+      { ...noteSkipped(text), row: logs.length - 1 },
+    ]);
+  // The log of `S3 (crashed)` may be unknown instead of empty.
+  for (const [row, log] of logs.entries())
+    if (hasNoEntries(log) && hasInLabel(CRASHED_KEYWORD_PATTERN, log))
+      notes.push({ ...noteSkipped(log.text), row });
   const isByOrder = listed.some((name) => indexOfName(name, names) < 0);
   return isByOrder ? [...notes, { kind: 'named-by-order' }] : notes;
 }

@@ -1,5 +1,5 @@
 /* The names that people and programs give to a server's fields, as titles of columns or as keys. */
-import { containsKeyword, matchesWholeText, SERVER_KEYWORD_PATTERN } from './log-labels.js';
+import { matchesWholeText, SERVER_KEYWORD_PATTERN } from './log-labels.js';
 
 /** The titles of each kind of column. If a table has several of one kind, an earlier pattern wins. */
 const TITLES = {
@@ -43,9 +43,6 @@ export const isTitleOf = (kind: keyof typeof TITLES, title: string): boolean =>
   findColumns(kind, [title]).length > 0;
 export const isKnownTitle = (title: string): boolean =>
   (['name', 'log', 'term', 'role'] as const).some((kind) => isTitleOf(kind, title));
-/** True if a whole word of the text is about such numbers, as in `Votes` but not in `Alastair`. */
-export const hasWordAboutNumbers = (text: string): boolean =>
-  containsKeyword(`(?:${OTHER_NUMBERS.source})s?`, text);
 export const isAboutWords = (title: string): boolean =>
   isTitleOf('role', title) || ABOUT_WORDS.test(title);
 export const isAboutNumbers = (title: string): boolean =>

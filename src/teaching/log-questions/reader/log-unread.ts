@@ -165,7 +165,7 @@ export function finishReading(reading: ReadLogs, typed: string): ParsedLogs {
     const server = sources[row ?? -1]?.server;
     const log = logOf(question.logs, server ?? -1);
     const isHarmlessLine =
-      (!note.wasInTheWay && isHarmlessTitle(note.text, sources.length)) ||
+      (!note.wasInTheWay && isHarmlessTitle(note.text)) ||
       (question.crashed === undefined && deniesCrashes(note.text));
     if (row === undefined && isHarmlessLine)
       notes.push({ kind: 'line-skipped', text: asTyped(note.text) });

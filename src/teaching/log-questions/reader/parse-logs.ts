@@ -19,6 +19,7 @@ import {
 } from './log-assumptions.js';
 import { withBlocksAsRows, withRoleLinesJoined } from './log-blocks.js';
 import { rewriteTable, type ServerTable } from './log-columns.js';
+import { notesForDoubtfulNames } from './log-doubtful-names.js';
 import { withoutCommentMarks, LINE_BREAK, linesOf } from './log-lines.js';
 import { givesOnlyCommitIndex, findPointerLines } from './log-pointers.js';
 import {
@@ -40,12 +41,7 @@ import {
 import { splitOffHeading } from './log-heading.js';
 import { findLogLimitViolation, withNewServer } from './log-limits.js';
 import { readNamedEntries, withoutSkippedEntries } from './log-named-entries.js';
-import {
-  disambiguateLeadingNumbers,
-  notesForDoubtfulNames,
-  readNames,
-  rejoinSplitServerNames,
-} from './log-names.js';
+import { disambiguateLeadingNumbers, readNames, rejoinSplitServerNames } from './log-names.js';
 import { findPairs, mayBeShortLogs, withTermsOfPairs, type PairedText } from './log-pairs.js';
 import { LOG_QUESTION_LIMITS, type LogQuestion, type ParsedLogs } from '../log-question.js';
 import { findRecords } from './log-records.js';
@@ -64,9 +60,9 @@ import {
 } from './log-rows.js';
 import { withSharedRowsRepeated } from './log-shared-rows.js';
 import { findTable } from './log-tables.js';
-import { withoutStrayText, withFittingCause } from './log-refusals.js';
+import { findTransposedTable, withoutStrayText, withFittingCause } from './log-refusals.js';
 import { finishReading } from './log-unread.js';
-import { serverName } from '../term-logs.js';
+import { serverName, serversOf } from '../term-logs.js';
 import { tidyCommand } from '../typed-commands.js';
 
 const { minServers, maxTextLength, maxRows } = LOG_QUESTION_LIMITS;
@@ -79,9 +75,11 @@ const VARIABLE_AS_NAME = /(?! )(?<=(?:^|[|;]) *)([xyz])=/gm;
 /** The first entry of `[{"term": 1, "index": 1}]`, `[{Term:1}]` or `[Entry(term=1)]` */
 const OBJECT_IN_LIST = /\[\s*(?<entry>(?:\w+ ?)?[{(][^{}()[\]]*\bterm["']?\s*[:=][^{}()[\]]*[})])/i;
 
-/** Reads logs as people type or paste them. Fewer than three are completed with empty logs. */
+/** Reads logs as people type or paste them. Fewer than three are completed with empty logs, which count as `added`. */
 export function parseLogs(text: string): ParsedLogs {
   if (text.length > maxTextLength) return { problem: { kind: 'text-too-long' } };
+  const transposed = findTransposedTable(text);
+  if (transposed) return { problem: transposed };
   const reading = checkGuessedLeader(readWithoutStrayText(text.split(LINE_BREAK)));
   if ('question' in reading) return finishReading(reading, text);
   return { problem: withFittingCause(reading.problem, text, canRead) };
@@ -194,8 +192,7 @@ function readWithVariablesAsNames(text: string): LogReading | null {
   if ('problem' in parsed) return null;
   const { names = [] } = parsed.question;
   // Require the first server's name to be a letter from u to z. After a name such as S1 or A, `x=1` is a stray command.
-  if (!/^[u-z]$/.test(names[0] ?? '')) return null;
-  return { ...parsed, notes: [...parsed.notes, { kind: 'read-as-servers', names }] };
+  return /^[u-z]$/.test(names[0] ?? '') ? parsed : null;
 }
 
 /** Reads the lines, and leaves out those that only point at an entry or give the commit index. */
@@ -245,10 +242,12 @@ function completed(read: ReadLogs): LogReading {
   let { question } = read;
   const given = question.logs.length;
   if (given === 0) return { problem: { kind: 'no-logs' } };
+  const { leader = 0 } = question;
+  if (leader >= given) return { problem: { kind: 'unknown-server', text: serverName(leader) } };
   while (question.logs.length < minServers) question = withNewServer(question);
-  const added: ReaderNote[] = given < minServers ? [{ kind: 'completed', given }] : [];
+  if (given < minServers) question = { ...question, added: serversOf(question.logs).slice(given) };
   const problem = findLogLimitViolation(question);
-  return problem ? { problem } : { ...read, question, notes: [...read.notes, ...added] };
+  return problem ? { problem } : { ...read, question };
 }
 
 /** Splits the lines into rows, settles where their labels end, and classifies them. */
@@ -321,6 +320,9 @@ function readQuestion(
     ...(paired === null ? notesForDoubtfulNumbers(written.logs) : []),
     ...nameNotes,
     ...notesForDoubtfulNames(logRows),
+    ...logRows.flatMap(({ impliedBy }, row) =>
+      impliedBy ? { ...noteSkipped(impliedBy), row } : [],
+    ),
     ...notesForDoubtfulCommands(written.logs),
     ...settingNotes(table),
   ];
@@ -341,7 +343,7 @@ function readQuestion(
       name: row.name,
       commands: typed.map((command) => command ?? ''),
     })),
-    titles: heading ? [heading.name] : [],
+    titles: [],
     notes: [...distinctNotes],
     guessedLeader: findGuessedLeader(table),
   };

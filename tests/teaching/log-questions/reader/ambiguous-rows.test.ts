@@ -13,12 +13,12 @@ describe('A first row that counts up', () => {
     [
       'is a heading above three unnamed logs if it reaches 4',
       '1 2 3 4\n1 1\n1 1\n1 2',
-      '1 1 | 1 1 | 1 2; header-skipped',
+      '1 1 | 1 1 | 1 2; unread; header-skipped',
     ],
     [
       'is a log if it reaches only 3',
       '1 2 3\n1 1\n1 1\n1 2',
-      '1 2 3 | 1 1 | 1 1 | 1 2; header-kept',
+      '1 2 3 | 1 1 | 1 1 | 1 2; unread; header-kept',
     ],
     [
       'is a log if it does not start at 1',
@@ -28,7 +28,7 @@ describe('A first row that counts up', () => {
     [
       'is a heading if it starts at 10, above all terms',
       '10 11 12\n3 9\n3\n3',
-      '3 9 | 3 | 3; header-skipped',
+      '3 9 | 3 | 3; unread; header-skipped',
     ],
     [
       'is a log if another log reaches its first term',
@@ -38,7 +38,7 @@ describe('A first row that counts up', () => {
     [
       'is a log if only two logs would remain',
       '1 2 3 4\n1 1\n1 2',
-      '1 2 3 4 | 1 1 | 1 2; header-kept',
+      '1 2 3 4 | 1 1 | 1 2; unread; header-kept',
     ],
     [
       'is a log if a later log is longer',
@@ -79,7 +79,7 @@ describe('A first row that counts up', () => {
     [
       'is a log if the other names are words too',
       'Ann: 1 2 3\nBob: 1 2\nEve: 1',
-      '1 2 3 | 1 2 | 1; numbers-as-terms; read-as-servers',
+      '1 2 3 | 1 2 | 1; unread; numbers-as-terms',
     ],
     [
       'is a log if it is the leader’s',
@@ -138,15 +138,11 @@ describe('A row named “leader”', () => {
       'leader: 2\nS1: 1\nS2: 1 1\nS3: 1',
       '1 | 1 1 | 1 | leader: S2',
     ],
-    [
-      'is a log above S2 and S3',
-      'leader: 2\nS2: 1\nS3: 1',
-      '2 | 1 | 1 | leader: S1; read-as-servers',
-    ],
+    ['is a log above S2 and S3', 'leader: 2\nS2: 1\nS3: 1', '2 | 1 | 1 | leader: S1; unread'],
     [
       'is a log if its number names no server',
       'leader: 7\nS1: 1\nS2: 1',
-      '7 | 1 | 1 | leader: S1; read-as-servers',
+      '7 | 1 | 1 | leader: S1; unread',
     ],
     [
       'is a log if its number is marked as a term',
@@ -175,7 +171,7 @@ describe('A row without entries', () => {
     [
       'is an empty log among three rows with names of any kind',
       'Ann: 1\nBob:\nEve: 1',
-      '1 | - | 1; read-as-servers',
+      '1 | - | 1; unread',
     ],
     [
       'gets no verdict among four such rows',
@@ -203,7 +199,7 @@ describe('A row without entries', () => {
     [
       'is a caption above two other names',
       '(a)\nAnn: 1\nBob: 1',
-      '1 | 1 | -; line-skipped; read-as-servers; completed',
+      '1 | 1 | -; unread; line-skipped; completed',
     ],
   ]);
 });
@@ -223,16 +219,11 @@ describe('Names', () => {
       'S1: 1\nS2: 1\nS3: 1\nServer 2: 1 1',
       'not-a-log in line 4',
     ],
-    [
-      'may differ in style if the odd one is clearly a log',
-      'S1: 1\nS2: 1\nNode 7: 1 1',
-      '1 | 1 | 1 1; read-as-servers',
-    ],
-    ['may not differ in style otherwise', 'S1: 1\nS2: 1\nNote: 1 1', 'not-a-log in line 3'],
+    ['get a question if they differ in style', 'S1: 1\nS2: 1\nNode 7: 1 1', '1 | 1 | 1 1; unread'],
     [
       'are replaced by numbers if one is too long',
       'Ann: 1\nBob: 1\nBartholomewbartholomewbartholomew: 1 1',
-      '1 | 1 | 1 1; named-by-order',
+      '1 | 1 | 1 1; unread; named-by-order',
     ],
     ['may have a space before their number', 'S 1: 1 1\nS 2: 1\nS 3: 1 2', '1 1 | 1 | 1 2'],
   ]);
@@ -294,9 +285,9 @@ describe('A remark', () => {
       'unclear-label in line 1',
     ],
     [
-      'is skipped if it is a question about a server',
+      'is unread if it is a question about a server',
       'S1: 1\nS2: 1\nS3: 1\nCan S1 win?',
-      '1 | 1 | 1; line-skipped',
+      '1 | 1 | 1; unread',
     ],
     [
       'is unread if a question states a failure',
@@ -360,8 +351,13 @@ describe('Lists in brackets', () => {
 describe('Bars at the ends of a line', () => {
   reads([
     ['get no verdict if they could be a border', '| 1 | 1 | 2 |', 'unclear-empty-log in line 1'],
-    ['mark an empty log at one end, with a note', '| 1 | 1 | 2', '- | 1 | 1 | 2; outer-empty-log'],
-    ['need no note with three logs', '| 1 | 2', '- | 1 | 2'],
+    [
+      'mark an empty log at one end, with a question',
+      '| 1 | 1 | 2',
+      '- | 1 | 1 | 2; unread; outer-empty-log',
+    ],
+    ['get that question with three logs too', '1 | 2 |', '1 | 2 | -; unread; outer-empty-log'],
+    ['get it in the format of links too', '1/2/1/', '1 | 2 | 1 | -; unread; outer-empty-log'],
   ]);
 });
 

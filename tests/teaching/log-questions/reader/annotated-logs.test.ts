@@ -59,11 +59,11 @@ describe('Entries with a second number', () => {
     ['(term, index)\nS1: (2,1)\nS2: (2,1)\nS3: (3,1)', '2 | 2 | 3; term-first'],
     [
       'An entry is a triple <term, index, command>.\nS1: <2, 1, sh>\nS2: -\nS3: -',
-      '2 | - | -; term-first; line-skipped',
+      '2 | - | -; unread; term-first',
     ],
     ['(1,2) (2,3) | (1,2) | - | (index, term)', '2 3 | 2 | -; term-second'],
     ['(索引, 任期)\nS1: (5,2) (6,3)\nS2: (5,2)\nS3: -', '2 3 | 2 | -; term-second'],
-    ['Format: term.index\nS1: 2.1 3.2\nS2: 2.1\nS3: -', '2 3 | 2 | -; term-first; line-skipped'],
+    ['Format: term.index\nS1: 2.1 3.2\nS2: 2.1\nS3: -', '2 3 | 2 | -; unread; term-first'],
     ['Same index, term\nS1: [1, 2]\nS2: [1, 1]\nS3: -', '1 2 | 1 1 | -; unread; pairs-as-logs'],
     ['(term, value)\nS1: (1,7) (1,4)\nS2: (1,7)\nS3: -', '1 1 | 1 | -; term-first'],
     [
@@ -218,8 +218,8 @@ describe('A row named “crashed” among followers', () => {
   const logs = 'leader: 1 2\nfollower: 1\nfollower: 2\n';
 
   it.each([
-    ['crashed: 2 3', '2 3 | leader: S1 | crashed: S4; crashed-as-log'],
-    ['down: 2', '2 | leader: S1 | crashed: S4; crashed-as-log'],
+    ['crashed: 2 3', '2 3 | leader: S1 | crashed: S4; unread; crashed-as-log'],
+    ['down: 2', '2 | leader: S1 | crashed: S4; unread; crashed-as-log'],
     ['crashed: 1 1', '1 1 | leader: S1 | crashed: S4'],
     ['crashed: 1 4', '1 4 | leader: S1 | crashed: S4'],
     ['crashed: S2 S3', 'leader: S1 | crashed: S2 S3'],

@@ -16,7 +16,7 @@ describe('A heading that names columns', () => {
       '| Server | Log | Last index |\n|---|---|---|\n| S1 | 1, 1, 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | | 0 |',
       ['Last index'],
     ],
-    ['Server\tcurrentTerm\tLog\tRack\nS1\t4\t1 1 2\tr1\nS2\t4\t1\tr1\nS3\t4\t\tr2', ['Rack']],
+    ['Server\tcurrentTerm\tLog\tPort\nS1\t4\t1 1 2\t8001\nS2\t4\t1\t8002\nS3\t4\t\t8003', ['Port']],
     ['Server;Log;Last index\nS1;1,1,2;3\nS2;1;1\nS3;;0', ['Last index']],
     ['Server,Log,Last index\nS1,1 1 2,3\nS2,1,1\nS3,,0', ['Last index']],
     ['| 服务器 | 日志 | 长度 |\n| S1 | 1 1 2 | 3 |\n| S2 | 1 | 1 |\n| S3 | - | 0 |', ['长度']],

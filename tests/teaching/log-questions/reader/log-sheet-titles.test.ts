@@ -31,8 +31,8 @@ describe.each([',', ';'])('a CSV file with "%s" between its cells', (separator) 
   });
 
   it('says that the title was skipped', () => {
-    expect(read(`Report,,,\n${NUMBERED}`)).toMatchObject({
-      notes: [{ kind: 'line-skipped', text: 'Report' }],
+    expect(read(`Quiz,,,\n${NUMBERED}`)).toMatchObject({
+      notes: [{ kind: 'line-skipped', text: 'Quiz' }],
     });
   });
 

@@ -10,7 +10,13 @@ function read(text: string) {
   const parsed = parseLogs(text);
   if ('problem' in parsed) return parsed.problem;
   const unread = parsed.question.unread ? ['unread'] : [];
-  return [formatLogs(parsed.question), ...unread, ...parsed.notes.map(({ kind }) => kind)];
+  const added = parsed.question.added ? ['completed'] : [];
+  return [
+    formatLogs(parsed.question),
+    ...unread,
+    ...parsed.notes.map(({ kind }) => kind),
+    ...added,
+  ];
 }
 
 describe('parseLogs', () => {
@@ -71,7 +77,8 @@ describe('parseLogs', () => {
   });
 
   it.each([
-    ['1 2 3 4\n1 1 2\n1 1\n1 3', 'header-skipped'],
+    [',1,2,3,4\n,1,1,2\n,1,1\n,1,3', 'header-skipped'],
+    ['index 1 2 3 4\n1 1 2\n1 1\n1 3', 'header-skipped'],
     ['Host,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'header-skipped'],
     ['slot 1 2 3\nS1 1 1 2\nS2 1 1\nS3 1 3', 'header-skipped'],
     ['Server,Entry 1,Entry 2,Entry 3\nS1,1,1,2\nS2,1,1,\nS3,1,3,', 'header-skipped'],
@@ -82,14 +89,14 @@ describe('parseLogs', () => {
     ['S1: 1 1 2\nS1: 1 1\nS3: 1 3', 'named-by-order'],
     ['1. 1 1 2\n1. 1 1\n1. 1 3', 'named-by-order'],
     ['L: 1 1 2\nF: 1 1\nF: 1 3', 'named-by-order'],
-    ['L: 1 1 2\nF1: 1 1\nF2: 1 3', 'read-as-servers'],
+    ['L: 1 1 2\nF1: 1 1\nF2: 1 3'],
     ['S1* 1 1 2\nS2 log: 1 1\nS3 1 3', 'unread'],
     ['1 1 2\n1 1\n1 3\nWho can be elected?', 'line-skipped'],
     ['1 1 2\n1 1\n1 3\nFigure 7', 'line-skipped'],
-    ['Question 3: can S1 be elected?\n1 1 2\n1 1\n1 3', 'line-skipped'],
-    ['Leader election\n1 1 2\n1 1\n1 3', 'line-skipped'],
+    ['Question 3: can S1 be elected?\n1 1 2\n1 1\n1 3', 'unread'],
+    ['Leader election\n1 1 2\n1 1\n1 3', 'unread'],
     ['112|11|13', 'read-as-digits'],
-    ['Alice: 1 1 2\nBob: 1 1\nCarol: 1 3', 'read-as-servers'],
+    ['Alice: 1 1 2\nBob: 1 1\nCarol: 1 3', 'unread'],
     ['log index 1 2 3\n1 1 2\n1 1\n1 3', 'header-skipped'],
     ['\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\t\nS3\t1\t3\t', 'header-skipped'],
     ['S1: 1 1 2\nS2: 1 1\nS3: 1 3\nindex: 1 2 3', 'header-skipped'],
@@ -104,7 +111,7 @@ describe('parseLogs', () => {
       'header-skipped',
     ],
     ['Figure 7\n1 1 2\n1 1\n1 3', 'line-skipped'],
-    ['A quiz\n1 1 2 | 1 1 | 1 3', 'line-skipped'],
+    ['A quiz\n1 1 2 | 1 1 | 1 3', 'unread'],
     ['第3题\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['Logs:\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['1,1,2\n,,\n1,1,\n1,3,', 'empty-row-skipped'],
@@ -112,13 +119,13 @@ describe('parseLogs', () => {
     ['S 1 1 1 2\nS2 1 1\nS3 1 3', 'first-column-as-names'],
     ['(a)\nS1: 1 1 2\nS2: 1 1\nS3: 1 3', 'line-skipped'],
     ['S1: 1 1 2\nS2: 1 1\nS3: 1 3\n(d)', 'line-skipped'],
-    ['x=1 1 2\ny=1 1\nz=1 3', 'read-as-servers'],
+    ['x=1 1 2\ny=1 1\nz=1 3'],
     ['a)\n1 1 2\n1 1\n1 3', 'line-skipped'],
     ['1 2 3\n[[1,1,2],[1,1],[1,3]]', 'header-skipped'],
     ['Logs:\n[\n[\n1,\n1,\n2\n],\n[1,1],\n[1,3]\n]', 'line-skipped'],
     ['terms: 1 1 2\nterms: 1 1\nterms: 1 3', 'named-by-order'],
-  ])('reads %j with the note %s', (text, note) => {
-    expect(read(text)).toEqual(['1 1 2 | 1 1 | 1 3', note]);
+  ])('reads %j with its notes', (text, ...notes) => {
+    expect(read(text)).toEqual(['1 1 2 | 1 1 | 1 3', ...notes]);
   });
 
   it.each([
@@ -176,12 +183,6 @@ describe('parseLogs', () => {
     expect(read(text)).toEqual(['1 | 2 | 3']);
   });
 
-  it('lists the servers that it read when any word could be a name', () => {
-    expect(parseLogs('Ann: 1\nBob: 1\nNote: 2')).toMatchObject({
-      notes: [{ kind: 'read-as-servers', names: ['Ann', 'Bob', 'Note'] }],
-    });
-  });
-
   it('skips a title above the heading of a spreadsheet', () => {
     expect(read('Quiz,,\nServer,1,2\nS1,1,2\nS2,1,\nS3,1,')).toEqual([
       '1 2 | 1 | 1',
@@ -202,28 +203,28 @@ describe('parseLogs', () => {
     ],
     ['1;3\n2;3\n3;3', '1 3 | 2 3 | 3 3', 'first-column-as-terms'],
     ['log: 1\nlog: 1\nlog:', '1 | 1 | -', 'named-by-order'],
-    ['leader: 2\n(a) 1\n(b) 1', '2 | 1 | 1 | leader: S1', 'read-as-servers'],
+    ['leader: 2\n(a) 1\n(b) 1', '2 | 1 | 1 | leader: S1', 'unread'],
     [
       'leader 1, 1\nfollower 1, 1\nfollower -',
       '1 1 | 1 1 | - | leader: S1',
       'first-column-as-terms',
     ],
-    ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'header-skipped'],
-    ['x=1\ny=2\nz=1', '1 | 2 | 1', 'read-as-servers'],
+    ['Nœud,1,2\nS1,1,2\nS2,1\nS3,1', '1 2 | 1 | 1', 'unread', 'header-skipped'],
+    ['x=1\ny=2\nz=1', '1 | 2 | 1'],
     ['(a)\nS1: 1 1', '1 1 | - | -', 'line-skipped', 'completed'],
-    ['My table\nS1,1,2\n,add,mov\nS2,,\nS3,,', '1 2 | - | -', 'line-skipped'],
-    ['S 1 2\nS 1\nS 1 3', '1 2 | 1 | 1 3', 'first-column-as-terms', 'named-by-order'],
+    ['My table\nS1,1,2\n,add,mov\nS2,,\nS3,,', '1 2 | - | -', 'unread'],
+    ['S 1 2\nS 1\nS 1 3', '1 2 | 1 | 1 3', 'unread', 'first-column-as-terms', 'named-by-order'],
     ['L 1 2\nF 1 1\nF 2', '1 2 | 1 1 | 2', 'first-column-as-terms', 'named-by-order'],
     ['(a)\n(b) 1\n(c) 2', '- | 1 | 2'],
-    ['Ann,1\nBob,\nCy,', '1 | - | -', 'read-as-servers'],
-    ['Ann: 1\nBob: 1\nCy:', '1 | 1 | -', 'read-as-servers'],
+    ['Ann,1\nBob,\nCy,', '1 | - | -', 'unread'],
+    ['Ann: 1\nBob: 1\nCy:', '1 | 1 | -', 'unread'],
     ['10 11 | 10 | -', '10 11 | 10, | -', 'read-as-one-term'],
     ['11 12 | 11 | -', '11 12 | 11, | -', 'read-as-one-term'],
     ['1 1 2', '1 1 2 | - | -', 'completed'],
     ['(1,1) (2,1) (3,2)', '1 1 2 | - | -', 'term-second', 'completed'],
     ['[[1,1],[2,1],[3,2]]', '1 1 2 | - | -', 'term-second', 'completed'],
     ['S1: <1, 1, x=3> <1, 2, y=1>', '1 1 | - | -', 'term-first', 'completed'],
-    ['S1: 1\nBob=2', '1 | 2 | -', 'read-as-servers', 'completed'],
+    ['S1: 1\nBob=2', '1 | 2 | -', 'unread', 'completed'],
     ['1 2\n[1][1][2]', '1 2 | 1 1 2 | -', 'completed'],
     ['1 2\n[\n[\n2\n],\n[],\n[]\n]', '2 | - | -', 'header-skipped'],
     ['    10 11 12 13\nS1:  3\nS2:  3  3  4\nS3:  3  3  5', '3 | 3 3 4 | 3 3 5', 'header-skipped'],
@@ -314,7 +315,7 @@ describe('parseLogs', () => {
     ['1|1|1|leader S4', 'unknown-server', 1],
     ['leader 1 1\nleader 1 1', 'two-leaders', 2],
     ['Server\tState\tcurrentTerm\nS1\t1 1 2\t4\nS2\t1 1\t4\nS3\t1 3\t4', 'other-columns', 1],
-    ['Index\tS1\tS2\tS3\n1\t1\t1\t1\n2\t1\t1\t3\n3\t2\t\t', 'other-columns', 1],
+    ['Index\tS1\tS2\tS3\n1\t1\t1\t1\n2\t1\t1\t3\n3\t2\t\t', 'servers-as-columns', 1],
     ['3.1 4.1', 'pair-order', 1],
     ['S1 (old leader): 1 1\nS2: 1\nS3: 1', 'unclear-label', 1],
     ['Leader 1 1 2\nFollower 1 1 1\nFollower 2 1 1', 'not-a-log', 2],
@@ -395,7 +396,7 @@ describe('parseLogs', () => {
         logs.map((log) => log.join(gap) || '-').join('\n'),
       );
       for (const text of [...lines, JSON.stringify(logs), JSON.stringify(logs, null, 2)])
-        expect(questionOf(text)).toEqual({ logs });
+        expect({ ...questionOf(text), unread: undefined }).toEqual({ logs });
     }
   });
 

@@ -39,7 +39,7 @@ const choices = (text: string): readonly string[] => text.split('¦');
 const WORDS = {
   en: {
     name: choices('Server¦Servers¦Node¦Nodes¦Name¦Server ID¦Peer¦Node (name)'),
-    log: choices('Log¦Log¦Logs¦Log (terms)¦Log entries¦Raft log¦Log [oldest first]'),
+    log: choices('Log¦Log¦Logs¦Log (terms)¦Log entries¦Raft log¦Log [terms]'),
     role: choices('Role¦Roles¦State¦Status¦Type¦Mode¦Role (now)'),
     term: choices('Term¦Terms¦currentTerm¦Current term¦current_term¦Term (current)'),
     roles: ['leader¦follower¦crashed', 'Leader¦Follower¦Down', 'L¦F¦down'].map(choices),

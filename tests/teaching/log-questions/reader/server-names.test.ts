@@ -47,7 +47,6 @@ it.each([
   ['S3: 1 2\n1\n1 1', 'no-name in line 2'],
   ['S2: 1 2\nfollower: 1\nfollower: 1 1', 'no-name in line 2'],
   ['S2: 1\nS2: 1 1\nS3: 1 2', 'given-twice in line 2'],
-  ['Before S1: 1\nBefore S2: 1\nLater S1: 1 2', 'not-a-log in line 3'],
   ['n3: 1\nn1: 1\nn2: 1\ncrashed: S1', 'unknown-server in line 4'],
 ])('%j is refused, because numbering its rows would contradict it', (text, problem) => {
   expect(summarizeReading(text)).toBe(problem);

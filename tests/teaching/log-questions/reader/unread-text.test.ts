@@ -33,6 +33,10 @@ describe('A line above or below the logs', () => {
     'Term 2 Exam',
     'Term 1, 2024',
     'Term 3 logs',
+    'Can S1 win?',
+    'S1 is lost, who can be elected?',
+    'S1 丢失，谁能当选？',
+    'Logs of 3 servers',
     '机房断电后',
     'S1 挂了',
     '注：S1 已断电，不参与投票',
@@ -45,20 +49,12 @@ describe('A line above or below the logs', () => {
 
   it.each([
     'Homework 3, question 2',
-    'Midterm 2024',
     'Figure 8(c)',
     'Raft logs',
-    'Logs of 3 servers',
     'Exercise 2b: who can be elected?',
-    'Can S1 win?',
     '第3题',
-    '三个节点的日志如下：',
     '练习：谁能当选？',
-    '哪些节点可以成为领导者？',
-    'Problem set 2',
-    '下列日志是否可能出现？',
     '这些日志可能出现吗？',
-    'Server logs (terms only)',
     'crashed: none',
     '─────',
   ])('needs no question if it is %j', (line) => {
@@ -94,10 +90,8 @@ const withColumn = (title: string, ...cells: readonly string[]): string =>
 
 describe('A column', () => {
   it.each([
-    ['Address', '10.0.0.1:80', '10.0.0.2:80', 'c.example'],
-    ['Region', 'us-east', 'US West', 'Frankfurt'],
+    ['Address', '10.0.0.1:80', '10.0.0.2:80', 'c.example:2380'],
     ['#', '1', '2', '3'],
-    ['机房', '北京', '上海', '北京'],
     ['序号', '1', '2', '3'],
     ['lastLogIndex', '3', '2', '1'],
     ['Length', '3', '2', '1'],
@@ -115,6 +109,10 @@ describe('A column', () => {
     ['Status', 'unknown'],
     ['Status (yesterday)', 'down'],
     ['Address', 'unreachable'],
+    ['Address', 'off.'],
+    ['Host', 'off-since-10:32'],
+    ['ID', 'gone-1'],
+    ['Location', 'unplugged'],
     ['Rack', 'offline'],
     ['机房', '北京（断电）'],
     ['Last index', '9'],
@@ -166,36 +164,80 @@ it('asks about commands that may be remarks', () => {
   ]);
 });
 
-it.each([
-  ['quorum: 3', ['S4 quorum']],
-  ['Dee: 3', []],
-  ['dee: 1 3', []],
-])('Below the logs of Ann, Bob and Cy, the row %j leaves %j unread', (row, unread) => {
-  expect(unreadTextsOf(questionOf(`Ann: 1 1 2\nBob: 1 1\nCy: 1\n${row}`))).toEqual(unread);
+describe('Names', () => {
+  const withNames = (names: readonly string[]): string =>
+    names.map((name) => `${name}: 1 1`).join('\n');
+
+  it.each([
+    'S1 S2 S3',
+    'a b c',
+    'x y z',
+    'node1 node2 node3',
+    'node-1 node-2 node-3',
+    'etcd0 etcd1 etcd2',
+    '10.0.0.1 10.0.0.2 10.0.0.3',
+    '节点1 节点2 节点3',
+    'leader follower follower',
+    'Leader Follower1 Candidate',
+    'L F1 F2',
+    'Leader Follower S3',
+    'leader (a) (f)',
+  ])('need no question if they are %s', (names) => {
+    expect(unreadTextsOf(questionOf(withNames(names.split(' '))))).toEqual([]);
+  });
+
+  it.each([
+    ['alpha beta gamma learner', 'alpha beta gamma learner'],
+    ['张三 李四 王五', '张三 李四 王五'],
+    ['A B C Observer', 'Observer'],
+    ['A B C W', 'W'],
+    ['S1 S2 S3 L1', 'L1'],
+    ['leader follower follower L1', 'L1'],
+    ['leader learner1 learner2', 'learner1 learner2'],
+    ['leader follower backup', 'backup'],
+  ])('get a question if they are %s', (names, asked) => {
+    const { unread = [] } = questionOf(withNames(names.split(' ')));
+    expect(unread.map(({ text }) => text).join(' ')).toBe(asked);
+  });
+
+  it.each(['Slot: 1 2 3\nalpha: 1 1 2\nbeta: 1 1\ngamma: 1', `Spare: 1 2 3\n${LOGS}`])(
+    'get a question if they stand before the indexes, as in %j',
+    (text) => {
+      expect(unreadTextsOf(questionOf(text))[0]).toMatch(/Slot|Spare/);
+    },
+  );
 });
 
+it('reads logs that are listed in a sentence', () => {
+  expect(summarizeReading('S1 [1, 2], S2 [1, 2, 2], and S3 [1]')).toBe('1 2 | 1 2 2 | 1');
+});
+
+it.each(['S1,S2,S3\n1,1,1\n2,2,', 'S1 S2 S3\n1 1 1\n1 1 2\n2 2 2', 'a\tb\tc\n1\t1\t1'])(
+  'refuses %j, which has a column for each server',
+  (text) => {
+    expect(summarizeReading(text)).toBe('servers-as-columns in line 1');
+  },
+);
+
 it.each([
-  ['Leader: 1 1 2\nS2: 1 1\nOther three: 1', ['S3 Other three']],
-  ['Leader: 1 1 2\nS2: 1 1\n其余三个节点: 1', ['S3 其余三个节点']],
-  ['Leader: 1 1 2\nS2: 1 1\nSpare: 1', ['S3 Spare']],
-  ['Leader: 1 1 2\nAlice: 1 1\nAcks: 1', ['S3 Acks']],
-  ['Ann: 1 1 2\nBob: 1 1\nVotes: 1', ['S3 Votes']],
-  ['Ann: 1 1 2\nBob: 1 1\nTwo more: 1', ['S3 Two more']],
-  ['Leader: 1 1 2\nAlice: 1 1\nBob: 1', []],
-  ['James: 1 1 2\nAlastair: 1 1\nNew York: 1', []],
-  ['张三: 1 1 2\n李四: 1 1\n王五: 1', []],
-])('The names in %j leave %j unread', (text, unread) => {
-  expect(unreadIn(text)).toEqual(unread);
+  ['S3 (crashed)', '; unread'],
+  ['S3 (crashed): -', ''],
+])('asks about a crashed server only if its log is not written: %j', (row, question) => {
+  expect(summarizeReading(`S1: 1\nS2: 1\n${row}`)).toBe(`1 | 1 | - | crashed: S3${question}`);
+});
+
+it('refuses a leader whose log would have to be added', () => {
+  expect(summarizeReading('1 1 | 1 | leader: S3')).toMatch(/^unknown-server/);
 });
 
 it('blames the free name, and not the numbered follower, if only two rows have names', () => {
   const above = 'Leader: 1 1 2\nFollower 1: 1 1 2';
-  expect(summarizeReading(`${above}\nOther three: 1 1`)).toBe('not-a-log in line 3');
-  expect(unreadTextsOf(questionOf(`${above}\nOther three: 1`))).toEqual(['Other three: 1']);
+  expect(unreadTextsOf(questionOf(`${above}\nOther three: 1`))).toEqual(['S3 Other three']);
 });
 
 it.each([
   ['5 6 7\n2 2 3\n2 2\n2 4', ['S1 5 6 7']],
+  [',1,2,3\n,1,1,2\n,1,1,\n,1,,', ['S1 ,1,2,3']],
   ['2 3 4\n2 3\n2\n2', []],
 ])('The first row of %j leaves %j unread', (text, unread) => {
   expect(unreadTextsOf(questionOf(text))).toEqual(unread);

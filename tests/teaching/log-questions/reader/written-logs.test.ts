@@ -26,12 +26,9 @@ it.each([
   ['S1: 1 2 2\nS2: 1 2 ✓\nS3: 1 ✗ behind', '1 2 2 | 1 2 | 1; unread'],
   ['S1: 1 1\n │ │\nS2: 1\n | |\nS3: 1', '1 1 | 1 | 1; line-skipped; line-skipped'],
   ['S1: [1 add] [1 mov] [2 jmp]\nS2: [1 add] (slow)\nS3: -', '1 1 2 | 1 | -; unread'],
-  [',1,2\n,1,1\n,1,\n,1,3', '1 2 | 1 1 | 1 | 1 3; header-kept'],
+  [',1,2\n,1,1\n,1,\n,1,3', '1 2 | 1 1 | 1 | 1 3; unread; header-kept'],
   ['S1: [1 2]\nS2: [23]\nS3: [1]', '1 2 | 23, | 1; read-as-one-term'],
-  [
-    '现任领导者\n日志：1 1\n节点 2\n日志：1\n节点 3\n日志：1',
-    '1 1 | 1 | 1; unread; read-as-servers',
-  ],
+  ['现任领导者\n日志：1 1\n节点 2\n日志：1\n节点 3\n日志：1', '1 1 | 1 | 1; unread'],
   [
     'Leader: [1] [1] [2]\n 1 2 3\nFollower: [1]\n 1',
     '1 1 2 | 1 | - | leader: S1; header-skipped; completed',

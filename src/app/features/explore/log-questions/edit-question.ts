@@ -53,6 +53,7 @@ export const withServerLog = (
     commands: logs.map((_, other) =>
       other === server ? commands : (question.commands?.[other] ?? []),
     ),
+    added: question.added?.filter((other) => other !== server),
     differentCommands: stillDiffer ? differentCommands : undefined,
   });
 };
@@ -98,19 +99,20 @@ export function withPastedText(
     crashed,
     currentTerms,
     firstIndex,
+    added = [],
   } = parsed.question;
-  const isSingleLog = parsed.notes.some((note) => note.kind === 'completed' && note.given === 1);
+  const isSingleLog = logs.length - added.length === 1;
   const saysMore =
     (leader ?? crashed ?? currentTerms) !== undefined ||
     (firstIndex !== undefined && firstIndex !== question.firstIndex);
   if (!isSingleLog || (saysMore && !isSingleLogText(text))) return parsed;
-  const added = saysMore ? [{ text: text.replace(/^S1: /, '').trim() }] : unread;
+  const texts = saysMore ? [{ text: text.replace(/^S1: /, '').trim() }] : unread;
   return {
     question: withUnreadText(withServerLog(question, server, logOf(logs, 0), commands?.[0] ?? []), [
       ...(question.unread ?? []),
-      ...added.map((one) => ({ ...one, server })),
+      ...texts.map((one) => ({ ...one, server })),
     ]),
-    notes: parsed.notes.filter(({ kind }) => kind !== 'completed'),
+    notes: parsed.notes,
   };
 }
 
@@ -123,6 +125,7 @@ export function withoutServer(question: LogQuestion, server: number): LogQuestio
     unread: question.unread
       ?.filter((one) => one.server !== server)
       .map((one) => (one.server === undefined ? one : { ...one, server: renumber(one.server) })),
+    added: question.added?.filter((other) => other !== server).map(renumber),
     logs: logs.toSpliced(server, 1),
     currentTerms:
       typeof currentTerms === 'object'

@@ -66,7 +66,9 @@ export function findInputProblem({
  */
 function parseDraft(question: LogQuestion, server: number, text: string): ParsedLogs {
   const terms = text.replace(/^\s*S\d\s*[:：]/i, '').replaceAll(/[-_]+/g, ' $& ');
-  return withPastedText(question, `S1: ${terms}`, server);
+  const parsed = withPastedText(question, `S1: ${terms}`, server);
+  if ('question' in parsed || parsed.problem.text === undefined) return parsed;
+  return { problem: { ...parsed.problem, text: parsed.problem.text.replace(/^S1: /, '') } };
 }
 
 const withParsed = (input: LogEditorState, parsed: ParsedLogs): LogEditorState =>

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import {
   electablePhrases,
   entryVerdictPhrases,
@@ -6,7 +6,11 @@ import {
   possibilityPhrases,
 } from '../../../../i18n/describe/log-answers.js';
 import { entryRangesOf } from '../../../../teaching/log-questions/entry-ranges.js';
-import type { LogInputProblem } from '../../../../teaching/log-questions/log-question.js';
+import {
+  needsConfirmation,
+  type LogInputProblem,
+  type LogQuestion,
+} from '../../../../teaching/log-questions/log-question.js';
 import { userEnteredServerName } from '../../../../teaching/log-questions/term-logs.js';
 import {
   LOG_ANSWER_NAMES,
@@ -29,7 +33,7 @@ import { CanLogsOccurAnswer } from './occur-answer.js';
 import { continueFromLogs } from './open-witness.js';
 import { SafeEntriesAnswer } from './safe-answer.js';
 import type { QuestionWithPossibleLogs } from './show-how-button.js';
-import { UnreadTextQuestion } from './unread-text.js';
+import { ConfirmLogsButton, UnreadTextQuestion } from './unread-text.js';
 import { useLogAnswer, type AnsweredQuestion } from './use-log-answer.js';
 import { useLogAnswerFormatter, useLogSheetWords } from './words.js';
 import { settingsLostOnContinue, freePlayWorldOf } from './continued-setup.js';
@@ -58,10 +62,15 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
   // An answer that lags behind may be for a question that was still open.
   const isOpen = (question.unread ?? latest?.question.unread) !== undefined;
   const answered = problem === null && !isOpen ? latest : null;
+  const lacksLogs = (question.added ?? answered?.question.added) !== undefined;
   const possible: QuestionWithPossibleLogs | null =
-    answered?.answer.possible === true ? { ...answered, answer: answered.answer } : null;
+    answered?.answer.possible === true && !lacksLogs
+      ? { ...answered, answer: answered.answer }
+      : null;
   const pending = problem === null ? words.working : words.correctFirst;
-  const noAnswer = answered === null ? pending : words.withheld;
+  const noAnswer =
+    answered === null ? pending : answered.answer.possible ? words.added.withheld : words.withheld;
+  const change = (next: LogQuestion): void => setInput(withQuestion(input, next));
   const withheld = <p>{noAnswer}</p>;
   const section = (name: LogAnswerName) => ({
     name,
@@ -75,17 +84,22 @@ function QuestionAndAnswers({ sheet }: { readonly sheet: LogSheet }) {
       style={{ '--servers': question.logs.length }}
       aria-busy={latest?.question !== question}
     >
-      <SheetHeadline sheet={sheet} answered={answered} problem={problem} />
+      <SheetHeadline sheet={sheet} answered={answered} problem={problem}>
+        {problem === null && needsConfirmation(question) && (
+          <ConfirmLogsButton question={question} onChange={change} />
+        )}
+      </SheetHeadline>
       <LogEditor
         input={input}
-        markCell={(cell) => (answered === null ? '' : markOf(cell, sheet, answered))}
+        markCell={(cell) =>
+          answered === null || (lacksLogs && answered.answer.possible)
+            ? ''
+            : markOf(cell, sheet, answered)
+        }
         onChange={setInput}
       />
       {asks ? (
-        <UnreadTextQuestion
-          question={question}
-          onChange={(next) => setInput(withQuestion(input, next))}
-        />
+        <UnreadTextQuestion question={question} onChange={change} />
       ) : (
         <>
           <AnswerSection
@@ -129,10 +143,12 @@ function SheetHeadline({
   sheet,
   answered,
   problem,
+  children,
 }: {
   readonly sheet: LogSheet;
   readonly answered: AnsweredQuestion | null;
   readonly problem: LogInputProblem | null;
+  readonly children: ReactNode;
 }) {
   const words = useLogSheetWords();
   const say = useLogAnswerFormatter();
@@ -149,6 +165,7 @@ function SheetHeadline({
     <header>
       {title !== '' && <h1 className="section-title">{withNonBreakingPhrases(title)}</h1>}
       <p className="muted">{withNonBreakingPhrases(why)}</p>
+      {children}
     </header>
   );
 }
@@ -178,7 +195,9 @@ function SheetFooter({
       >
         {words.hideAnswers}
       </ToggleSwitch>
-      <p className="note">{sheet.question.unread ? words.unread.notShared : words.shareHint}</p>
+      <p className="note">
+        {needsConfirmation(sheet.question) ? words.unread.notShared : words.shareHint}
+      </p>
       <DiscardLogsButton sheet={sheet} />
       <button
         type="button"

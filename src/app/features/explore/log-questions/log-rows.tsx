@@ -1,5 +1,9 @@
 import type { ReactNode } from 'react';
-import type { LogCell, LogQuestion } from '../../../../teaching/log-questions/log-question.js';
+import type {
+  LogCell,
+  LogQuestion,
+  UnreadText,
+} from '../../../../teaching/log-questions/log-question.js';
 import {
   logOf,
   userEnteredServerName,
@@ -85,7 +89,7 @@ export function LogRows({
   );
 }
 
-/** Shows the unread text of one server's row, or that of no row. */
+/** Shows the unread text of one server's row, or that of no row. It also marks a log that the user has not given. */
 function UnreadTexts({
   question,
   server,
@@ -93,7 +97,10 @@ function UnreadTexts({
   readonly question: LogQuestion;
   readonly server: number | undefined;
 }): Markup {
-  const texts = question.unread?.filter((one) => one.server === server) ?? [];
+  const { mark } = useLogSheetWords().added;
+  const texts: readonly UnreadText[] = question.added?.includes(server ?? -1)
+    ? [{ text: mark }]
+    : (question.unread?.filter((one) => one.server === server) ?? []);
   if (texts.length === 0) return null;
   return (
     <p className="unread-texts" translate="no">

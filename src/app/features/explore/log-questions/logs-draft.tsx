@@ -45,6 +45,7 @@ export function useLogEditorState({
         rows: next.drafts.map((text) => text ?? null),
         text: next.text,
         unread: next.question.unread,
+        added: next.question.added,
       });
     if (next.question !== question) raftarium.showLogSheet({ question: next.question, hidden });
   }

@@ -33,17 +33,20 @@ export interface LogsDraft {
   readonly text?: string | undefined;
   /** The question's unread text, which a link never has. */
   readonly unread?: readonly UnreadText[] | undefined;
+  /** The servers whose logs the user has not given, which a link never has either. */
+  readonly added?: readonly number[] | undefined;
 }
 
-export const questionOfDraft = ({ hash, unread }: LogsDraft): LogQuestion =>
-  questionOf({ ...parseLogSheetHash(hash).question, unread });
+export const questionOfDraft = ({ hash, unread, added }: LogsDraft): LogQuestion =>
+  questionOf({ ...parseLogSheetHash(hash).question, unread, added });
 
 const anyText = boundedStringValidator(Infinity);
+const serverValidator = integerRangeValidator(0, LOG_QUESTION_LIMITS.maxServers - 1);
 const unreadTextValidator = mergeValidators(
   objectValidator({ text: anyText }),
   optionalFieldsValidator({
     column: anyText,
-    server: integerRangeValidator(0, LOG_QUESTION_LIMITS.maxServers - 1),
+    server: serverValidator,
   }),
 );
 
@@ -57,6 +60,10 @@ export const LOGS_DRAFT_KEY: DraftKey<LogsDraft> = {
     rows: listValidator(LOG_QUESTION_LIMITS.maxServers, nullableValidator(anyText)),
     text: validatorWithDefault(undefined, anyText),
     unread: validatorWithDefault(undefined, listValidator(Infinity, unreadTextValidator)),
+    added: validatorWithDefault(
+      undefined,
+      listValidator(LOG_QUESTION_LIMITS.maxServers, serverValidator),
+    ),
   }),
 };
 

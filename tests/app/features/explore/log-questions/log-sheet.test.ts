@@ -328,6 +328,34 @@ describe('The log questions screen', () => {
   });
 });
 
+describe('A log that the reader has added', () => {
+  const paste = (text: string) => withPaste(createLogEditorState(FIGURE_8), text, null);
+
+  it('stays unconfirmed until its own row is edited', () => {
+    const input = paste('1 1 2');
+    expect(withRowText(input, 0, '1 ').question.added).toEqual([1, 2]);
+    expect(withRowText(input, 1, '1 ').question.added).toEqual([2]);
+    expect(withEmptyRow(withRowText(input, 1, '1 '), 2).question).not.toHaveProperty('added');
+  });
+
+  it('keeps the logs out of the address', () => {
+    const { question } = paste('1 1 2\n1 1');
+    expect(overlayHashOf(openPage({ question, hidden: [] }).store.getState())).toBeNull();
+  });
+
+  it('is still unconfirmed when the sheet opens again', () => {
+    const page = openPage();
+    page.drafts.write(LOGS_DRAFT_KEY, { hash: '#logs=1/1/-', rows: [], added: [2] });
+    openLogSheetForRun(page);
+    expect(sheetOf(page)?.question.added).toEqual([2]);
+  });
+});
+
+it('quotes a refused row as it was typed', () => {
+  const input = withRowText(createLogEditorState(FIGURE_8), 0, 'A=[1,2] B=[1]');
+  expect(findInputProblem(input)?.text).toBe('A=[1,2] B=[1]');
+});
+
 describe('Unread text in the editor', () => {
   const empty = createLogEditorState({ logs: [[], [], []] });
   const paste = () =>
