@@ -163,8 +163,8 @@ test('An emptied answer keeps its row, and a student keeps their answer after th
 
   await page.bringToFront();
   await answer(2).press('End');
-  for (const key of ['Backspace', 'Backspace', 'S', '3']) await page.keyboard.press(key);
-  for (const [i, text] of ['S1', 'S3', 'Nobody'].entries())
+  for (const key of ['Backspace', 'Backspace', 'S', '2', '.']) await page.keyboard.press(key);
+  for (const [i, text] of ['S1', 'S2.', 'Nobody'].entries())
     await expect(answer(i + 1)).toHaveValue(text);
   await expect(sheet.getByRole('radio', { name: make.right }).nth(1)).toBeChecked();
   await sheet.getByLabel(make.ask).fill('Who will lead?');
@@ -172,6 +172,17 @@ test('An emptied answer keeps its row, and a student keeps their answer after th
   const correction = sheet.getByRole('button', { name: make.kindOfEdit.correction.label });
   await expect(correction).toBeInViewport({ ratio: 1 });
   await expect(copy).toHaveCount(0);
+  await test.step('neither Try it, nor a reload, nor Share answers the question', async () => {
+    const readProgress = () => page.evaluate(() => localStorage.getItem('raftarium.lessons'));
+    const progress = await readProgress();
+    await sheet.getByRole('button', { name: make.take }).click();
+    await page.reload();
+    await page.locator('.lesson-card').getByRole('button', { name: 'S2' }).click();
+    expect(await readProgress()).toBe(progress);
+    await app.openShare('file');
+    await expect(page.getByRole('button', { name: words.share.save })).toHaveCount(0);
+    await page.getByRole('button', { name: make.kindOfEdit.toEditor }).click();
+  });
   await correction.click();
   await expect(sheet.getByText(make.effects.kept)).toBeVisible();
   await student.goto(await copyLink());

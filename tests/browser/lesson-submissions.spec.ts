@@ -66,7 +66,7 @@ test('Students submit the result of a teacher’s lesson, and the teacher reads 
   await expect(results.getByRole('columnheader').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('A corrected written answer replaces the copied one, and a new tab does not know the name', async ({
+test('A corrected written answer replaces the copied one, and a new tab asks for the name', async ({
   app,
   page,
   baseURL,
@@ -75,7 +75,7 @@ test('A corrected written answer replaces the copied one, and a new tab does not
     ({ pathname }) => pathname === '/own.json',
     (route) => route.fulfill({ json: { ...LESSON, steps: [LESSON.steps[1], LESSON.steps[1]] } }),
   );
-  const { submit, check, compare } = words.lesson;
+  const { submit, check, compare, student } = words.lesson;
   const answer = page.locator('.lesson-card textarea');
   const line = page.getByLabel(submit.line);
   await app.open(`/?lesson=${baseURL}/own.json`);
@@ -90,9 +90,23 @@ test('A corrected written answer replaces the copied one, and a new tab does not
   await expect(line).not.toHaveValue(first);
   const second = await line.inputValue();
 
+  await line.focus();
+  await page.getByLabel(submit.who).fill('Bob');
+  await expect(page.getByText(submit.foreign('Ann'))).toBeVisible();
+  await expect(line).toHaveCount(0);
+
   const tab = await page.context().newPage();
   await tab.goto(`/?lesson=${baseURL}/own.json`);
-  await expect(tab.getByLabel(submit.who)).toHaveValue('');
+  for (const [name, text] of [
+    ['Bob', ''],
+    ['ann', 'Majorities'],
+  ] as const) {
+    await expect(tab.getByLabel(submit.who)).toBeFocused();
+    await expect(tab.locator('.lesson-card textarea')).toHaveCount(0);
+    await tab.keyboard.type(`${name}\n`);
+    await expect(tab.locator('.lesson-card textarea')).toHaveValue(text);
+    await tab.getByRole('button', { name: student.change }).press('Enter');
+  }
   await tab.close();
 
   await app.openDoor('lessons');
@@ -100,6 +114,8 @@ test('A corrected written answer replaces the copied one, and a new tab does not
   await page.getByLabel(check.lines).fill(`${second}\n${first}`);
   await page.getByLabel(check.answers('Ann')).click();
   await expect(page.locator('.check-results tbody tr')).toHaveText([/Majorities/]);
+  await page.reload();
+  await expect(page.getByLabel(check.answers('Ann'))).toBeVisible();
 });
 
 test('Answers that an earlier release saved under the same title need the student’s confirmation', async ({
