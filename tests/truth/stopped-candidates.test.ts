@@ -29,6 +29,9 @@ const readVotes = (moment: Moment) =>
       return { term: votes.term, label: unwon.label, phrases };
     });
 
+const wasSplit = (moment: Moment, term: number): boolean =>
+  outcomesOfTerm(moment, term).some(({ kind }) => kind === 'split-election');
+
 const freeze: Move = { do: 'freeze', node: 'S5' };
 const wipe: Move = { do: 'wipe', node: 'S5' };
 const S1_WINS: readonly Move[] = [timeOut('S1'), 50];
@@ -51,6 +54,13 @@ it.each<[string, readonly Move[], string]>([
     expect(`${first?.label}: ${first?.phrases.map((one) => one.text).join()}`).toBe(text);
   },
 );
+
+it('Votes gives a reason when a frozen server votes after a split vote has ended', () => {
+  const split = [{ do: 'freeze', node: 'S3' }, timeOut('S1'), timeOut('S2'), 50] as const;
+  const late = [crash('S1'), timeOut('S2'), { do: 'thaw', node: 'S3' }, 50] as const;
+  const [first] = readVotes(playMoves([...split, ...late]));
+  expect(first?.phrases.map(({ text }) => text)).toEqual(['lost-too-few-votes', 'lost-too-few-votes']);
+});
 
 const slowOneWay = (from: string, to: string): Move => ({
   do: 'link',
@@ -114,7 +124,8 @@ it('Votes says how each candidacy has ended, and only if that is so', { tags: 's
           const isTrue = {
             'lost-crashed': end.includes('crash'),
             'lost-later-term': end.includes('yield'),
-            'lost-too-few-votes': end === '',
+            // After a split vote, the sentence does not say how the candidacy ended.
+            'lost-too-few-votes': end === '' || wasSplit(moment!, term),
             'candidate-is-frozen':
               server?.status === 'paused' && server.node.candidacy?.term === term,
           }[text];

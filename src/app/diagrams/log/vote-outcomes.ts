@@ -100,11 +100,32 @@ export function explainUnwonTerm(
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
   );
-  if (losses.length === 0 || !losses.every(lacksMajority))
+  if (losses.length === 0) return { label: 'over', split: null, losses: lossesAfterSplit(outcomes) };
+  if (!losses.every(lacksMajority))
     return { label: mayRecover ? 'stalled' : 'over', split: null, losses };
   return losses.every(({ reason }) => reason === 'no-majority')
     ? { label: 'unreachable', split: null, losses: [] }
     : { label: 'unanswered', split: null, losses };
+}
+
+/** Explains the candidates of a split vote that an absent server's vote has ended, too late for any of them to win. */
+function lossesAfterSplit(outcomes: readonly RunOutcome[]): readonly LostElection[] {
+  const split = outcomes.findLast((one) => one.kind === 'split-election');
+  if (split === undefined) return [];
+  const { at, event, start, term } = split;
+  return split.candidates.map((candidate) => ({
+    kind: 'lost-election',
+    reason: 'too-few-votes',
+    at,
+    event,
+    start,
+    candidate,
+    term,
+    isPreVote: false,
+    isRepeat: false,
+    refusals: [],
+    absent: [],
+  }));
 }
 
 /** Returns the sentences below a term's row. */
