@@ -226,8 +226,7 @@ export const pseudocodeClaims: readonly Claim[] = [
     'vote-reply: if votes ≥ majority: become leader not as written [{counts}]',
     (scene, counts) =>
       counts === formatVoteComparison(scene) &&
-      counts.includes('<') &&
-      actorStates(scene).after.candidacy === null,
+      counts.includes('<') === (actorStates(scene).after.candidacy === null),
   ),
 
   claimSentence('leader: nextIndex[i] ← last log index + 1', (scene) => {

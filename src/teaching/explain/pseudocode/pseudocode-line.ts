@@ -24,7 +24,7 @@ export interface PseudocodeLine {
   readonly depth: number;
   readonly text: string;
   readonly rules: readonly RuleId[];
-  readonly executionFor: (fact: RaftFact) => LineExecution | null;
+  readonly executionFor: (fact: RaftFact, factsOfEvent: readonly Fact[]) => LineExecution | null;
   /** The line is shown only if the cluster has one of these capabilities. */
   readonly requires?: readonly CapabilityName[];
   /** A capability that intentionally replaces this line's behaviour with a line of its own. */
@@ -73,15 +73,18 @@ export function codeLine<K extends RaftFactKind>(
   text: string,
   rules: RuleId | readonly RuleId[],
   kinds: K | readonly K[],
-  describe: (fact: RaftFactOfKind<K>) => string | LineExecution | null = () => '',
+  describe: (
+    fact: RaftFactOfKind<K>,
+    factsOfEvent: readonly Fact[],
+  ) => string | LineExecution | null = () => '',
 ): PseudocodeLine {
   return {
     depth,
     text,
     rules: typeof rules === 'string' ? [rules] : rules,
-    executionFor(fact) {
+    executionFor(fact, factsOfEvent) {
       const result = [kinds].flat().includes(fact.kind as K)
-        ? describe(fact as RaftFactOfKind<K>)
+        ? describe(fact as RaftFactOfKind<K>, factsOfEvent)
         : null;
       return typeof result === 'string' ? lineExecution(true, result) : result;
     },
@@ -142,7 +145,7 @@ export function lineExecutionForFacts(
 ): LineExecution | null {
   const marks = facts.flatMap((fact) => {
     if (!('rule' in fact) || !rules.includes(fact.rule)) return [];
-    return executionFor(fact) ?? [];
+    return executionFor(fact, facts) ?? [];
   });
   if (marks.length === 0) return null;
   const asWritten = marks.every((one) => one.asWritten);

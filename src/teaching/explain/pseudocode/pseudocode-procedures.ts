@@ -169,13 +169,14 @@ export const PSEUDOCODE_PROCEDURES: readonly PseudocodeProcedure[] = [
           'if votes ≥ majority: become leader',
           'candidates-2',
           ['vote-counted', 'became-leader'],
-          (f) => {
+          (f, factsOfEvent) => {
             const needed =
               f.kind === 'vote-counted' ? f.needed : FIGURE_2_RULES.majority(f.clusterSize);
             const isEnough =
               f.votes >= needed && (f.old === undefined || f.old.count >= f.old.needed);
+            const hasWon = factsOfEvent.some(({ kind }) => kind === 'became-leader');
             return lineExecution(
-              f.kind === 'vote-counted' || isEnough,
+              f.kind === 'vote-counted' ? hasWon || !isEnough : isEnough,
               formatMajorityCheck(f.votes, needed, f),
             );
           },
@@ -520,8 +521,10 @@ export function proceduresForCapabilities(
     original.replacedBy !== undefined && capabilities.includes(original.replacedBy)
       ? {
           ...original,
-          executionFor: (fact) =>
-            original.executionFor(fact)?.asWritten === true ? original.executionFor(fact) : null,
+          executionFor(...facts) {
+            const execution = original.executionFor(...facts);
+            return execution?.asWritten === true ? execution : null;
+          },
         }
       : original;
   return PSEUDOCODE_PROCEDURES.map((procedure) => ({

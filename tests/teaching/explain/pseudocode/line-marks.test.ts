@@ -36,6 +36,14 @@ describe.each<[string, object, readonly (readonly [object, string | null])[]]>([
     ],
   ],
   [
+    'if votes ≥ majority: become leader',
+    { kind: 'vote-counted', rule: 'candidates-2', granted: true, needed: 2 },
+    [
+      [{ votes: 1 }, 'as written'],
+      [{ votes: 2 }, 'deviates'],
+    ],
+  ],
+  [
     'if voteGranted for the first time',
     { kind: 'vote-counted', rule: 'candidates-2', granted: true, votes: 2 },
     [
