@@ -59,7 +59,10 @@ it('Votes gives a reason when a frozen server votes after a split vote has ended
   const split = [{ do: 'freeze', node: 'S3' }, timeOut('S1'), timeOut('S2'), 50] as const;
   const late = [crash('S1'), timeOut('S2'), { do: 'thaw', node: 'S3' }, 50] as const;
   const [first] = readVotes(playMoves([...split, ...late]));
-  expect(first?.phrases.map(({ text }) => text)).toEqual(['lost-too-few-votes', 'lost-too-few-votes']);
+  expect(first?.phrases.map(({ text }) => text)).toEqual([
+    'lost-too-few-votes',
+    'lost-too-few-votes',
+  ]);
 });
 
 const slowOneWay = (from: string, to: string): Move => ({

@@ -278,7 +278,7 @@ export const PROMISE_CHECKS: Partial<Record<HeadlinePhrase['text'], Check>> = {
   'fate-safe': ofListed(inEveryOrder(cannotBeLost)),
   'fate-inherited': ofListed(
     (sentence, entry) =>
-      has(sentence, conclusionOf(sentence), entry) && nextWriteApplies(sentence, entry),
+      has(sentence, conclusionOf(sentence), entry) && nextWriteApplies(sentence, entry) !== false,
   ),
   'fate-lost': ofListed(inEveryOrder(isLost)),
   overruled: withIntactDisks(winnersHaveCommitted),

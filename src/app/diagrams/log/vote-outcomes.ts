@@ -100,7 +100,8 @@ export function explainUnwonTerm(
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
   );
-  if (losses.length === 0) return { label: 'over', split: null, losses: lossesAfterSplit(outcomes) };
+  if (losses.length === 0)
+    return { label: 'over', split: null, losses: lossesAfterSplit(outcomes) };
   if (!losses.every(lacksMajority))
     return { label: mayRecover ? 'stalled' : 'over', split: null, losses };
   return losses.every(({ reason }) => reason === 'no-majority')

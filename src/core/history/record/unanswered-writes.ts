@@ -69,8 +69,11 @@ function listNewlyStored(
   // Search from the end, because the stored call is nearly always the latest.
   if (stored === null || calls.open.findLast(({ request }) => request.call === stored.call))
     return found;
-  for (let i = ended.length; i >= clusterStart && ended.at(i).end.at >= stored.sentAt; i--) {
+  // Ids grow with time, so the stored call has ended after any call with a lower id was sent.
+  let sentAfter = 0;
+  for (let i = ended.length; i >= clusterStart && ended.at(i).end.event >= sentAfter; i--) {
     const call = ended.at(i);
+    if (call.request.call < stored.call) sentAfter = Math.max(sentAfter, call.event);
     if (call.request.call === stored.call && call.entry === null)
       return [...found, { call, entry: stored.entry }];
   }

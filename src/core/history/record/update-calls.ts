@@ -85,24 +85,23 @@ export const unsentCommandOf = (fact: Fact, { event }: World): string | null =>
     ? event.command.command
     : null;
 
-/** A leader has stored the command of the call with the id `call`, which was sent to it at `sentAt`. */
+/** A leader has stored the command of the call with the id `call`. */
 export interface StoredCommand {
   readonly call: number;
-  readonly sentAt: number;
   readonly entry: EntryPlace;
 }
 
 /** Returns the client's command that a leader stores in an event. Of a real server's forwarded one, the call is unknown. */
-export function findStoredCommand(before: World, { event, time }: World): StoredCommand | null {
+export function findStoredCommand(before: World, { event }: World): StoredCommand | null {
   const fact = event.facts.find((one) => one.kind === 'entry-stored');
   if (fact?.rule !== 'leaders-2') return null;
   const entry = { index: fact.index, term: fact.term };
   const asked = event.facts.find((one) => one.kind === 'client-asked');
-  if (asked !== undefined) return { call: asked.call, sentAt: time, entry };
+  if (asked !== undefined) return { call: asked.call, entry };
   const id = exchangeIdOfEvent(event);
   const exchange = before.exchanges.find((one) => one.id === id);
   const call = exchange?.from === CLIENT_SENDER_ID ? id : exchange?.onBehalfOf;
-  return exchange === undefined || call == null ? null : { call, sentAt: exchange.sentAt, entry };
+  return call == null ? null : { call, entry };
 }
 
 /** Notes a call's entry. If the network duplicates the request, the first entry counts. */

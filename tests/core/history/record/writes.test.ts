@@ -107,6 +107,14 @@ describe('A write', () => {
   });
 });
 
+it('A write counts as committed if a frozen follower forwards it after its client has given up', () => {
+  const moves: Move[] = [{ do: 'freeze', node: 'S2' }, write(1, 'S2'), 1100, write(2), 50];
+  const { record } = playWithLeader([...moves, { do: 'thaw', node: 'S2' }, 100]);
+  expect([...record.unanswered.results]).toMatchObject([
+    { call: { request: { command: 'SET x = 1' } }, result: 'committed-write' },
+  ]);
+});
+
 it('A write knows its request, and whether the write before it was still open', () => {
   const commits = outcomesOf(playWithLeader([write(1), 5, write(2), 50, write(3), 50]));
   expect(commits.flatMap((one) => ('writes' in one ? one.writes : []))).toMatchObject([
