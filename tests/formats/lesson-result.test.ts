@@ -50,6 +50,9 @@ async function submitChallenge({
   return { ...result, about: NAME, run: await encodeRunLink(toRunDocument(raftarium)) };
 }
 
+/** Wraps and quotes a line as e-mail does. */
+const asQuoted = (line: string): string => line.replaceAll(/.{60}/g, '$&\n> ');
+
 describe('A result', () => {
   it('opens with the reason when its attempt does not count', async () => {
     const solution = await replayChallengeSolution(await submitChallenge({ editsRules: true }));
@@ -148,13 +151,12 @@ describe('A result', () => {
     const [ann, bo] = ['Ann', 'Bo'].map((studentName) =>
       formatResultLine({ ...result, choices, studentName }),
     ) as [string, string];
-    const wrapped = (line: string): string => line.replaceAll(/.{60}/g, '$&\n> ');
     for (const end of [27, 40, 70, 100, 150])
       for (const text of [
         ann.slice(0, end) + bo.slice(0, 100),
         `${ann.slice(0, end)}\n${bo.slice(8)}`,
         `${ann.slice(0, end)}\n${bo.slice(8, 70)}`,
-        `${wrapped(ann.slice(0, end))}\n> ${wrapped(bo.slice(8, 158))}`,
+        `${asQuoted(ann.slice(0, end))}\n> ${asQuoted(bo.slice(8, 158))}`,
       ])
         expect([text, findResultLines(text).map(({ studentName }) => studentName)]).toEqual([
           text,

@@ -21,7 +21,7 @@ export function asTrialLesson(runDescription: RunDescription): RunDescription {
 const trialStoreOf = ({ lesson }: RunDescription): RecordStore | undefined =>
   lesson && trialStores.get(lesson.parts);
 
-export const isTrialLesson = (runDescription: RunDescription): boolean =>
+const isTrialLesson = (runDescription: RunDescription): boolean =>
   trialStoreOf(runDescription) !== undefined;
 
 /** True if work on a lesson has been handed in, and this tab has not said whose work it shows. */

@@ -1,5 +1,5 @@
 /* Decides which results share a table. Editions of a lesson do only if lasting ids or `corrects` link them. */
-import { group } from 'd3';
+import { group, rollups } from 'd3';
 import { distance } from 'fastest-levenshtein';
 import { normalizeName } from '../../../../teaching/log-questions/exercises/exercise-assignment.js';
 import { isSameWording } from '../../course/progress/same-wording.js';
@@ -57,7 +57,12 @@ export function groupLinkedEditions(
   }
   const byTeachers = results.filter(({ result }) => result.title !== undefined);
   for (const sameVersion of group(byTeachers, versionLinkOf).values()) {
-    const linked = sameVersion.filter((one) => linksOf(one).length > 1);
+    // One result of each edition and wording is enough to compare with.
+    const linked = rollups(
+      sameVersion.filter((one) => linksOf(one).length > 1),
+      ([first]) => first!,
+      (one) => JSON.stringify([linksOf(one), one.answers.map(({ question }) => question)]),
+    ).map(([, one]) => one);
     for (const one of sameVersion) {
       for (const link of linksOf(one)) join(one.assignmentKey, link);
       const later = linked.find((other) => other !== one && isCorrectedBy(one, other));

@@ -65,12 +65,14 @@ function textUnder(name: string): string | undefined {
   return loadLessonProgress(lesson).wrote?.[1];
 }
 
+const cardProps = { headline: null, children: null };
+
 function cardOf(runDescription: RunDescription, presenting = false): string {
   const page = createRaftarium({ seed: 1 }, returningVisitorPreferences);
   page.store.setState({ presenting });
   resumeLesson(page, runDescription);
   answerLessonQuestion(page, 0);
-  return renderInPage(page, createElement(LessonCard, { headline: null, children: null }));
+  return renderInPage(page, createElement(LessonCard, cardProps));
 }
 
 it('Work that was not handed in opens in a new tab without a name', () => {

@@ -159,22 +159,23 @@ it('Exchanged texts under a tick that stays are another key, and wrong answers c
   ]);
 });
 
+const bilingual = (first: object, second: object) =>
+  lessonOf([
+    {
+      id: 0,
+      ask: { en: 'Safe?', zh: '安全吗？' },
+      answers: [
+        { id: 0, say: first, right: true },
+        { id: 1, say: second },
+      ],
+    },
+  ]);
+
 it('An answer in another language is matched by its text too', async () => {
   const [yes, no] = [
     { en: 'Yes', zh: '是' },
     { en: 'No', zh: '否' },
   ];
-  const bilingual = (first: object, second: object) =>
-    lessonOf([
-      {
-        id: 0,
-        ask: { en: 'Safe?', zh: '安全吗？' },
-        answers: [
-          { id: 0, say: first, right: true },
-          { id: 1, say: second },
-        ],
-      },
-    ]);
   const lines = (
     [
       ['zh', bilingual(yes, no), 1],
@@ -197,20 +198,21 @@ it('The teacher’s open lesson offers its key even if nobody has sent a line fr
   expect(other.tables.map(({ keys }) => keys)).toEqual([[]]);
 });
 
-describe('Editions', () => {
-  const withoutIds = (...steps: readonly (typeof SAFE)[]) =>
-    lessonOf(
-      steps.map(({ ask, answers }) => ({
-        ask,
-        answers: answers.map(({ say, right }) => ({ say, right })),
-      })),
-      { version: '1' },
-    );
-  const namesByTable = async (lines: readonly string[]) =>
-    (await markClass(lines)).tables
-      .map(({ rows }) => rows.map(({ result }) => result.studentName).join())
-      .toSorted();
+const withoutIds = (...steps: readonly (typeof SAFE)[]) =>
+  lessonOf(
+    steps.map(({ ask, answers }) => ({
+      ask,
+      answers: answers.map(({ say, right }) => ({ say, right })),
+    })),
+    { version: '1' },
+  );
 
+const namesByTable = async (lines: readonly string[]) =>
+  (await markClass(lines)).tables
+    .map(({ rows }) => rows.map(({ result }) => result.studentName).join())
+    .toSorted();
+
+describe('Editions', () => {
   it('stay apart if their versions differ', async () => {
     const second = lessonOf([UNSAFE], { lesson: 'week', version: '2' });
     expect(await namesByTable([lineOf(lessonOf([SAFE]), 'Ann'), lineOf(second, 'Bo')])).toEqual([
