@@ -64,10 +64,11 @@ export const READ_GOAL: ProgressGoal = requestGoal('no-read', {
   read: 'index',
 });
 
-/** A server's state machine gets the value of a write that has succeeded. */
+/** While all links work, a server's state machine gets the value of a write that has succeeded. */
 export const applyGoal = (server: NodeId, sequence: number): ProgressGoal => ({
   subject: { kind: 'no-apply', server },
-  isDue: ({ servers }) =>
+  isDue: ({ servers, cuts }) =>
+    cuts.length === 0 &&
     servers.some((one) => hasValue(one, sequence) || hasCommitted(one, sequence)),
   attempt(world) {
     // §5.4.2: a new leader needs an entry of its own term before it can tell what is committed.
