@@ -31,7 +31,7 @@ export const enLogSheet = {
   correctFirst: 'There is no answer until the input is corrected.',
   unread: {
     title: 'Does this text change the answers?',
-    why: 'The highlighted text cannot be checked, so there is no answer yet.',
+    why: 'The highlighted text cannot be checked. First remove any row that does not vote, and mark any crash.',
     crashes: 'If it says that a server is down, mark that server:',
     others:
       'If a row is not a voting server, such as a learner or a heading, remove it with its ×. At least three must remain. If a log lacks entries, such as those in a snapshot, add them.',
