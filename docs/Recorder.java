@@ -1,24 +1,44 @@
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 class Recorder {
-    private static String cluster;
+    /** Tests that run at the same time each have their own cluster. Any other thread uses the newest. */
+    private static final ThreadLocal<String> clusterOfTest = new ThreadLocal<>();
+    private static String newestCluster;
+    private static final Map<Raft, Map<String, String>> lives = new IdentityHashMap<>();
+    /** The latest life that has recorded its start, by cluster and id. */
+    private static final Map<String, Map<String, String>> started = new HashMap<>();
 
-    /** Call this before a test creates its servers, but not before it restarts them. */
+    /** Call this in a test before it creates its servers, but not before it restarts them. */
     static synchronized void recordNewCluster() {
-        cluster = UUID.randomUUID().toString();
+        newestCluster = UUID.randomUUID().toString();
+        clusterOfTest.set(newestCluster);
+    }
+
+    /** Names one run of a server. Its lines keep these values, even if it handles a late reply during another test. */
+    private static Map<String, String> lifeOf(Raft raft, String ev) {
+        var cluster = clusterOfTest.get() == null ? newestCluster : clusterOfTest.get();
+        var key = cluster + " " + raft.id;
+        // An unknown object is a copy of a server that has started, or else a new server.
+        var known = ev.equals("start") ? null : lives.getOrDefault(raft, started.get(key));
+        if (known != null) return known;
+        var life = new HashMap<>(Map.of("boot", UUID.randomUUID().toString()));
+        life.put("cluster", cluster);
+        if (ev.equals("start")) started.put(key, life);
+        lives.put(raft, life);
+        return life;
     }
 
     /** The messages can have any class with the fields of Figure 2. Pass -1 if there is no peer. */
@@ -28,11 +48,12 @@ class Recorder {
         var t = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) / 1e3;
         var line = new HashMap<String, Object>(Map.of("t", t, "node", raft.id, "ev", ev, "state", state));
         if (peer >= 0) line.put("peer", peer);
-        line.put("cluster", cluster);
+        line.putAll(lifeOf(raft, ev));
         line.put("req", req);
         line.put("res", res);
-        try {
-            Files.writeString(Path.of("run.ndjson"), json(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        // A single write keeps the lines of parallel processes apart.
+        try (var file = new FileOutputStream("run.ndjson", true)) {
+            file.write((json(line) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -21,8 +21,9 @@ package raft
 //
 //	defer func() { rf.record("request", args.CandidateId, args, reply) }()
 //
-//     The servers that a test function starts count as a new cluster. If a test creates several clusters, or starts its
-//     servers in a subtest or another goroutine, call RecordNewCluster before it creates each cluster.
+//     The servers that a test function starts count as a new cluster, also if tests run in parallel. If a test creates
+//     several clusters, or starts its servers in a subtest or another goroutine, call RecordNewCluster before it creates
+//     each cluster.
 //
 //  3. rm -rf run; RAFT_TRACE=run go test -run TestInitialElection3A
 //  4. Drop the folder `run` on Raftarium's page. It has one file for each process. If the name has an extension, as
@@ -93,6 +94,7 @@ type recordedLine struct {
 // recordedLife contains the values written since a server was started.
 type recordedLife struct {
 	boot    int64
+	cluster string
 	state   map[string]interface{}
 	first   int
 	entries []recordedEntry
@@ -100,13 +102,15 @@ type recordedLife struct {
 
 var recording = struct {
 	sync.Mutex
-	file    *os.File
-	now     func() time.Time
-	begun   time.Time
-	lives   map[*recordedServer]*recordedLife
-	cluster string
-	tests   map[string]bool // the goroutines of the test functions that have started a server
-}{now: time.Now, begun: time.Now(), lives: map[*recordedServer]*recordedLife{}, tests: map[string]bool{}}
+	file  *os.File
+	now   func() time.Time
+	begun time.Time
+	lives map[*recordedServer]*recordedLife
+	boots int64
+	// The cluster of each goroutine that runs a test. Any other goroutine uses that of its creator, or else the newest.
+	clusters map[string]string
+	newest   string
+}{now: time.Now, begun: time.Now(), lives: map[*recordedServer]*recordedLife{}, clusters: map[string]string{}}
 
 func init() {
 	name := os.Getenv("RAFT_TRACE")
@@ -139,22 +143,46 @@ func recordedTime(at time.Time) float64 {
 	return float64(recordedMicroseconds(at)) / 1000
 }
 
-// RecordNewCluster marks the servers that start from now on as a new cluster. Do not call it for a restart.
+// RecordNewCluster marks the servers that the calling test starts from now on as a new cluster. Do not call it for a
+// restart.
 func RecordNewCluster() {
 	recording.Lock()
 	defer recording.Unlock()
-	recording.cluster = time.Now().Format(time.RFC3339Nano)
+	beginRecordedCluster(recordedMatch(recordedGoroutine, debug.Stack()), "cluster")
 }
 
-var recordedTestStack = regexp.MustCompile(`(?s)^goroutine (\d+) .*\.(Test\w*)\([^\n]*\n[^\n]*\ntesting\.tRunner\(`)
+var (
+	recordedGoroutine = regexp.MustCompile(`^goroutine (\d+) `)
+	recordedCreator   = regexp.MustCompile(`\ncreated by .* in goroutine (\d+)\n`)
+	recordedTest      = regexp.MustCompile(`\.(Test\w*)\(.*\n.*\ntesting\.tRunner\(`)
+)
+
+func recordedMatch(pattern *regexp.Regexp, stack []byte) string {
+	if match := pattern.FindSubmatch(stack); match != nil {
+		return string(match[1])
+	}
+	return ""
+}
+
+// beginRecordedCluster chooses a name that no other process uses.
+func beginRecordedCluster(goroutine, test string) {
+	recording.newest = fmt.Sprint(test, " ", os.Getpid(), " ", goroutine, " ", time.Now().UnixNano(), " ", recording.boots)
+	recording.clusters[goroutine] = recording.newest
+}
 
 // recordedCluster names the cluster of a starting server. Each run of a test function begins a new one.
 func recordedCluster() string {
-	if test := recordedTestStack.FindStringSubmatch(string(debug.Stack())); test != nil && !recording.tests[test[1]] {
-		recording.tests[test[1]] = true
-		recording.cluster = fmt.Sprint(test[2], " ", len(recording.tests))
+	stack := debug.Stack()
+	goroutine := recordedMatch(recordedGoroutine, stack)
+	if test := recordedMatch(recordedTest, stack); test != "" && recording.clusters[goroutine] == "" {
+		beginRecordedCluster(goroutine, test)
 	}
-	return recording.cluster
+	for _, one := range []string{goroutine, recordedMatch(recordedCreator, stack)} {
+		if cluster := recording.clusters[one]; cluster != "" {
+			return cluster
+		}
+	}
+	return recording.newest
 }
 
 // record writes one line. The peer is a number or name, or -1 if there is none.
@@ -165,17 +193,15 @@ func (rf *recordedServer) record(event string, peer, request, reply interface{})
 		return
 	}
 	life := recording.lives[rf]
-	if life == nil {
-		boot := recordedMicroseconds(recording.begun) + int64(len(recording.lives)) + 1
-		life = &recordedLife{boot: boot, state: map[string]interface{}{}, first: -1}
+	if life == nil || event == "start" {
+		recording.boots++
+		boot := recordedMicroseconds(recording.begun) + recording.boots
+		life = &recordedLife{boot: boot, cluster: recordedCluster(), state: map[string]interface{}{}, first: -1}
 		recording.lives[rf] = life
 	}
 	line := recordedLine{
-		T: recordedTime(recording.now()), Node: rf.recordedID(), Boot: life.boot, Ev: event,
+		T: recordedTime(recording.now()), Node: rf.recordedID(), Boot: life.boot, Cluster: life.cluster, Ev: event,
 		Req: request, Res: reply, Panic: isRecordingPanic(), State: map[string]interface{}{},
-	}
-	if event == "start" {
-		line.Cluster = recordedCluster()
 	}
 	if peer != -1 {
 		line.Peer = peer

@@ -1,3 +1,4 @@
+import contextvars
 import enum
 import json
 import math
@@ -6,13 +7,36 @@ import time
 import uuid
 
 recording = threading.Lock()
-cluster = None
+# Tests that run at the same time each have their own cluster. Any other thread uses the newest.
+cluster_of_test = contextvars.ContextVar("cluster")
+newest_cluster = None
+# Each server and its life, by the object's identity. Holding on to the server keeps that identity from being reused.
+lives = {}
+# The latest life that has recorded its start, by cluster and id.
+started = {}
 
 
 def record_new_cluster():
-    """Call this before a test creates its servers, but not before it restarts them."""
-    global cluster
-    cluster = uuid.uuid4().hex
+    """Call this in a test before it creates its servers, but not before it restarts them."""
+    global newest_cluster
+    newest_cluster = name = uuid.uuid4().hex
+    cluster_of_test.set(name)
+
+
+def life_of(raft, ev):
+    """Names one run of a server. Its lines keep these values, even if it handles a late reply during another test."""
+    if ev != "start" and id(raft) in lives:
+        return lives[id(raft)][1]
+    cluster = cluster_of_test.get(newest_cluster)
+    key = (cluster, str(raft.id))
+    # An unknown object is a copy of a server that has started, or else a new server.
+    if ev != "start" and key in started:
+        return started[key]
+    life = {"boot": uuid.uuid4().hex, "cluster": cluster}
+    if ev == "start":
+        started[key] = life
+    lives[id(raft)] = (raft, life)
+    return life
 
 
 def plain(one):
@@ -40,6 +64,7 @@ def record(raft, ev, peer=None, req=None, res=None):
     state = {name: getattr(raft, name) for name in ("role", "current_term", "voted_for", "commit_index")}
     state["log"] = [[entry.term, entry.command] for entry in raft.log]
     line = {"t": time.monotonic() * 1000, "node": raft.id, "ev": ev, "peer": peer, "req": req, "res": res, "state": state}
-    line["cluster"] = cluster
-    with recording, open("run.ndjson", "a") as file:
-        print(json.dumps(plain(line)), file=file)
+    # A single unbuffered write keeps the lines of parallel processes apart.
+    with recording, open("run.ndjson", "ab", buffering=0) as file:
+        line.update(life_of(raft, ev))
+        file.write(f"{json.dumps(plain(line))}\n".encode())

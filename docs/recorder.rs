@@ -1,14 +1,73 @@
 use crate::Raft;
+use std::cell::RefCell;
 use std::fmt::Debug;
 use std::io::Write;
 use std::sync::Mutex;
 
-static CLUSTER: Mutex<Option<String>> = Mutex::new(None);
+/// One run of a server. Its lines keep these values, even if it handles a late reply during another test.
+struct Life {
+    node: String,
+    boot: String,
+    cluster: Option<String>,
+    /// Where the server was at its latest line, and the pointers that it contained.
+    address: usize,
+    pointers: Vec<(usize, usize)>,
+    /// Whether it has stayed at the address of its start. This is unknown until its second line.
+    stays: Option<bool>,
+}
 
-/// Call this before a test creates its servers, but not before it restarts them.
+static LIVES: Mutex<Vec<Life>> = Mutex::new(Vec::new());
+/// Tests that run at the same time each have their own cluster. Any other thread uses the newest.
+static NEWEST_CLUSTER: Mutex<Option<String>> = Mutex::new(None);
+thread_local!(static CLUSTER_OF_TEST: RefCell<Option<String>> = const { RefCell::new(None) });
+
+/// Call this in a test before it creates its servers, but not before it restarts them.
 #[allow(dead_code)]
 pub fn record_new_cluster() {
-    *CLUSTER.lock().unwrap() = Some(std::time::UNIX_EPOCH.elapsed().unwrap().as_nanos().to_string());
+    let name = Some(unique_name());
+    *NEWEST_CLUSTER.lock().unwrap() = name.clone();
+    CLUSTER_OF_TEST.with(|cluster| cluster.replace(name));
+}
+
+fn unique_name() -> String {
+    use std::hash::{BuildHasher, Hasher};
+    format!("{:016x}", std::collections::hash_map::RandomState::new().build_hasher().finish())
+}
+
+/// Returns a server's boot and cluster. A server without a recorded start has no boot.
+///
+/// A server is known by its address, so it is best to record its start once it is in its `Arc` or `Box`. If it moves
+/// later, it is recognized by the pointers in it.
+fn stamp(raft: &Raft, node: &str, ev: &str) -> (Option<String>, Option<String>) {
+    let of_test = CLUSTER_OF_TEST.with(|cluster| cluster.borrow().clone());
+    let cluster = of_test.clone().or_else(|| NEWEST_CLUSTER.lock().unwrap().clone());
+    let (address, pointers) = (raft as *const Raft as usize, pointers_in(raft));
+    let mut lives = LIVES.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
+    if ev == "start" {
+        let boot = unique_name();
+        lives.push(Life { node: node.into(), boot: boot.clone(), cluster: cluster.clone(), address, pointers, stays: None });
+        return (Some(boot), cluster);
+    }
+    let is_here = |life: &Life| life.node == node && life.address == address;
+    let unmoved = lives.iter().rposition(is_here).filter(|&i| lives[i].stays != Some(false));
+    // Of equally good matches, the latest wins, because a new server can get the memory of one that was dropped.
+    let likeness = |life: &Life| {
+        let shared = pointers.iter().filter(|pointer| life.pointers.contains(pointer)).count();
+        (shared, life.cluster == of_test, life.stays.is_none() || is_here(life))
+    };
+    let moved = || (0..lives.len()).filter(|&i| lives[i].node == node).max_by_key(|&i| likeness(&lives[i]));
+    let Some(i) = unmoved.or_else(moved) else { return (None, cluster) };
+    let life = &mut lives[i];
+    (life.address, life.pointers, life.stays) = (address, pointers, Some(unmoved.is_some()));
+    (Some(life.boot.clone()), life.cluster.clone())
+}
+
+/// The positions and values of the words in a server that are large enough to be pointers. Moving does not change them.
+fn pointers_in(raft: &Raft) -> Vec<(usize, usize)> {
+    let words = raft as *const Raft as *const usize;
+    let count = if words as usize % std::mem::align_of::<usize>() == 0 { std::mem::size_of::<Raft>() / std::mem::size_of::<usize>() } else { 0 };
+    // The words lie within the server. They are only compared, so arbitrary bytes between its fields do no harm.
+    (0..count).map(|i| (i, unsafe { words.add(i).read_volatile() })).filter(|&(_, word)| word > 0xffff).collect()
 }
 
 /// Roles, entries and messages only need `#[derive(Debug)]`. Pass `&()` if there is no message.
@@ -23,8 +82,9 @@ pub fn record(raft: &Raft, ev: &str, peer: Option<u64>, req: &dyn Debug, res: &d
     ];
     let state = state.map(|(name, value)| format!(r#""{name}":{}"#, json(value))).join(",");
     let [node, peer, req, res] = [&raft.id as &dyn Debug, &peer, req, res].map(json);
-    let cluster = json(&*CLUSTER.lock().unwrap());
-    let line = format!(r#"{{"t":{t},"cluster":{cluster},"node":{node},"ev":"{ev}","peer":{peer},"req":{req},"res":{res},"state":{{{state}}}}}"#);
+    let (boot, cluster) = stamp(raft, &node, ev);
+    let [boot, cluster] = [&boot as &dyn Debug, &cluster].map(json);
+    let line = format!(r#"{{"t":{t},"node":{node},"boot":{boot},"cluster":{cluster},"ev":"{ev}","peer":{peer},"req":{req},"res":{res},"state":{{{state}}}}}"#);
     let mut file = std::fs::File::options().create(true).append(true).open("run.ndjson").unwrap();
     file.write_all(format!("{line}\n").as_bytes()).unwrap();
 }

@@ -50,6 +50,7 @@ export interface Report {
     readonly line: number;
     readonly what:
       | 'cluster'
+      | 'life'
       | 'damage'
       | 'gap'
       | 'server'

@@ -10,6 +10,10 @@ interface FolderFile {
 /** Reads the first bytes of a file. */
 type ReadStart<File> = (file: File, length: number) => Promise<ArrayBuffer>;
 
+/** False for the subfolders in which tools keep many files of their own. */
+export const mayHoldRecordings = (folderName: string): boolean =>
+  folderName !== '.git' && folderName !== 'node_modules';
+
 /** This many bytes are enough to recognize most recordings, and binary files. */
 const HEAD_BYTES = 256_000;
 

@@ -45,6 +45,9 @@ export function electAndCommit(leader: number, voter: number, command: string): 
   ];
 }
 
+export const withFields = (fields: object, lines: readonly object[]): readonly object[] =>
+  lines.map((line) => ({ ...line, ...fields }));
+
 export const toRecording = (...lines: readonly (object | string)[]): string =>
   lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line))).join('\n');
 

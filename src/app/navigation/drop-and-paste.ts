@@ -38,9 +38,10 @@ async function openDropped(
     files.map(async (file, i) => {
       const entry = entries[i];
       if (entry?.isDirectory !== true) return [file];
-      const { findRecordings } = await import('../../formats/find-recordings.js');
+      const { findRecordings, mayHoldRecordings } =
+        await import('../../formats/find-recordings.js');
       const recordings = await findRecordings(
-        await readFolder(entry as FileSystemDirectoryEntry).catch(() => []),
+        await readFolder(entry as FileSystemDirectoryEntry, '', mayHoldRecordings).catch(() => []),
         (one, length) => one.slice(0, length).arrayBuffer(),
         MAX_OPENED_BYTES,
       );
@@ -51,7 +52,12 @@ async function openDropped(
   await openUserFiles(raftarium, lists.flat());
 }
 
-async function readFolder(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
+/** Lists the files of a folder and of the chosen subfolders. Each file's name is its path, which begins with `prefix`. */
+async function readFolder(
+  folder: FileSystemDirectoryEntry,
+  prefix: string,
+  isChosen: (name: string) => boolean,
+): Promise<readonly File[]> {
   const reader = folder.createReader();
   const entries: FileSystemEntry[] = [];
   // Read until a batch is empty, because Chrome returns only 100 entries at a time.
@@ -62,7 +68,14 @@ async function readFolder(folder: FileSystemDirectoryEntry): Promise<readonly Fi
     if (batch.length === 0) break;
     entries.push(...batch);
   }
-  return Promise.all(entries.filter(({ isFile }) => isFile).map(readFile));
+  const lists = entries.map(async (entry) => {
+    const path = prefix + entry.name;
+    if (entry.isFile) return [new File([await readFile(entry)], path)];
+    return isChosen(entry.name)
+      ? readFolder(entry as FileSystemDirectoryEntry, `${path}/`, isChosen)
+      : [];
+  });
+  return (await Promise.all(lists)).flat();
 }
 
 const readFile = (entry: FileSystemEntry): Promise<File> =>

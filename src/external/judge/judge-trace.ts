@@ -4,8 +4,8 @@
  * the recorded state, so one bug does not make all later steps look wrong. The safety properties are checked across
  * servers at the same time, and `DutyMonitor` finds actions that are due but stay undone.
  *
- * Checks whose fields the trace lacks are skipped and reported as gaps. Finally, the most severe finding is matched
- * against the known bugs.
+ * Checks whose fields the trace lacks are skipped and reported as gaps. Findings that may result from mixing the lines of
+ * several lives or clusters are withheld. Finally, the most severe finding is matched against the known bugs.
  *
  * The command, the module and the page all take their result from `TraceVerdict.outcome`.
  */
@@ -24,6 +24,7 @@ import type { TraceViolation } from './violation.js';
 import { TraceStepChecker } from './step-checker.js';
 import { asUnchecked, findUncheckedSteps, type UncheckedStep } from './unchecked-steps.js';
 import { findMatchingBugs } from './match-known-bugs.js';
+import { MixedLivesFinder, type LifeDoubt } from './mixed-lives.js';
 
 /** The result of judging a trace. */
 export interface TraceVerdict extends ClusterFindings {
@@ -142,24 +143,47 @@ function* judgeClusters(
     for (; step.done !== true; step = work.next()) yield checkedCount++ / stepCount;
     checkers.push(step.value);
   }
-  const findings = checkers.flatMap((checker) => checker.findings);
+  let mixedLives: MixedLivesFinder | undefined;
+  const results = checkers.map((checker, i) => {
+    if (countErrors(checker.findings) === 0) return checker;
+    mixedLives ??= new MixedLivesFinder(recordings);
+    return withoutDoubtful(checker, recordings[i]!, mixedLives.findDoubt(recordings[i]!));
+  });
+  const findings = results.flatMap((result) => result.findings);
   const mostSevere = mostSevereFinding(findings);
-  const failed = checkers.findIndex(
-    (checker) => mostSevere !== null && checker.findings.includes(mostSevere),
+  const failed = results.findIndex(
+    (result) => mostSevere !== null && result.findings.includes(mostSevere),
   );
   const hasCheckedSteps = checkers.some(
     (checker) => checker.comparedSteps.length > 0 || checker.hasCheckedLoggedStep,
   );
   return {
     findings,
-    violations: checkers.flatMap((checker) => checker.violations),
+    violations: results.flatMap((result) => result.violations),
     matchingBugs:
       mostSevere === null
         ? []
         : findMatchingBugs(mostSevere, checkers[failed]!, recordings[failed]!.recordedFields),
-    unchecked: checkers.flatMap((checker) => checker.unchecked),
+    unchecked: results.flatMap((result) => result.unchecked),
     scope: hasCheckedSteps ? 'steps' : recordings.some(showsLeaderInLog) ? 'leaders' : 'nothing',
     hasEmptyRestart: checkers.some((checker) => checker.hasEmptyRestart),
+  };
+}
+
+type ClusterResult = Pick<ClusterFindings, 'findings' | 'violations' | 'unchecked'>;
+
+/** Replaces what was found in the doubtful part of a cluster with an unchecked step. */
+function withoutDoubtful(
+  result: ClusterResult,
+  { steps }: SingleClusterTrace,
+  doubt: LifeDoubt | null,
+): ClusterResult {
+  if (doubt === null) return result;
+  const trusted = new Set(steps.slice(0, doubt.from));
+  return {
+    findings: result.findings.filter(({ step }) => trusted.has(step)),
+    violations: result.violations.filter(({ step }) => trusted.has(step)),
+    unchecked: [...result.unchecked, { what: 'life', place: doubt.step.place }],
   };
 }
 

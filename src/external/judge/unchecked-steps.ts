@@ -14,6 +14,7 @@ import { isTraceJudgeable } from './coverage-gaps.js';
 export interface UncheckedStep {
   /**
    * - `cluster`: servers start again, either as a new cluster or without their state.
+   * - `life`: a line may come from another life of its server, or from another cluster.
    * - `damage`: a line cannot be read.
    * - `gap`: steps are missing, in which the server may have led or lost committed entries.
    * - `server`: a message comes from a server that has recorded nothing.
@@ -26,6 +27,7 @@ export interface UncheckedStep {
    */
   readonly what:
     | 'cluster'
+    | 'life'
     | 'damage'
     | 'gap'
     | 'server'
@@ -55,10 +57,7 @@ export function findUncheckedSteps(trace: Trace): readonly UncheckedStep[] {
   if (damaged.length > 0) return asUnchecked('damage', damaged);
   return [
     ...recordings.flatMap(findInCluster),
-    ...asUnchecked(
-      'stopped',
-      skipped.filter(({ showsProgress }) => showsProgress),
-    ),
+    ...skipped.flatMap((place) => (place.doubt === null ? [] : { what: place.doubt, place })),
     ...asUnchecked(
       'unused',
       unused.filter(({ mayShowLeader }) => mayShowLeader),

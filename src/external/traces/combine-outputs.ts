@@ -1,51 +1,45 @@
 /* Combines what several files or programs have recorded into clusters. */
-import type { NodeId } from '../../core/raft/node.js';
 import { splitIntoOrderedStreams } from './align-clocks.js';
 import { hasMisindexedLogs, withoutLogs } from './drop-misindexed-logs.js';
+import { withoutReplacedLives } from './ended-lives.js';
+import { groupByFolder } from './group-by-folder.js';
 import { withInferredCrashes } from './infer-crashes.js';
 import { mergeTraceFiles, withShiftedClocks } from './merge-files.js';
+import { groupByClusterName } from './named-clusters.js';
 import { splitIntoClusters } from './split-clusters.js';
 import {
   isServerLog,
   serverIdsInSteps,
+  writersOf,
+  type ParsedOutput,
   type SingleClusterTrace,
+  type SkippedLine,
   type Trace,
-  type TraceFieldName,
-  type TraceFormatName,
   type TraceStep,
 } from './trace.js';
 
-/** The steps that one program wrote into one file. */
-export interface ParsedOutput {
-  readonly source: TraceFormatName;
-  readonly recordedFields: ReadonlySet<TraceFieldName>;
-  readonly steps: readonly TraceStep[];
-}
-
 /**
- * Merges the outputs and splits them into clusters. `outlived` lists the servers that wrote lines after their
- * incarnation had ended, and `split` is the user's answer to the `ClusterQuestion`.
+ * Merges the outputs and splits them into clusters. `afterStop` lists the lines that servers wrote after their `stop`,
+ * and `split` is the user's answer to the `ClusterQuestion`.
  */
 export function combineOutputs(
   outputs: readonly ParsedOutput[],
-  outlived: ReadonlySet<NodeId>,
+  afterStop: readonly SkippedLine[],
   split: boolean | undefined,
-): Pick<Trace, 'recordings' | 'question'> {
+): Pick<Trace, 'recordings' | 'question' | 'skipped'> {
   const recordings: SingleClusterTrace[] = [];
   const ifSplit: SingleClusterTrace[] = [];
   const starts: TraceStep[] = [];
+  const skipped = [afterStop];
+  const stoppedWriters = new Set(afterStop.map(({ node }) => node));
   for (const group of groupByRecorder(outputs.filter(({ steps }) => steps.length > 0))) {
     const sources = [...new Set(group.map(({ source }) => source))];
     const recordedFields = new Set(group.flatMap((output) => [...output.recordedFields]));
-    let runs = groupByRun(group).map((run) =>
-      withInferredCrashes(
-        mergeTraceFiles(run.flatMap(({ steps }) => splitIntoOrderedStreams(steps))),
-      ),
-    );
-    if (runs.some(hasMisindexedLogs)) {
+    const named = groupByClusterName(group).map(mergeIntoRuns);
+    const dropsLogs = named.some(({ runs }) => runs.some(hasMisindexedLogs));
+    if (dropsLogs) {
       recordedFields.delete('log');
       recordedFields.add('snapshot');
-      runs = runs.map(withoutLogs);
     }
     const toCluster = (steps: readonly TraceStep[]): SingleClusterTrace => ({
       servers: serverIdsInSteps(steps),
@@ -53,22 +47,39 @@ export function combineOutputs(
       sources,
       recordedFields,
     });
-    const { certain, possible } = splitIntoClusters(inSequence(runs), outlived, split);
-    const clusters = certain.map(toCluster);
-    recordings.push(...clusters);
-    ifSplit.push(...(possible?.map(toCluster) ?? clusters));
-    const certainStarts = new Set(certain.map(([first]) => first));
-    starts.push(...(possible ?? []).flatMap(([first]) => (certainStarts.has(first) ? [] : first!)));
+    for (const { runs, replaced } of named) {
+      skipped.push(replaced);
+      const { certain, possible } = splitIntoClusters(
+        inSequence(dropsLogs ? runs.map(withoutLogs) : runs),
+        new Set([...stoppedWriters, ...replaced.map(({ node }) => node)]),
+        split,
+      );
+      const clusters = certain.map(toCluster);
+      recordings.push(...clusters);
+      ifSplit.push(...(possible?.map(toCluster) ?? clusters));
+      const certainStarts = new Set(certain.map(([first]) => first));
+      for (const [first] of possible ?? []) if (!certainStarts.has(first)) starts.push(first!);
+    }
   }
   const places = starts.map(({ place }) => place);
   return {
     recordings,
     question: places.length === 0 ? null : { places, ifLost: recordings, ifSplit },
+    skipped: skipped.flat().toSorted((a, b) => a.file - b.file || a.line - b.line),
   };
 }
 
-const writersOf = ({ steps }: ParsedOutput): ReadonlySet<NodeId> =>
-  new Set(steps.map(({ node }) => node));
+/** Puts the steps of each run on one clock, and sets aside the lines of lives that were replaced. */
+function mergeIntoRuns(outputs: readonly ParsedOutput[]): {
+  readonly runs: readonly (readonly TraceStep[])[];
+  readonly replaced: readonly SkippedLine[];
+} {
+  const kept = outputs.map((output) => ({ ...output, ...withoutReplacedLives(output.steps) }));
+  const runs = groupByFolder(kept)
+    .flatMap(groupByRun)
+    .map((run) => mergeTraceFiles(run.flatMap(({ steps }) => splitIntoOrderedStreams(steps))));
+  return { runs: runs.map(withInferredCrashes), replaced: kept.flatMap(({ skipped }) => skipped) };
+}
 
 /**
  * Separates the formats if a server occurs in two of them. Such outputs describe either different clusters, or the same

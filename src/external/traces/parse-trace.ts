@@ -1,12 +1,12 @@
 /*
  * Reads the log files of a Raft implementation into a `Trace`. Each file is split by the program that wrote its lines,
  * and the format is detected from its lines. That format's parser feeds a `TraceBuilder`, which produces steps
- * with each server's known state. The steps of all files are then merged on one clock, unrecorded crashes are inferred,
- * and the result is split into clusters. The trace also lists the fields that were recorded, so that the judge knows
- * what it can check.
+ * with each server's known state. The steps are sorted by the cluster that they name. Those of all files are then merged
+ * on one clock, unrecorded crashes are inferred, and the result is split where a further cluster begins. The trace also
+ * lists the fields that were recorded, so that the judge knows what it can check.
  */
 import { runGeneratorToEnd } from '../../core/util/progress-generators.js';
-import { combineOutputs, type ParsedOutput } from './combine-outputs.js';
+import { combineOutputs } from './combine-outputs.js';
 import { detectFormat } from './detect-format.js';
 import { isAboutRaft, mayShowLeader } from './log-line-topics.js';
 import { TraceBuilder } from './trace-builder.js';
@@ -15,13 +15,13 @@ import { splitOutputByProgram, type ProgramOutput } from './split-output-by-prog
 import type { TraceFormat, TraceParseOptions } from './trace-format.js';
 import {
   namesInSteps,
+  type ParsedOutput,
   prevLogIndexIfPastLogEnd,
   TRACE_EVENT_NAMES,
   type TraceFileLocation,
   type UnreadLine,
   isZeroValueReply,
   type TraceFieldName,
-  type TraceFormatName,
   type TraceStep,
   type Trace,
   type UnusedLine,
@@ -61,7 +61,7 @@ export function* parseTraceWithProgress(
   options: TraceParseOptions = {},
 ): Generator<number, ParseTraceResult> {
   const fieldsByFormat = new Map<TraceFormat, Set<TraceFieldName>>();
-  const builders = new Map<TraceBuilder, TraceFormatName>();
+  const builders = new Map<TraceBuilder, OutputOrigin>();
   const unread: (readonly UnreadLine[])[] = [];
   const unused: (readonly UnusedLine[])[] = [];
   const outputsByFile = files.map(({ text }) => splitOutputByProgram(text));
@@ -90,7 +90,7 @@ export function* parseTraceWithProgress(
       for (const _ of format.read(lines, builder, options, originals)) {
         yield (i + (j + done++ / lines.length) / outputs.length) / files.length;
       }
-      builders.set(builder, format.name);
+      builders.set(builder, { source: format.name, folder: name.split(/[/\\]/).slice(0, -1) });
       fileBuilders.push(builder);
     }
     const why = findProblem(text, fileBuilders);
@@ -108,19 +108,19 @@ export function* parseTraceWithProgress(
   if (namesInSteps(steps).size > MAX_RECORDED_SERVERS) return refuse('crowded');
   if (hasOnlyBlankReplies(steps)) return refuse('unanswered');
   const all = [...builders.keys()];
-  const outlived = new Set(all.flatMap((builder) => [...builder.outlived]));
-  const { recordings, question } = combineOutputs(outputs, outlived, options.split);
+  const afterStop = all.flatMap((builder) => builder.skipped);
+  const { recordings, question, skipped } = combineOutputs(outputs, afterStop, options.split);
   return {
     ok: true,
     trace: {
-      sources: [...new Set(builders.values())],
+      sources: [...new Set(outputs.map(({ source }) => source))],
       recordings,
       question,
       lines: all.reduce((sum, { lines }) => sum + lines, 0),
       recordedFields: new Set(recordings.flatMap(({ recordedFields }) => [...recordedFields])),
       unread: unread.flat(),
       unused: unused.flat(),
-      skipped: all.flatMap(({ skipped }) => skipped),
+      skipped,
     },
   };
 }
@@ -177,13 +177,15 @@ function findProblem(
   return ROLE_CHANGE.test(text) ? 'unidentified' : 'unknown';
 }
 
+type OutputOrigin = Pick<ParsedOutput, 'source' | 'folder'>;
+
 /** The output of each builder. Server names learned from one file apply to all. */
 function withUnifiedNames(
-  builders: ReadonlyMap<TraceBuilder, TraceFormatName>,
+  builders: ReadonlyMap<TraceBuilder, OutputOrigin>,
 ): readonly ParsedOutput[] {
   const names = resolveRenameChains(new Map([...builders.keys()].flatMap((one) => [...one.names])));
-  return [...builders].map(([{ steps, recordedFields }, source]) => ({
-    source,
+  return [...builders].map(([{ steps, recordedFields }, origin]) => ({
+    ...origin,
     recordedFields,
     steps: names.size === 0 ? steps : steps.map((step) => renameServersInStep(step, names)),
   }));

@@ -7,16 +7,16 @@ type Clusters = readonly (readonly TraceStep[])[];
 interface Boundary {
   readonly position: number;
   /**
-   * A new `cluster` value is a `mark`, and a `boot` that was used before is evidence too. Servers that start with `blank`
-   * disks may instead have lost their state, and another `file` about the same servers may continue the first.
+   * A `boot` that was used before is evidence. Servers that start with `blank` disks may instead have lost their state,
+   * and another `file` about the same servers may continue the first.
    */
-  readonly sign: 'mark' | 'boot' | 'blank' | 'file';
+  readonly sign: 'boot' | 'blank' | 'file';
 }
 
 /**
- * Splits consecutive runs into clusters, because a test program creates a new cluster for each test. `certain` is split
- * only on evidence, or as the user's `split` says. `possible` is split wherever a cluster may begin, and is null if
- * there is no such place left.
+ * Splits consecutive runs into clusters where no `cluster` value does, because a test program creates a new cluster for
+ * each test. `certain` is split only on evidence, or as the user's `split` says. `possible` is split wherever a cluster
+ * may begin, and is null if there is no such place left.
  *
  * `outlived` lists the servers that wrote lines after their incarnation had ended.
  */
@@ -27,7 +27,7 @@ export function splitIntoClusters(
 ): { readonly certain: Clusters; readonly possible: Clusters | null } {
   const steps = runs.length === 1 ? runs[0]! : runs.flat();
   const boundaries = findBoundaries(runs);
-  const accepted = boundaries.filter(({ sign }) => sign === 'mark' || (split ?? sign === 'boot'));
+  const accepted = boundaries.filter(({ sign }) => split ?? sign === 'boot');
   const isOpen = split === undefined && accepted.length < boundaries.length;
   return {
     certain: splitAt(accepted, steps, outlived),
@@ -52,33 +52,22 @@ function splitAt(
   for (const [i, { position, sign }] of [{ position: 0, sign: null }, ...boundaries].entries()) {
     const section = steps.slice(position, boundaries[i]?.position);
     const members = [...lastSteps.values()].filter(({ node }) => clusterOf.get(node) === cluster);
-    const isNew: NewServerTest = (step, last) =>
-      sign === 'file' || (sign === 'mark' && step.event === 'start') || isNewServer(step, last);
-    // Trust a mark, unless an old server goes on. A test may also forge the messages of a server that does not run.
-    const oldSteps = sign === 'mark' ? lastStepsOfWriters(section, lastSteps) : lastSteps;
     const isSameCluster =
       sign === null ||
       (sign === 'blank' && leavesServerRunning(section, members)) ||
-      (sign !== 'file' && hasContactWithOldServer(section, oldSteps, outlived, isNew));
+      (sign !== 'file' && hasContactWithOldServer(section, lastSteps, outlived));
     if (!isSameCluster) {
       cluster = [];
       clusters.push(cluster);
     }
     for (const step of section) {
-      if (isNew(step, lastSteps.get(step.node))) clusterOf.set(step.node, cluster);
+      if (sign === 'file' || isNewServer(step, lastSteps.get(step.node)))
+        clusterOf.set(step.node, cluster);
       clusterOf.get(step.node)?.push(step);
       lastSteps.set(step.node, step);
     }
   }
   return clusters;
-}
-
-function lastStepsOfWriters(
-  section: readonly TraceStep[],
-  lastSteps: ReadonlyMap<NodeId, TraceStep>,
-): ReadonlyMap<NodeId, TraceStep> {
-  const writers = new Set(section.map(({ node }) => node));
-  return new Map([...lastSteps].filter(([node]) => writers.has(node)));
 }
 
 /** The locations at which the second and later clusters of a trace begin. */
@@ -93,41 +82,24 @@ export function withClusterAnswer(trace: Trace, split: boolean): Trace {
   return { ...trace, recordings, question: { ...question, split } };
 }
 
-/**
- * Finds the beginning of each further run, each new mark, and each series of blank starts that begins with a server that
- * has run before.
- */
+/** Finds the beginning of each further run, and each series of blank starts that begins with a server that has run before. */
 function findBoundaries(runs: Clusters): readonly Boundary[] {
   const boundaries: Boundary[] = [];
   let offset = 0;
-  let mark: string | undefined;
   for (const steps of runs) {
-    const markOf = createMarkReader(steps);
+    if (offset > 0) boundaries.push({ position: offset, sign: 'file' });
     const known = new Map<NodeId, TermRange>();
     const active = new Set<NodeId>();
     let startsEndAt = 0;
-    let hasOnlyStarts = true;
     for (const [i, step] of steps.entries()) {
-      const isMarked = (markOf(step) ?? mark) !== mark;
-      mark = markOf(step) ?? mark;
       const mayBeginCluster = i >= startsEndAt && active.has(step.node) && isBlankStart(step);
       const end = mayBeginCluster ? endOfBlankStarts(steps, i, known.size) : null;
-      let sign: Boundary['sign'] | null = null;
-      if (i === 0 && offset > 0) sign = isMarked ? 'mark' : 'file';
-      // Servers that start together belong together, even if only a later one has the mark.
-      else if (isMarked && !hasOnlyStarts) sign = 'mark';
-      else if (end !== null) {
-        const series = steps.slice(i, end);
-        const hasNewMark = series.some((start) => (markOf(start) ?? mark) !== mark);
-        sign = hasNewMark ? 'mark' : repeatsEarlierRun(series, known) ? 'boot' : 'blank';
-      }
-      if (sign !== null) {
+      if (end !== null) {
+        const sign = repeatsEarlierRun(steps.slice(i, end), known) ? 'boot' : 'blank';
         boundaries.push({ position: offset + i, sign });
-        startsEndAt = end ?? 0;
+        startsEndAt = end;
         active.clear();
-        hasOnlyStarts = true;
       }
-      hasOnlyStarts &&= step.event === 'start';
       const { currentTerm: latest = 0 } = step.state;
       known.set(step.node, { first: known.get(step.node)?.first ?? latest, latest });
       // Do not count a server in term 0 as active. It may be waiting to be added, so its restart with an empty disk does
@@ -137,23 +109,6 @@ function findBoundaries(runs: Clusters): readonly Boundary[] {
     offset += steps.length;
   }
   return boundaries;
-}
-
-/**
- * Returns a function that reads a step's mark. It ignores values that differ between servers that start together, because
- * such a value names a process, and not a cluster.
- */
-function createMarkReader(steps: readonly TraceStep[]): (step: TraceStep) => string | undefined {
-  const ignored = new Set<string | undefined>();
-  const together = new Map<NodeId, string | undefined>();
-  for (const { node, event, cluster } of steps) {
-    if (event !== 'start' || together.has(node)) together.clear();
-    if (cluster === undefined) continue;
-    const other = [...together.values()].at(-1) ?? cluster;
-    if (other !== cluster) ignored.add(other).add(cluster);
-    together.set(node, cluster);
-  }
-  return ({ cluster }) => (ignored.has(cluster) ? undefined : cluster);
 }
 
 /** The terms in a server's first and latest steps. */
@@ -172,8 +127,6 @@ const repeatsEarlierRun = (
     if (terms === undefined) return true;
     return repeatsBoot === true && (currentTerm !== terms.latest || currentTerm === terms.first);
   });
-
-type NewServerTest = (step: TraceStep, last: TraceStep | undefined) => boolean;
 
 /** True if a step does not continue from the same server's last step, either directly or through its disk. */
 function isNewServer(step: TraceStep, last: TraceStep | undefined): boolean {
@@ -200,12 +153,11 @@ function hasContactWithOldServer(
   section: readonly TraceStep[],
   lastOldSteps: ReadonlyMap<NodeId, TraceStep>,
   outlived: ReadonlySet<NodeId>,
-  startsAnew: NewServerTest,
 ): boolean {
   const lastNewSteps = new Map<NodeId, TraceStep>();
   for (const step of section) {
     const { node, event, peer, request } = step;
-    const isNew = lastNewSteps.has(node) || startsAnew(step, lastOldSteps.get(node));
+    const isNew = lastNewSteps.has(node) || isNewServer(step, lastOldSteps.get(node));
     if (isNew) lastNewSteps.set(node, step);
     if (peer === null || !getsMessage(step)) continue;
     const sender = lastNewSteps.get(peer)?.state;
@@ -248,7 +200,7 @@ function endOfBlankStarts(
 const getsMessage = ({ event }: TraceStep): boolean => event === 'request' || event === 'reply';
 
 /** True if a server starts without any state from an earlier incarnation in the file. */
-function isBlankStart({ event, state, repeatsBoot }: TraceStep): boolean {
+export function isBlankStart({ event, state, repeatsBoot }: TraceStep): boolean {
   if (repeatsBoot) return true;
   const { currentTerm = 0, log } = state;
   return event === 'start' && currentTerm === 0 && (log?.length ?? 0) === 0;

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/raft/node.js';
 import { binarySearch } from '../../core/util/binary-search.js';
 import type { LineDamage } from './damaged-lines.js';
+import { showsProgress } from './ended-lives.js';
 import { mayShowLeader } from './log-line-topics.js';
 import {
   replaceLogSuffix,
@@ -8,6 +9,7 @@ import {
   type LogSuffixReplacement,
   type RecordedSnapshot,
 } from './reconstruct-logs.js';
+import { ServerLives, type LifeStamp } from './server-lives.js';
 import {
   UNKNOWN_TRACE_NODE_STATE,
   type SkippedLine,
@@ -22,20 +24,16 @@ import {
 export type { LogSuffixReplacement };
 
 /** The content of a line without its location. The state contains only the values in the line. */
-export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'logged'> {
+export interface ParsedTraceLine extends LifeStamp, Pick<TraceStep, 'logged'> {
   readonly at?: number | undefined;
   readonly peer?: TraceStep['peer'];
   readonly request?: TraceStep['request'];
   readonly reply?: TraceStep['reply'];
   readonly command?: TraceStep['command'];
   readonly earlierVote?: NodeId | undefined;
-  /** The trace's name for the cluster. Only a `start` can begin a new one. */
-  readonly cluster?: string | undefined;
   readonly hasPanicked?: boolean;
   readonly hasUnreadableRole?: boolean | undefined;
   readonly countsFromZero?: boolean;
-  /** The trace's ID for this incarnation of the server. Each `start` also begins a new one. */
-  readonly boot?: string | undefined;
   readonly changes?: TraceNodeStateChanges | undefined;
   readonly snapshot?: RecordedSnapshot | undefined;
   readonly rewrites?: LogSuffixReplacement | undefined;
@@ -44,23 +42,9 @@ export interface ParsedTraceLine extends Pick<TraceStep, 'node' | 'event' | 'log
 /** Changes to a state, without the log. */
 export type TraceNodeStateChanges = Partial<Omit<TraceNodeState, 'log' | 'unknownUpTo'>>;
 
-/** The known state of a server after a line. */
-interface ServerRecord {
-  readonly boot: string | undefined;
-  readonly incarnationCount: number;
-  readonly incarnation: string;
-  readonly state: TraceNodeState;
-  readonly hasStopped: boolean;
-  /** The last line about this server. */
-  readonly line: number;
-}
-
 /**
- * Builds the steps of one file. Values that a line omits are taken from the same server's previous line. Values that
- * were never recorded since the server started are unknown.
- *
- * An incarnation is one run of a server, from start to stop. Lines from an ended incarnation are ignored, because a
- * killed instance can keep running for a while in the same process.
+ * Builds the steps of one file. Values that a line omits are taken from the previous line of the same life. Values that
+ * were never recorded since the server started are unknown. The lines that a life writes after its `stop` are skipped.
  */
 export class TraceBuilder {
   readonly steps: TraceStep[] = [];
@@ -68,8 +52,6 @@ export class TraceBuilder {
   readonly unread: UnreadLine[] = [];
   readonly unused: UnusedLine[] = [];
   readonly skipped: SkippedLine[] = [];
-  /** The servers that wrote the skipped lines. */
-  readonly outlived = new Set<NodeId>();
   /** New names for servers in the file. */
   readonly names = new Map<NodeId, NodeId>();
   /** The number of lines with content. */
@@ -77,12 +59,9 @@ export class TraceBuilder {
   /** Distinguishes this builder from those of other files. */
   readonly id: number;
   readonly #placeOf: (line: number) => TraceFileLocation;
-  readonly #servers = new Map<NodeId, ServerRecord>();
-  readonly #snapshots = new SnapshotContentResolver();
-  /** The last state of each server's earlier boots. */
-  readonly #endedBoots = new Map<NodeId, Map<string, TraceNodeState>>();
-  /** For each server, the cluster of its latest start, and all clusters in which it has started. */
-  readonly #clusters = new Map<NodeId, { readonly latest: string; readonly all: Set<string> }>();
+  readonly #lives: ServerLives;
+  /** A resolver for each `cluster`. */
+  readonly #snapshots = new Map<string | undefined, SnapshotContentResolver>();
   /** The servers of which steps may be missing since their latest line. */
   readonly #interrupted = new Set<NodeId>();
   /** The lines that could not be read, in order. */
@@ -97,43 +76,45 @@ export class TraceBuilder {
     recordedFields: Set<TraceFieldName>,
   ) {
     this.id = id;
+    this.#lives = new ServerLives(id);
     this.#placeOf = placeOf;
     this.recordedFields = recordedFields;
   }
 
-  /** The current state of a server. */
+  /** The state of a server's latest life. */
   stateOf(node: NodeId): TraceNodeState {
-    return this.#servers.get(node)?.state ?? UNKNOWN_TRACE_NODE_STATE;
+    return this.#lives.latestOf(node)?.state ?? UNKNOWN_TRACE_NODE_STATE;
+  }
+
+  /** The state of the life that a line continues. */
+  stateBefore(stamp: LifeStamp): TraceNodeState {
+    return this.#lives.find(stamp)?.state ?? UNKNOWN_TRACE_NODE_STATE;
   }
 
   addLine(line: number, parsed: ParsedTraceLine): void {
     this.lines++;
-    const { node, event } = parsed;
-    const repeatsBoot = event === 'start' && this.#hasSeenBoot(node, parsed.boot);
-    const record = this.#isFromEarlierCluster(parsed)
-      ? null
-      : this.#recordFor(node, event, parsed.boot);
-    if (record === null) {
-      const last = this.#endedBoots.get(node)?.get(parsed.boot ?? '') ?? this.stateOf(node);
-      this.skipped.push({ ...this.#placeOf(line), showsProgress: showsProgress(parsed, last) });
-      this.outlived.add(node);
+    const { node, event, changes = {} } = parsed;
+    const hasBoot = parsed.boot !== undefined;
+    const continued = this.#lives.find(parsed);
+    if (continued?.hasStopped) {
+      const doubt = showsProgress(continued.state, changes, hasBoot) ? 'stopped' : null;
+      this.skipped.push({ ...this.#placeOf(line), node, doubt });
       return;
     }
     // Among readable roles, another word may mean "leader". A server that stops may have any role.
     if (parsed.hasUnreadableRole && event !== 'stop' && this.recordedFields.has('role'))
       return this.addUnreadableLine(line, 'damaged');
-    const isAfterGap = this.#hasUnreadLineBetween(record.line, line);
+    const life = continued ?? this.#lives.begin(parsed);
+    const { incarnation, cluster } = life;
+    const repeatsBoot = event === 'start' && life.repeatsBoot;
+    const isAfterGap = this.#hasUnreadLineBetween(life.line, line);
     // Forget the known state after an unreadable line, which may have changed it.
-    const state = this.#applyChanges(isAfterGap ? UNKNOWN_TRACE_NODE_STATE : record.state, parsed);
-    const { boot, incarnationCount, incarnation } = record;
+    const before = isAfterGap ? UNKNOWN_TRACE_NODE_STATE : life.state;
+    const state = this.#applyChanges(before, parsed, cluster);
+    life.state = state;
+    life.line = line;
     // In a server's log file, the line about the next start may be missing.
-    const hasStopped = event === 'stop' && parsed.logged === undefined;
-    this.#servers.set(node, { boot, incarnationCount, incarnation, state, hasStopped, line });
-    const cluster = event === 'start' ? parsed.cluster : undefined;
-    if (cluster !== undefined) {
-      const all = this.#clusters.get(node)?.all ?? new Set();
-      this.#clusters.set(node, { latest: cluster, all: all.add(cluster) });
-    }
+    life.hasStopped = event === 'stop' && parsed.logged === undefined;
     if (isComplete(parsed)) this.recordedFields.add(event);
     if (parsed.at !== undefined) this.recordedFields.add('time');
     this.steps.push({
@@ -150,6 +131,7 @@ export class TraceBuilder {
       state,
       ...(parsed.logged && { logged: parsed.logged }),
       ...(parsed.earlierVote !== undefined && { earlierVote: parsed.earlierVote }),
+      ...(hasBoot && { hasBoot }),
       ...(repeatsBoot && { repeatsBoot }),
       ...(cluster !== undefined && { cluster }),
       ...(parsed.hasPanicked === true && { hasPanicked: true }),
@@ -170,20 +152,7 @@ export class TraceBuilder {
 
   /** Records that the file leaves out steps here, of one server or of all. */
   markOmission(node?: NodeId): void {
-    for (const one of node === undefined ? this.#servers.keys() : [node])
-      this.#interrupted.add(one);
-  }
-
-  /** True for a line of an earlier test's server, which is still running beside its namesake. */
-  #isFromEarlierCluster({ node, event, cluster }: ParsedTraceLine): boolean {
-    const started = this.#clusters.get(node);
-    if (event === 'start' || cluster === undefined || started === undefined) return false;
-    return cluster !== started.latest && started.all.has(cluster);
-  }
-
-  #hasSeenBoot(node: NodeId, boot: string | undefined): boolean {
-    if (boot === undefined) return false;
-    return this.#servers.get(node)?.boot === boot || this.#endedBoots.get(node)?.has(boot) === true;
+    for (const one of node === undefined ? this.#lives.nodes : [node]) this.#interrupted.add(one);
   }
 
   #hasUnreadLineBetween(last: number, line: number): boolean {
@@ -192,42 +161,20 @@ export class TraceBuilder {
     return (lines[next] ?? Infinity) < line;
   }
 
-  /** The known state of a server before the line; null if the line belongs to an ended incarnation. */
-  #recordFor(
-    node: NodeId,
-    event: TraceStep['event'],
-    boot: string | undefined,
-  ): ServerRecord | null {
-    const record = this.#servers.get(node);
-    const endedBoots = this.#endedBoots.get(node);
-    // Accept a `start` with a boot that was used before, because runs that are joined in one file can repeat it.
-    const isNew =
-      record === undefined || event === 'start' || (boot ?? record.boot) !== record.boot;
-    if (!isNew) return record.hasStopped ? null : record;
-    if (event !== 'start' && boot !== undefined && endedBoots?.has(boot) === true) return null;
-    // The boots of an earlier run say nothing about this one.
-    if (this.#hasSeenBoot(node, boot)) this.#endedBoots.delete(node);
-    else if (record?.boot !== undefined)
-      this.#endedBoots.set(node, (endedBoots ?? new Map()).set(record.boot, record.state));
-    const incarnationCount = (record?.incarnationCount ?? 0) + 1;
-    const incarnation = `${this.id}/${incarnationCount}`;
-    return {
-      boot,
-      incarnationCount,
-      incarnation,
-      state: UNKNOWN_TRACE_NODE_STATE,
-      hasStopped: false,
-      line: record?.line ?? 0,
-    };
+  #snapshotsOf(cluster: string | undefined): SnapshotContentResolver {
+    const resolver = this.#snapshots.get(cluster) ?? new SnapshotContentResolver();
+    this.#snapshots.set(cluster, resolver);
+    return resolver;
   }
 
   #applyChanges(
     before: TraceNodeState,
     { changes, snapshot, rewrites }: ParsedTraceLine,
+    cluster: string | undefined,
   ): TraceNodeState {
     const appliesSnapshot = snapshot !== undefined && (rewrites ?? before.log) !== undefined;
     const state = appliesSnapshot
-      ? { ...before, ...this.#snapshots.applySnapshot(before, snapshot) }
+      ? { ...before, ...this.#snapshotsOf(cluster).applySnapshot(before, snapshot) }
       : before;
     if (changes === undefined && rewrites === undefined) return state;
     for (const name in changes) {
@@ -240,16 +187,6 @@ export class TraceBuilder {
     const logState = replaceLogSuffix(state, rewrites);
     return { ...state, ...changes, ...logState, ...logState.log?.configured?.configuration };
   }
-}
-
-/**
- * True if a line of an ended incarnation shows more than a killed instance does. Such an instance may still commit with
- * the replies that it already has, but without `boot` it looks like a restart that was not recorded.
- */
-function showsProgress({ boot, changes = {} }: ParsedTraceLine, last: TraceNodeState): boolean {
-  const { role = last.role, currentTerm = last.currentTerm, commitIndex = 0 } = changes;
-  if (role === 'leader' && (last.role !== role || last.currentTerm !== currentTerm)) return true;
-  return boot === undefined && commitIndex > (last.commitIndex ?? 0);
 }
 
 /** True if a line about a message contains everything needed to understand it. */

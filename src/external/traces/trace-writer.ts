@@ -31,6 +31,7 @@ interface TraceLine extends Action {
   readonly t: number;
   readonly node: NodeId;
   readonly boot: number;
+  readonly cluster: number;
   /** Changes since this process's previous line. */
   readonly state?: Readonly<Record<string, unknown>>;
 }
@@ -48,11 +49,13 @@ const NOTHING_WRITTEN: WrittenState = { boot: 0, state: {}, log: Log.empty };
 export class SimulationTraceWriter {
   readonly #written = new Map<NodeId, WrittenState>();
   #before: World | null = null;
+  #cluster = 0;
 
   /** The lines for the event that led to this world. */
   linesOf(world: World): readonly string[] {
     const before = this.#before;
     this.#before = world;
+    if (before === null || startsNewCluster(world)) this.#cluster++;
     return world.servers.flatMap(({ id, node }) =>
       actionsOf(id, before, world).map((action) => JSON.stringify(this.#line(action, node, world))),
     );
@@ -62,7 +65,7 @@ export class SimulationTraceWriter {
     const known = this.#written.get(node.id) ?? NOTHING_WRITTEN;
     const isStart = action.ev === 'start';
     const previous = isStart ? { ...NOTHING_WRITTEN, boot: known.boot + 1 } : known;
-    const line = { t, node: node.id, boot: previous.boot, ...action };
+    const line = { t, node: node.id, boot: previous.boot, cluster: this.#cluster, ...action };
     // A `stop` line carries no state.
     if (action.ev === 'stop') return line;
     const current = recordedStateOf(node, capabilities.length > 0);

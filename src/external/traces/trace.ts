@@ -103,8 +103,12 @@ export interface UnreadLine extends TraceFileLocation {
 
 /** A line that a server wrote after it had stopped or been replaced. */
 export interface SkippedLine extends TraceFileLocation {
-  /** True if the server goes on to lead or commit, so that it may not have stopped at all. */
-  readonly showsProgress: boolean;
+  readonly node: NodeId;
+  /**
+   * Set if the server goes on to lead or commit. After its `stop`, it may not have `stopped` at all. Without one, that
+   * `life` may belong to another cluster.
+   */
+  readonly doubt: 'stopped' | 'life' | null;
 }
 
 /** One line of a file: a server's action, and its state afterwards. */
@@ -113,8 +117,12 @@ export interface TraceStep {
   /** The step's time in ms, or its line number if the file has no times. */
   readonly at: number;
   readonly node: NodeId;
-  /** Identifies the server's process. It changes each time the server starts. */
+  /** Identifies the server's life, from one start to the next, among all lives in the files. */
   readonly incarnation: string;
+  /** True if the line names its life itself, with `boot`. */
+  readonly hasBoot?: true;
+  /** True for a life's last step if it never stopped, and went on to lead or to handle requests beside the server's next life. */
+  readonly keepsRunning?: true;
   /**
    * True if the file has an unreadable line or leaves out steps since this server's previous step, so one of the
    * server's steps may be missing.
@@ -132,7 +140,7 @@ export interface TraceStep {
   readonly hasPanicked?: true;
   /** True for a `start` whose boot ID has occurred before, as it does when several runs are joined in one file. */
   readonly repeatsBoot?: true;
-  /** The `cluster` value of a `start`, which changes when a new cluster begins. */
+  /** The `cluster` value with which the server's life began. */
   readonly cluster?: string;
   /** True if the file counts entries from 0. All indexes here are then one higher than in the file. */
   readonly countsFromZero?: true;
@@ -161,7 +169,19 @@ export const isZeroValueReply = (reply: TraceRpcReply): boolean =>
   reply.term === 0 &&
   !('success' in reply ? reply.success : 'voteGranted' in reply && reply.voteGranted);
 
-/** A cluster from its beginning to its end. The file of a test run can contain several in a row. */
+/** The steps that one program wrote into one file. */
+export interface ParsedOutput {
+  readonly source: TraceFormatName;
+  /** The names in the file's path, without the last. */
+  readonly folder: readonly string[];
+  readonly recordedFields: ReadonlySet<TraceFieldName>;
+  readonly steps: readonly TraceStep[];
+}
+
+export const writersOf = ({ steps }: ParsedOutput): ReadonlySet<NodeId> =>
+  new Set(steps.map(({ node }) => node));
+
+/** A cluster from its beginning to its end. The file of a test run can contain several. */
 export interface SingleClusterTrace {
   /** All servers that act or are mentioned. */
   readonly servers: readonly NodeId[];

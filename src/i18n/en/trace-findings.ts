@@ -62,6 +62,7 @@ export interface TraceFindingWords {
   readonly torn: (lines: number, first: string) => string;
   /** Names what a folder contains besides recordings. */
   readonly ignoredFiles: (names: readonly string[]) => string;
+  readonly lockedFolder: (name: string) => string;
   /** Reports the lines about Raft that could not be used, and those among them whose author is unknown. */
   readonly unused: (lines: number, first: string) => string;
   readonly withoutAuthor: (lines: number, first: string) => string;
@@ -355,7 +356,8 @@ export const enTraceFindings: TraceFindingWords = {
   torn: (lines, first) =>
     `Skipped: ${countFrom(lines, 'unfinished last line', first)}. This is normal if a server was killed.`,
   ignoredFiles: (names) =>
-    `Skipped, because only the recordings directly in a folder are read: ${list(names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names)}.`,
+    `Skipped, because only recordings are read: ${list(names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} more`] : names)}.`,
+  lockedFolder: (name) => `Not checked: the folder ${name}, which may not be read.`,
   unused: (lines, first) =>
     lines === 1
       ? `Not checked: one line about Raft that could not be used (${first}).`
@@ -365,6 +367,8 @@ export const enTraceFindings: TraceFindingWords = {
   unchecked: {
     cluster: (places, first) =>
       `Servers start again in ${countFrom(places, 'place', first)}. The recording does not show whether a new cluster begins there, or the servers have lost their state.`,
+    life: (steps, first) =>
+      `The recording does not show which cluster, or which life of a server, wrote ${countFrom(steps, 'step', first)}. A server from before a restart or from another test may still have been running. Record again with the current recorder, name each test’s cluster, and record start and stop. In your own recorder, give every line the boot and cluster with which its server started.`,
     damage: (lines, first) =>
       `Not checked: ${countFrom(lines, 'damaged line', first)}. Repair the file, or record the run again.`,
     gap: (gaps, first) =>
@@ -376,7 +380,7 @@ export const enTraceFindings: TraceFindingWords = {
     commit: (_, first) =>
       `Not checked: whether committed entries survive. The first entry appears on ${first}, but this check needs both log and commitIndex.`,
     stopped: (steps, first) =>
-      `A server leads or commits after it has stopped, in ${countFrom(steps, 'step', first)}. If it has restarted, record its start.`,
+      `A server leads or commits after it has stopped, in ${countFrom(steps, 'step', first)}. If it has restarted, record its start. If it only handles late replies, give every line its boot, as the current recorders do.`,
     unused: (lines, first) =>
       `Not checked: ${countFrom(lines, 'line', first)}. The text seems to announce a leader, but its server or term cannot be read.`,
     leader: (steps, first) =>

@@ -267,7 +267,8 @@ export const zhTraceFindings: TraceFindingWords = {
   torn: (lines, first) =>
     `已跳过 ${lines} 个没有写完的末行。第一处：${first}。服务器被终止时，这是正常的。`,
   ignoredFiles: (names) =>
-    `只读取直接位于文件夹中的运行记录，已跳过：${names.slice(0, 5).join('、')}${names.length > 5 ? ` 等 ${names.length} 项` : ''}。`,
+    `只读取运行记录，已跳过：${names.slice(0, 5).join('、')}${names.length > 5 ? ` 等 ${names.length} 项` : ''}。`,
+  lockedFolder: (name) => `未检查：文件夹 ${name}，因为没有读取权限。`,
   unused: (lines, first) =>
     `未检查：${lines.toLocaleString('en')} 行与 Raft 有关但无法使用的日志。第一处：${first}。`,
   withoutAuthor: (lines, first) =>
@@ -275,6 +276,8 @@ export const zhTraceFindings: TraceFindingWords = {
   unchecked: {
     cluster: (places, first) =>
       `服务器在 ${places} 处重新开始运行。第一处：${first}。从记录中看不出那里是一个新集群，还是服务器丢失了状态。`,
+    life: (steps, first) =>
+      `有 ${steps} 步无法确定来自哪个集群，或者来自服务器的哪一次启动。第一处：${first}。重启之前的服务器，或者另一个测试的服务器，当时可能仍在运行。请用最新的记录器重新记录，标明每个测试的集群，并记录 start 和 stop。如果使用自己的记录器，请在每一行写上该服务器启动时的 boot 和 cluster。`,
     damage: (lines, first) =>
       `未检查：${lines} 行已损坏的记录。第一处：${first}。请修复文件，或者重新记录。`,
     gap: (gaps, first) =>
@@ -286,7 +289,7 @@ export const zhTraceFindings: TraceFindingWords = {
     commit: (_, first) =>
       `未检查：已提交的条目是否保留。第一个条目的位置：${first}。这项检查同时需要 log 和 commitIndex。`,
     stopped: (steps, first) =>
-      `有 ${steps} 步显示服务器在停止之后当选或提交。第一处：${first}。如果它重启过，请记录 start。`,
+      `有 ${steps} 步显示服务器在停止之后当选或提交。第一处：${first}。如果它重启过，请记录 start。如果它只是在处理迟到的应答，请像最新的记录器那样，在每一行写上 boot。`,
     unused: (lines, first) =>
       `未检查：${lines} 行日志。第一处：${first}。它似乎表示有服务器当选，但读不出是哪台服务器或哪个任期。`,
     leader: (steps, first) =>

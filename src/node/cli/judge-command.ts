@@ -67,13 +67,16 @@ async function judgeArguments(args: readonly string[], output: CliOutput): Promi
   const dataFolders: string[] = [];
   const names = new Set<string>();
   const ignored: string[] = [];
+  const unsearched: string[] = [];
   for (const path of paths) {
-    const { recordings, others } = await listRecordings(path);
+    const { recordings, others, locked } = await listRecordings(path);
     const folders = findEtcdDataDirectories(path, recordings.length > 0);
     if (folders.length + recordings.length === 0) return refuse(`${path}: ${usage.emptyFolder}`);
     dataFolders.push(...folders);
     for (const name of recordings) if (folders.length === 0 || name !== path) names.add(name);
-    if (folders.length === 0) ignored.push(...others);
+    if (folders.length > 0) continue;
+    for (const name of others) ignored.push(name);
+    unsearched.push(...locked);
   }
   const judgements: Judgement[] = [];
   if (dataFolders.length > 0)
@@ -83,6 +86,10 @@ async function judgeArguments(args: readonly string[], output: CliOutput): Promi
     const judgement = await judgeRecordings([...names], language, split, values['no-disk']);
     if ('error' in judgement) return refuse(judgement.error);
     judgements.push(judgement);
+  }
+  if (unsearched.length > 0) {
+    const lines = unsearched.map(traceFindingWords[language].lockedFolder);
+    judgements.push({ outcome: 'undecided', lines, json: {}, reasons: lines });
   }
   if (ignored.length > 0) output.err(asOneLine(traceFindingWords[language].ignoredFiles(ignored)));
   return printJudgements(judgements, values.json === true, output);
@@ -143,7 +150,8 @@ const usage = {
   ${formatCliInvocation('judge')} FILE…  [--json] [--language zh] [--no-disk] [--split | --no-split]
   ${formatCliInvocation('judge')} DIR…   [--json] [--language zh] [--values]
 
-FILE is a recording, a folder of recordings, or - for standard input. DIR is the data directory of an etcd member.
+FILE is a recording, a folder of recordings with its subfolders, or - for standard input.
+DIR is the data directory of an etcd member.
 
   --no-disk      the servers are meant to forget everything when they restart
   --split        where several servers start again with empty state, a new cluster begins
@@ -153,7 +161,7 @@ FILE is a recording, a folder of recordings, or - for standard input. DIR is the
   --language zh  prints the report in Chinese
 
 The exit code is 0 if the run was checked and is right, 1 if something is wrong, and 2 if there is no verdict.`,
-  emptyFolder: 'no file in this folder is a recording. Its subfolders were not searched.',
+  emptyFolder: 'no file in this folder or its subfolders is a recording.',
   noFile: 'Which run? Name one or more trace files. See --help.',
   bothSplits: '--split and --no-split contradict each other. Pass only one.',
   language: `--language must be one of ${Object.keys(LANGUAGE_NAMES).join(', ')}.`,

@@ -12,6 +12,7 @@ import {
   stop,
   toRecording,
   vote,
+  withFields,
 } from '../../support/recording-lines.js';
 
 const words = traceFindingWords.en;
@@ -20,8 +21,7 @@ const words = traceFindingWords.en;
 const afterBlankRestart = (...lines: readonly object[]) =>
   toRecording(...FIRST_TEST, ...idle(2, 3), ...start(2, 3), ...lines);
 
-const marked = (cluster: unknown, lines: readonly object[]) =>
-  lines.map((line) => ({ ...line, cluster }));
+const marked = (cluster: unknown, lines: readonly object[]) => withFields({ cluster }, lines);
 
 describe('a recording in which all servers start again with empty state', () => {
   const text = toRecording(...FIRST_TEST, ...SECOND_TEST);
@@ -236,7 +236,7 @@ describe(
   },
 );
 
-const booted = (boot: number, lines: readonly object[]) => lines.map((line) => ({ ...line, boot }));
+const booted = (boot: number, lines: readonly object[]) => withFields({ boot }, lines);
 const firstBoot = booted(1, FIRST_TEST);
 const inTermOne = (node: number) => ({ node, ev: 'start', state: { ...blank, currentTerm: 1 } });
 const perProcess = (prefix: string, lines: readonly object[]) =>
@@ -266,11 +266,11 @@ const withLateLine = (role: string) =>
     toRecording(
       ...marked('a', FIRST_TEST),
       ...marked('b', SECOND_TEST),
-      ...marked('a', [{ node: 3, ev: 'other', state: { role, currentTerm: 2, log: [] } }]),
+      ...marked('a', [{ node: 3, ev: 'timeout', state: { role, currentTerm: 1, votedFor: 3 } }]),
     ),
   );
 
-it('skips a late line of an earlier cluster, and gives no verdict if it shows a leader', () => {
-  expect(withLateLine('candidate')).toMatchObject({ checked: true, wrong: [], skipped: 1 });
-  expect(withLateLine('leader')).toMatchObject({ checked: false, wrong: [] });
+it('checks a late line of an earlier cluster in that cluster', () => {
+  expect(withLateLine('candidate')).toMatchObject({ checked: true, wrong: [] });
+  expect(withLateLine('leader').wrong[0]).toMatchObject({ line: 19 });
 });

@@ -146,6 +146,17 @@ describe.runIf(hasGo)('the recorder for Go', () => {
     expect(judgeTexts(text).outcome).toBe(outcome);
   });
 
+  it.each([
+    ['in sequence', '-test.run Suite'],
+    ['in parallel', '-test.run Suite -together -test.parallel 4'],
+  ])('accuses only a forgetful server in tests with late replies that run %s', (_, args) => {
+    const text = record(args, tests);
+    expect(parseTraceTexts(text).recordings).toHaveLength(4);
+    expect(judgeTexts(text)).toMatchObject({ outcome: 'right', findings: [] });
+    const { findings } = judgeTexts(record(`${args} -forgetful`, tests));
+    expect(findings[0]?.divergence.kind).toBe('vote-forgotten');
+  });
+
   it('marks the step in which a handler panics', () => {
     const { findings } = judgeTexts(record('-alone 0'));
     expect(findings.map(({ divergence }) => divergence.kind)).toEqual(['panicked']);

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { describe, expect, it } from 'vitest';
+import { judgeTrace } from '../../../src/external/judge/judge-trace.js';
 import { judgeTexts, parseTraceTexts, summarizeFindings } from '../../support/traces.js';
 
 /*
@@ -18,6 +19,17 @@ const LANGUAGES = {
   'recorder.ts': ['node raft.js'],
   'recorder.rs': ['rustc --edition 2021 story.rs', './story'],
   'Recorder.java': ['javac -encoding UTF-8 Recorder.java Story.java', 'java Story'],
+} as const;
+
+/** The commands that build the tests of `suite.ts` in each language, and the ways to run them. */
+const SUITES = {
+  'recorder.py': { build: [], runs: ['python3 suite.py'] },
+  'recorder.ts': { build: [], runs: ['node suite.js'] },
+  'recorder.rs': { build: ['rustc --edition 2021 suite.rs'], runs: ['./suite', './suite moved'] },
+  'Recorder.java': {
+    build: ['javac -encoding UTF-8 Recorder.java Story.java Suite.java'],
+    runs: ['java Suite'],
+  },
 } as const;
 
 /** A text with every character that is special in JSON or in a language's output. */
@@ -55,7 +67,7 @@ const UNUSUAL_VALUES = {
   },
 } as const;
 
-/** The recording of the story. */
+/** Runs the programs one after the other, and returns their common recording. */
 async function record(name: string, programs: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-recorder-'));
   try {
@@ -63,7 +75,7 @@ async function record(name: string, programs: readonly string[]) {
     cpSync(join('docs', name), join(folder, name));
     if (name.endsWith('.ts')) {
       writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
-      for (const file of ['raft', 'recorder', 'awkward']) {
+      for (const file of ['raft', 'recorder', 'awkward', 'suite']) {
         const text = readFileSync(join(folder, `${file}.ts`), 'utf8');
         writeFileSync(
           join(folder, `${file}.js`),
@@ -106,6 +118,28 @@ describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
   );
 
   it.runIf(isInstalled)(
+    'accuses only a forgetful server in tests with late replies, in sequence and in parallel',
+    async () => {
+      const { build, runs } = SUITES[file as keyof typeof SUITES];
+      const correct = runs.flatMap((run) => [run, `${run} parallel`]);
+      const text = await record(file, [...build, ...correct, `${runs.at(-1)} parallel forgetful`]);
+      const trace = parseTraceTexts(text);
+      const { recordings } = trace;
+      expect(recordings.map(({ steps }) => steps.length)).toEqual(
+        Array.from({ length: 4 * correct.length + 4 }, () => 18),
+      );
+      const { findings, unchecked } = judgeTrace(trace);
+      const kinds = recordings.map(
+        ({ steps }) => findings.findLast(({ step }) => steps.includes(step))?.divergence.kind,
+      );
+      expect([unchecked, kinds]).toEqual([
+        [],
+        recordings.map((_, i) => (i < 4 * correct.length ? undefined : 'vote-forgotten')),
+      ]);
+    },
+  );
+
+  it.runIf(isInstalled)(
     'writes valid JSON for unusual commands, and keeps their field names',
     async () => {
       const { programs: awkward, commands } = UNUSUAL_VALUES[file as keyof typeof UNUSUAL_VALUES];
@@ -123,6 +157,8 @@ describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
         state: { role: 'leader', currentTerm: 1, votedFor: 'S1' },
       });
       expect(last?.state.log).toHaveLength(commands.length);
+      // The program in TypeScript records copies of its server.
+      expect(last?.incarnation).toBe(recordings[0]?.steps[0]?.incarnation);
     },
   );
 });

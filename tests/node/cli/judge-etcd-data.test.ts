@@ -12,6 +12,7 @@ import {
   stateRecord,
   writeWal,
 } from '../etcd/wal-writer.js';
+import { FIRST_TEST, toRecording } from '../../support/recording-lines.js';
 import { createTempFolder } from '../http/in-process-cluster.js';
 
 const records = [putRecord(1, 1, 'one'), stateRecord(1, 1), putRecord(2, 1, 'two'.repeat(20))];
@@ -244,6 +245,13 @@ describe.skipIf(process.platform === 'win32')('raftarium judge without permissio
     const locked = [first, second, folder];
     const { lines } = await judgeWithout(locked, root);
     expect(lines).toEqual([...locked.map((path) => words.unreadable(path)), words.notCompared]);
+  });
+
+  it('exits with 2 if a folder beside a right recording may not be read', async () => {
+    const { root, first, second, folder } = writeCluster();
+    writeFileSync(join(root, 'run.ndjson'), toRecording(...FIRST_TEST));
+    const { code, lines } = await judgeWithout([first, second, folder], root);
+    expect([code, lines.at(-1)]).toEqual([2, expect.stringContaining(folder)]);
   });
 
   it('still reads the recordings beside an unreadable folder', async () => {

@@ -1,4 +1,4 @@
-import { truncateSync } from 'node:fs';
+import { symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { range } from 'd3';
@@ -6,7 +6,13 @@ import { describe, expect, it } from 'vitest';
 import { judge } from '../../../src/api/judge.js';
 import { fileProblemWords } from '../../../src/i18n/catalogs/file-problems.js';
 import { runJudge, runJudgeOnText, writeFolder } from '../../support/judge-command.js';
-import { FIRST_TEST, start, toRecording, vote } from '../../support/recording-lines.js';
+import {
+  FIRST_TEST,
+  SECOND_TEST,
+  start,
+  toRecording,
+  vote,
+} from '../../support/recording-lines.js';
 
 const clean = toRecording(...FIRST_TEST);
 const twoLeaders = ['S1', 'S2']
@@ -53,6 +59,68 @@ describe('raftarium judge with a folder', () => {
       errors: [expect.stringContaining('at most 500 MB')],
     });
   });
+});
+
+/** One file for each server, named by `pathOf`. The times start at 0. */
+const filesByServer = (lines: readonly object[], pathOf: (node: number) => string) => {
+  const timed = lines.map((line, t) => ({ ...(line as { node: number }), t }));
+  const textOf = (id: number) => toRecording(...timed.filter(({ node }) => node === id));
+  return Object.fromEntries([1, 2, 3].map((node) => [pathOf(node), textOf(node)]));
+};
+
+describe('raftarium judge with subfolders', () => {
+  it('finds a double vote in a subfolder', async () => {
+    const doubleVote = toRecording(...start(1, 2, 3), vote(3, 1, 1), vote(3, 2, 1));
+    const { status, lines } = await runJudge(writeFolder({ a: clean, 'b/c/run': doubleVote }));
+    expect([status, lines[1]]).toEqual([1, expect.stringContaining(join('b', 'c', 'run'))]);
+  });
+
+  it.each([
+    ['each server', (node: number) => `${node}/run`],
+    ['each machine', (node: number) => `${node === 2 ? 'a' : 'b'}/${node}`],
+  ])('reads a folder for %s as one cluster', async (_, pathOf) => {
+    const { status, lines } = await runJudge(
+      writeFolder(filesByServer(FIRST_TEST, pathOf)),
+      '--json',
+    );
+    expect([status, lines.join().includes('splits')]).toEqual([0, false]);
+  });
+
+  it('does not interleave the folders of two runs', async () => {
+    const folder = writeFolder({
+      ...filesByServer(FIRST_TEST, (node) => `first/${node}/run`),
+      ...filesByServer(SECOND_TEST, (node) => `second/${node}/run`),
+    });
+    expect(await runJudge(folder)).toMatchObject({ status: 2 });
+    expect(await runJudge(folder, '--split')).toMatchObject({ status: 0 });
+  });
+
+  it('does not take the leaders of two folders for leaders of one cluster', async () => {
+    const log = (leader: string, follower: string) =>
+      `000100 LEAD ${leader} Won T1, converting to leader\n000100 TERM ${follower} T1, converting to follower`;
+    const folder = writeFolder({ 'a/log': log('S1', 'S2'), 'b/log': log('S3', 'S4') });
+    expect(await runJudge(folder)).toMatchObject({ status: 2 });
+  });
+
+  it('skips and names node_modules', async () => {
+    expect(
+      await runJudge(writeFolder({ run: clean, 'node_modules/log': twoLeaders })),
+    ).toMatchObject({
+      status: 0,
+      errors: [expect.stringContaining('node_modules')],
+    });
+  });
+
+  it.skipIf(process.platform === 'win32')(
+    'reads a file once if links lead to it again',
+    async () => {
+      const folder = writeFolder({ 'runs/1/run': clean });
+      symlinkSync(folder, join(folder, 'runs', 'loop'));
+      symlinkSync(join(folder, 'runs', '1', 'run'), join(folder, 'latest'));
+      const { lines } = await runJudge(folder, '--json');
+      expect(JSON.parse(lines.join())).toMatchObject({ steps: 9, checked: true });
+    },
+  );
 });
 
 describe('the limits of a recording', () => {

@@ -96,7 +96,9 @@ class EventStreamParser {
       this.#parseInput(input, objectsOf(answers), state, node) ??
       eventFromFacts(objectsOf(facts)) ??
       (isAfterGap ? { event: 'other' } : null);
-    const cluster = parseNonNegativeInteger(event['cluster'])?.toString();
+    // The number says which cluster is the newest, so it describes only the servers that start.
+    const cluster =
+      parsed?.event === 'start' ? parseNonNegativeInteger(event['cluster'])?.toString() : undefined;
     if (parsed !== null)
       this.#builder.addLine(line, { ...common, ...parsed, cluster, ...this.#parseState(state) });
     for (const sent of objectsOf(sends)) {

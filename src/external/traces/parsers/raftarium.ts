@@ -39,7 +39,7 @@ export const raftariumTraceFormat: TraceFormat = {
       for (const fields of objects) {
         const parsed = parseLine(fields, structs);
         if (parsed !== null)
-          builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateOf(parsed.node)));
+          builder.addLine(i + 1, withRepeatedLogMark(parsed, builder.stateBefore(parsed)));
         else if (resemblesStep(fields)) builder.addUnreadableLine(i + 1, 'damaged');
       }
     }
@@ -94,7 +94,7 @@ function parseLine(
     node,
     event,
     at: parseTimestamp(t, TIME_UNITS_PER_MS.ms),
-    boot: boot === undefined ? undefined : stringifyValue(boot),
+    boot: boot == null ? undefined : stringifyValue(boot),
     cluster: isClusterMark(cluster) ? String(cluster) : undefined,
     peer,
     request,

@@ -140,7 +140,7 @@ function SplitQuestion({ run }: RunProps) {
   );
 }
 
-/** A test program can create several clusters in turn. This selects one of them. */
+/** A test program can create several clusters. This selects one of them. */
 function ClusterPicker({ run }: RunProps) {
   const words = useLocalizedCatalog(traceReportWords).verdict;
   const { raftarium } = useApp();
@@ -154,7 +154,7 @@ function ClusterPicker({ run }: RunProps) {
         onChange={({ target }) => void goToTraceCluster(raftarium, run, Number(target.value))}
       >
         {recordings.map(({ steps }, i) => (
-          <option key={steps[0]?.place.line} value={i}>
+          <option key={steps[0]?.incarnation} value={i}>
             {words.clusterFrom(i + 1, steps[0]?.place.line ?? 0)}
           </option>
         ))}
