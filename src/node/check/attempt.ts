@@ -10,6 +10,7 @@ import { SimulatedPeers } from './cases/other-servers.js';
 import { startAndConnectRealNode } from './cases/real-link.js';
 import { SentRequestInterceptor } from './cases/sent-requests.js';
 import { TestedNode } from './cases/tested-node.js';
+import { quantile } from './cases/timing.js';
 import { checkTexts } from './check-texts.js';
 import { findWrongMessage, type WrongMessage } from './messages/judge-messages.js';
 import {
@@ -60,7 +61,7 @@ export async function playAttempt(
     return await startAndPlay(start, plan, electionTimeouts, followerTimeouts);
   } catch (error) {
     if (!(plan.isSizeOptional && error instanceof ProgramError)) throw error;
-    const outcome = withoutVerdict(error.message);
+    const outcome = leftOutForSize(plan, error.message);
     return { outcome, isFinal: true, duration: 0, hasStalled: false, timeouts: undefined };
   }
 }
@@ -87,16 +88,38 @@ async function startAndPlay(
     await link.stop();
   }
   // While the checker stalls, the node's timers go on. An election can then hide a mistake, or look like one.
-  const toleratedStallMs = Math.max(OWN_WORK_MS, node.shortestTimeout / 2);
-  const hasStalled = electionTimeouts.length > 0 && link.longestStall() > toleratedStallMs;
+  // The first case is judged by its own measurement, because all other cases rely on that.
+  const isFirst = electionTimeouts.length === 0;
+  const shortestTimeout = isFirst ? quantile(timeouts ?? [Infinity], 0) : node.shortestTimeout;
+  const toleratedStallMs = Math.max(OWN_WORK_MS, shortestTimeout / 2);
+  const hasStalled = link.longestStall() > toleratedStallMs;
   const measured = { duration, hasStalled, timeouts };
   const wrong = findWrongMessage(link.transcript, plan.servers, link.traits.commands);
   if (wrong !== null)
     return { outcome: describeWrongMessage(wrong, ofPlay, node), isFinal: true, ...measured };
-  const { outcome, isFinal } = ofPlay;
-  const isInDoubt = outcome.verdict === 'passed' || (!isFinal && !countsAsUndecided(outcome));
-  return { ...(hasStalled && isInDoubt ? STALLED : ofPlay), ...measured };
+  const judgement = plan.isSizeOptional ? excuseSize(plan, ofPlay) : ofPlay;
+  const { outcome, isFinal } = judgement;
+  const isInDoubt = outcome.verdict === 'broken' ? !isFinal : !countsAsUndecided(outcome);
+  return { ...(hasStalled && isInDoubt ? STALLED : judgement), ...measured };
 }
+
+/**
+ * Leaves a play out if it may only show that the program does not support this number of servers. A play that a busy
+ * machine may have disturbed stays undecided.
+ */
+function excuseSize(plan: AttemptPlan, judgement: Judgement): Judgement {
+  const { outcome, isFinal } = judgement;
+  if (outcome.verdict === 'broken')
+    return { outcome: leftOutForSize(plan, outcome.observed), isFinal };
+  if (outcome.verdict === 'passed' || !isFinal) return judgement;
+  return { outcome: leftOutForSize(plan, outcome.reason), isFinal };
+}
+
+const leftOutForSize = ({ servers }: AttemptPlan, observed: string): CaseOutcome => ({
+  verdict: 'undecided',
+  reason: checkTexts.optionalSize(servers, observed),
+  isLeftOut: true,
+});
 
 /** If the play has failed on the same message, its own sentences are used, because they know the circumstances. */
 function describeWrongMessage(

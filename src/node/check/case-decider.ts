@@ -3,7 +3,6 @@ import { AttemptQueue } from './attempt-queue.js';
 import { countsAsUndecided, type CaseOutcome } from './case-result.js';
 import { playsOf, type Case } from './cases/case.js';
 import { measureFollowerTimeout } from './cases/follower-timeouts.js';
-import { checkTexts } from './check-texts.js';
 import type { StartNode } from './node-under-test.js';
 import { RetryBudget } from './retry-budget.js';
 
@@ -61,8 +60,7 @@ export class TestCaseRunner {
       }
     };
     await runCopies(this.#concurrency, playInTurn);
-    const outcome = firstThatPreventsPass() ?? firstThatIs('undecided') ?? { verdict: 'passed' };
-    return testCase.isSizeOptional ? excuseSize(testCase.servers, outcome) : outcome;
+    return firstThatPreventsPass() ?? firstThatIs('undecided') ?? { verdict: 'passed' };
   }
 
   /**
@@ -89,7 +87,10 @@ export class TestCaseRunner {
   async #measureFollowerTimeouts(): Promise<readonly number[]> {
     const plan: AttemptPlan = { servers: 3, play: measureFollowerTimeout };
     const limits = { maxFailures: FAILURES_FOR_PROOF, isWorthRetrying: () => true };
-    const measure = async () => (await this.#repeat(plan, null, limits)).timeouts ?? [];
+    const measure = async () => {
+      const { outcome, timeouts = [] } = await this.#repeat(plan, null, limits);
+      return outcome.verdict === 'passed' ? timeouts : [];
+    };
     // Take one sample before the others, because a node that never times out makes each of them slow.
     const first = await measure();
     if (first.length === 0) return [];
@@ -135,19 +136,6 @@ export class TestCaseRunner {
     this.#budget.record(last, attempt);
     return attempt;
   }
-}
-
-/** Leaves a case out if its outcome may only mean that the program does not support this number of servers. */
-function excuseSize(servers: number, outcome: CaseOutcome): CaseOutcome {
-  const hasWrongMessage = outcome.verdict === 'broken' && outcome.step !== undefined;
-  const hasStalled = outcome.verdict === 'undecided' && outcome.isDueToStall;
-  if (outcome.verdict === 'passed' || hasWrongMessage || hasStalled) return outcome;
-  const observed = outcome.verdict === 'broken' ? outcome.observed : outcome.reason;
-  return {
-    verdict: 'undecided',
-    reason: checkTexts.optionalSize(servers, observed),
-    isLeftOut: true,
-  };
 }
 
 /** Runs a task several times at once. Waits for all of them even after an error, so that no node is left running. */

@@ -130,6 +130,11 @@ export class HttpNode implements NodeUnderTest {
     await this.#process.start();
   }
 
+  async restartAfresh(): Promise<void> {
+    await this.#process.kill();
+    await this.#process.startAfresh();
+  }
+
   async restartWithOtherId(): Promise<void> {
     await this.#process.kill();
     this.#hasOtherId = true;

@@ -65,6 +65,11 @@ export class NodeProcess {
     return this.#startAt({ id: 0, addresses: this.addresses, data: this.#data });
   }
 
+  /** Starts the program with an empty disk. */
+  startAfresh(): Promise<void> {
+    return this.#startAt({ id: 0, addresses: this.addresses, data: mkdtempSync(`${this.#data}-`) });
+  }
+
   /** Starts the program with id 1 and an empty disk. It keeps its address, so the first two addresses change places. */
   startWithOtherId(): Promise<void> {
     const [own = '', second = '', ...rest] = this.addresses;

@@ -46,7 +46,9 @@ export interface NodeUnderTest {
    * crashed process arrives.
    */
   restart(): Promise<void>;
-  /** Replaces the node by a process with another id and an empty disk. Only a user's program can be started like that. */
+  /** Replaces the node by a process with an empty disk. Only a user's program can be started like that. */
+  restartAfresh?(): Promise<void>;
+  /** Like `restartAfresh`, but with another id. */
   restartWithOtherId?(): Promise<void>;
   stop(): Promise<void>;
   /** The longest time for which the checker itself could not run, since this node was started. */

@@ -48,6 +48,10 @@ function normalize(requests: readonly Request[]): string[] {
 const repeatsEntries = (request: Request) =>
   'entries' in request && request.entries.some(({ term }) => term < request.term);
 
+/** Scenarios leave out the requests with which the checker measures the machine. */
+const looksLikePing = (request: Request, { servers }: Case) =>
+  request.term === 1 && 'candidateId' in request && request.candidateId === `S${servers}`;
+
 async function requestsInCheck(testCase: Case): Promise<Request[]> {
   const start = simulatedNodes();
   let requests: Request[] = [];
@@ -94,9 +98,9 @@ describe.each(PLAYS)(
       expect(problems).toEqual([]);
       // This case asks in ever new terms for as long as the node's timeouts last.
       const count = testCase.name === 'vote-resets-timer' ? 10 : Infinity;
-      expect(normalize([...delivered.values()].slice(0, count))).toEqual(
-        normalize(inCheck.slice(0, count)),
-      );
+      const comparable = (requests: readonly Request[]) =>
+        normalize(requests.filter((one) => !looksLikePing(one, testCase)).slice(0, count));
+      expect(comparable([...delivered.values()])).toEqual(comparable(inCheck));
     });
   },
 );

@@ -32,6 +32,8 @@ export interface SimulatedNodeOptions {
   /** The chance that a message or a timer is late, and the longest such delay. */
   readonly stalls?: readonly [chance: number, longest: number];
   readonly seed?: number;
+  /** The source of the stalls. With it, the seed decides only the node's timeouts, one for each term. */
+  readonly noise?: () => number;
 }
 
 /** Starts our own node on a simulated clock, which runs only while a case waits. */
@@ -50,6 +52,7 @@ class SimulatedNode implements NodeUnderTest {
   #events: { readonly at: number; readonly run: () => void }[] = [];
   #calls = 0;
   #timerDelay = 0;
+  readonly #drawnByTerm: number[] = [];
   readonly #rules: Rules;
   readonly #options: SimulatedNodeOptions;
   readonly #random: () => number;
@@ -129,7 +132,8 @@ class SimulatedNode implements NodeUnderTest {
   #step(input: ServerInput): RaftReply | null {
     if (this.#server.status === 'down') return null;
     try {
-      const clock = this.#clock(input.kind === 'deadline' ? this.#options.retryTimeout : undefined);
+      const range = input.kind === 'deadline' ? this.#options.retryTimeout : undefined;
+      const clock = this.#clock(range, this.#server.node.currentTerm);
       const { server, sends, reply } = stepServer(this.#server, input, clock, this.#rules);
       this.#server = server;
       for (const request of sends) this.#send(request);
@@ -189,12 +193,16 @@ class SimulatedNode implements NodeUnderTest {
 
   #delay(): number {
     const [chance, longest] = this.#options.stalls ?? [0, 0];
-    return 1 + (this.#random() < chance ? Math.floor(this.#random() * longest) : 0);
+    const random = this.#options.noise ?? this.#random;
+    return 1 + (random() < chance ? Math.floor(random() * longest) : 0);
   }
 
-  #clock(range = this.#options.electionTimeout ?? ([150, 300] as const)) {
+  #clock(range = this.#options.electionTimeout ?? ([150, 300] as const), term = 0) {
     const { heartbeatInterval = 100 } = this.#options;
-    const electionTimeout = range[0] + Math.floor(this.#random() * (range[1] - range[0] + 1));
+    const drawn = this.#options.noise
+      ? (this.#drawnByTerm[term] ??= this.#random())
+      : this.#random();
+    const electionTimeout = range[0] + Math.floor(drawn * (range[1] - range[0] + 1));
     return { now: this.#time, electionTimeout, heartbeatInterval, electionTimeouts: range };
   }
 }

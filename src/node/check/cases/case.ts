@@ -9,8 +9,8 @@ import type { TestedNode } from './tested-node.js';
 export interface Case extends CaseDescription {
   readonly servers: 3 | 4 | 5;
   /**
-   * True if a correct program need not run with this many servers. Only a wrong message then fails the case. If anything
-   * else goes wrong, the case is left out.
+   * True if a correct program need not run with this many servers. Only a wrong message then fails the case. If the
+   * program does not start, crashes or ignores a server, the case is left out.
    */
   readonly isSizeOptional?: true;
   /**

@@ -73,10 +73,9 @@ async function expectCommitIndexWithNoOp(
   const nextTerm = await node.lead(() => 'drop');
   const isLikeFirst = ({ request }: SentAppendEntries) =>
     request.entries.length === first.request.entries.length;
-  const second = await node.waitFor(
-    () => requestsWithNoOp(nextTerm).find(isLikeFirst),
-    node.longestTimeout,
-  );
+  const findSecond = () => requestsWithNoOp(nextTerm).find(isLikeFirst);
+  if (!(await node.waitFor(findSecond, node.longestTimeout))) await node.awaitReaction(nextTerm);
+  const second = findSecond();
   node.sent.showOnly([...received, first]);
   node.expect(
     second === undefined || second.request.leaderCommit < index,
@@ -104,6 +103,14 @@ async function commitsOnlyConfirmedEntries(node: TestedNode): Promise<boolean> {
   await node.submit(term, lastIndexOf(late));
   node.release(late);
   return (await node.announcedCommit(term)) <= lastIndexOf(late);
+}
+
+/** Elects the node, and waits until it has read that S2 has its log up to `index`. */
+async function leadUntilConfirmed(node: TestedNode, index: number): Promise<void> {
+  const term = await node.lead(deliverOnlyTo('S2'));
+  await awaitAcknowledgement(node, term, index);
+  if (!(await node.awaitReaction(term, node.shortestTimeout / 4)))
+    throw new UnexpectedStepDownError();
 }
 
 /** Makes S3 leader, which replaces the tested node's log with one entry. */
@@ -331,8 +338,7 @@ export const COMMIT_CASES: readonly Case[] = [
     dependsOnTiming: true,
     async play(node, others) {
       await startWithEntries(node, others, 3);
-      await awaitAcknowledgement(node, await node.lead(deliverOnlyTo('S2')), 3);
-      await node.sleep(node.shortestTimeout / 4);
+      await leadUntilConfirmed(node, 3);
       await shortenLog(node, others);
       const correct =
         'A new leader sets each nextIndex to its last index plus one, and each matchIndex to 0. The values from its earlier term may lie beyond its log.';
@@ -364,8 +370,7 @@ export const COMMIT_CASES: readonly Case[] = [
     options: ['--submit'],
     async play(node, others) {
       await startWithEntries(node, others, 2);
-      await awaitAcknowledgement(node, await node.lead(deliverOnlyTo('S2')), 2);
-      await node.sleep(node.longestTimeout / 2);
+      await leadUntilConfirmed(node, 2);
       const term = await leadAgainWithNewLog(node, others);
       node.expect(
         (await node.announcedCommit(term)) === 0,

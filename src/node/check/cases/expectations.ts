@@ -167,6 +167,8 @@ async function timesOutDespite(
       // After a long silence, a node times out whether or not the requests reset its timer.
       if (longestSilence > node.shortestTimeout / 2)
         throw new RetryableCaseError(explainSilence(node, longestSilence - interval, slowestReply));
+      if (waited === 0)
+        throw new RetryableCaseError('Your node timed out before the first request arrived.');
       return true;
     }
     await node.sleep(interval);

@@ -1,4 +1,4 @@
-import type { RequestVoteReply } from '../../../core/raft/messages.js';
+import type { RequestVote, RequestVoteReply } from '../../../core/raft/messages.js';
 import type { AppendExchange, VoteExchange } from '../../../core/simulation/exchange.js';
 import type { CaseExchange } from '../case-result.js';
 import type { NodeUnderTest } from '../node-under-test.js';
@@ -17,6 +17,8 @@ export interface TestedNodeConnection extends Omit<
   /** The amount to add to the highest term so far, to get a term that the node's own elections will not reach first. */
   readonly termGap: number;
   deliver(request: RequestToNode, isReplyLost: boolean): Promise<RequestVoteReply | AppendReply>;
+  /** Delivers a request that only measures the machine. It is not judged, and scenarios leave it out. */
+  ping?(request: RequestVote): Promise<RequestVoteReply>;
 }
 
 /** What the network does with a request. A delayed request can be delivered later. */

@@ -61,6 +61,10 @@ export async function startAndConnectRealNode(
     longestStall: () => node.longestStall(),
     stop: () => node.stop(),
     restart: () => restartBy(() => node.restart()),
+    ping: (request) => node.requestVote(request),
+    ...(node.restartAfresh && {
+      restartAfresh: () => restartBy(async () => node.restartAfresh?.()),
+    }),
     ...(node.restartWithOtherId && {
       restartWithOtherId: () => restartBy(async () => node.restartWithOtherId?.()),
     }),

@@ -1,8 +1,8 @@
 import { RetryableCaseError } from './case-errors.js';
+import { NoReplyError } from '../node-under-test.js';
 import type { Case } from './case.js';
-import { isVoteRequest } from './node-link.js';
-import type { TestedNode } from './tested-node.js';
-import { msBetweenCalls, quantile, rankCorrelation } from './timing.js';
+import { measureTimeouts, noiseIn, type MeasuredTimeouts } from './measured-timeouts.js';
+import { quantile, rankCorrelation } from './timing.js';
 
 /** The number of timeouts that are compared, and the number that must agree. */
 const [COMPARED, AGREEING] = [10, 8];
@@ -12,6 +12,23 @@ const MAX_CHANCE = 0.3;
 const MAX_TOLERANCE_MS = 12;
 /** The rank correlations from which two sequences rise and fall together, and from which one sequence grows. */
 const [CORRELATED, GROWING] = [0.8, 0.5];
+/** Timeouts are shown to differ only with this many that are far apart, fewer that agree, and a lower correlation. */
+const [FAR_APART, SUSPICIOUSLY_CLOSE, SUSPICIOUSLY_CORRELATED] = [4, 5, 0.6];
+
+/** The distances between the timeouts at the same position and at different positions, and the most that still agrees. */
+function compare(first: readonly number[], second: readonly number[]) {
+  const distances = (isPair: (i: number, j: number) => boolean): number[] =>
+    first.flatMap((a, i) => second.flatMap((b, j) => (isPair(i, j) ? Math.abs(a - b) : [])));
+  const unrelated = distances((i, j) => i !== j);
+  const tolerance = Math.min(MAX_TOLERANCE_MS, quantile(unrelated, 0.5) / 4);
+  return { paired: distances((i, j) => i === j), unrelated, tolerance };
+}
+
+const countWithin = (distances: readonly number[], limit: number): number =>
+  distances.filter((distance) => distance <= limit).length;
+
+const grows = (timeouts: readonly number[]): boolean =>
+  rankCorrelation(timeouts, [...timeouts.keys()]) >= GROWING;
 
 /**
  * True if two processes drew the same timeouts in the same order. Two timeouts agree if they are much closer than two
@@ -19,16 +36,10 @@ const [CORRELATED, GROWING] = [0.8, 0.5];
  * tolerance is doubled if they rise and fall together.
  */
 export function areSameTimeouts(first: readonly number[], second: readonly number[]): boolean {
-  const distances = (isPair: (i: number, j: number) => boolean): number[] =>
-    first.flatMap((a, i) => second.flatMap((b, j) => (isPair(i, j) ? Math.abs(a - b) : [])));
-  const unrelated = distances((i, j) => i !== j);
-  const tolerance = Math.min(MAX_TOLERANCE_MS, quantile(unrelated, 0.5) / 4);
-  const countClose = (all: readonly number[]): number =>
-    all.filter((distance) => distance <= tolerance).length;
+  const { paired, unrelated, tolerance } = compare(first, second);
   return (
-    (countClose(distances((i, j) => i === j)) >= AGREEING ||
-      areCorrelated(first, second, 2 * tolerance)) &&
-    countClose(unrelated) < MAX_CHANCE * unrelated.length
+    (countWithin(paired, tolerance) >= AGREEING || areCorrelated(first, second, 2 * tolerance)) &&
+    countWithin(unrelated, tolerance) < MAX_CHANCE * unrelated.length
   );
 }
 
@@ -45,28 +56,32 @@ function areCorrelated(
   return (
     agreeing(first).length >= AGREEING &&
     rankCorrelation(agreeing(first), agreeing(second)) >= CORRELATED &&
-    [first, second].every((timeouts) => rankCorrelation(timeouts, [...timeouts.keys()]) < GROWING)
+    ![first, second].some(grows)
   );
 }
 
-/** Measures the timeouts between a process's elections, whose requests start at an index of those that were sent. */
-async function measureTimeouts(node: TestedNode, start: number): Promise<readonly number[]> {
-  const elections = () =>
-    node.sent.all
-      .slice(start)
-      .filter(isVoteRequest)
-      .filter(
-        ({ request }, i, all) => all.findIndex((one) => one.request.term === request.term) === i,
-      );
-  while (elections().length <= COMPARED) {
-    const { length } = elections();
-    if (!(await node.waitFor(() => elections().length > length)))
-      throw new RetryableCaseError('Your node did not start another election.');
-  }
-  return msBetweenCalls(elections()).slice(0, COMPARED);
+/**
+ * True if two processes drew timeouts that differ by more than the machine's noise explains. A measurement can fail both
+ * this test and `areSameTimeouts`.
+ */
+export function areDifferentTimeouts(first: MeasuredTimeouts, second: MeasuredTimeouts): boolean {
+  const { paired, tolerance } = compare(first.timeouts, second.timeouts);
+  const noise = noiseIn([...first.replyTimes, ...second.replyTimes]);
+  return (
+    paired.length - countWithin(paired, Math.max(2 * tolerance, noise)) >= FAR_APART &&
+    countWithin(paired, tolerance) < SUSPICIOUSLY_CLOSE &&
+    (rankCorrelation(first.timeouts, second.timeouts) < SUSPICIOUSLY_CORRELATED ||
+      [first.timeouts, second.timeouts].every(grows))
+  );
 }
 
-/** The first case has measured the timeouts of a process with the same id. Only if they recur is another id tried. */
+const TOO_NOISY =
+  'The checker could not tell whether two of your processes draw the same timeouts. They differ too little, compared with this machine’s noise.';
+
+/**
+ * Compares the timeouts of two processes. Another id is tried only if the same id does not show a difference, because a
+ * program may have its id built in.
+ */
 export const SEED_CASE: Case = {
   name: 'own-seed',
   stage: 'votes',
@@ -76,14 +91,26 @@ export const SEED_CASE: Case = {
   needs: ['random-timeouts'],
   dependsOnTiming: true,
   async play(node) {
-    const recur = areSameTimeouts(node.electionTimeouts, await measureTimeouts(node, 0));
-    if (!recur || !(await node.restartWithOtherId())) return;
-    const ofOtherId = await measureTimeouts(node, node.sent.all.length);
-    const first = ofOtherId.slice(0, 4).map(Math.round).join(', ');
+    const first = await measureTimeouts(node, COMPARED);
+    let recur = areSameTimeouts(node.electionTimeouts, first.timeouts);
+    if (!recur && (await node.restartAfresh())) {
+      const second = await measureTimeouts(node, COMPARED);
+      if (areDifferentTimeouts(first, second)) return;
+      recur = areSameTimeouts(first.timeouts, second.timeouts);
+    }
+    const measureOtherId = async () =>
+      (await node.restartWithOtherId()) ? measureTimeouts(node, COMPARED) : null;
+    const other = await measureOtherId().catch((error: unknown) => {
+      const ignoresId = error instanceof NoReplyError && error.reason === 'not-understood';
+      throw ignoresId && !recur ? new RetryableCaseError(TOO_NOISY) : error;
+    });
+    if (other === null) return;
+    const examples = other.timeouts.slice(0, 4).map(Math.round).join(', ');
     node.expect(
-      !areSameTimeouts(node.electionTimeouts, ofOtherId),
-      `With the ids 0 and 1, your node draws the same election timeouts in the same order: about ${first} ms and so on.`,
+      !areSameTimeouts(first.timeouts, other.timeouts),
+      `With the ids 0 and 1, your node draws the same election timeouts in the same order: about ${examples} ms and so on.`,
       'Each server needs its own random seed, for example from the clock or from its id. Servers with the same timeouts can split the vote again and again.',
     );
+    if (!areDifferentTimeouts(first, other)) throw new RetryableCaseError(TOO_NOISY);
   },
 };

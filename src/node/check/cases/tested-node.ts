@@ -37,6 +37,8 @@ type ReplyTo<Request> = Request extends VoteExchange ? RequestVoteReply : Append
 
 /** The number of round trips with a follower after which a leader has had every chance to act. */
 const ROUND_TRIPS = 20;
+/** More requests to one follower than a leader can have prepared before it reads a reply. */
+const ROUNDS_TO_REACT = 3;
 
 /** The node under test, with the steps that cases have in common. Times are in ms. */
 export class TestedNode {
@@ -200,6 +202,21 @@ export class TestedNode {
     return reply as ReplyTo<Request>;
   }
 
+  /**
+   * Waits until the machine lets the node run, and resolves with the node's term. It sends a late request from the last
+   * server's first election, which changes nothing once the node has voted in term 1 or left it.
+   */
+  async ping(): Promise<number> {
+    const candidateId = this.#others.ids.at(-1) as NodeId;
+    const reply = await this.#link.ping?.({
+      term: 1,
+      candidateId,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+    });
+    return reply?.term ?? this.term;
+  }
+
   #expectTerm(term: number): void {
     this.#expectedTerm = Math.max(this.#expectedTerm, term);
   }
@@ -217,7 +234,13 @@ export class TestedNode {
     this.#others.note('S1 restarts', 'S1 crashes and restarts with what it has on its disk.');
   }
 
-  /** Replaces the node by a new server with another id. Returns false if the node is not a user's program. */
+  /** Replaces the node by a new server with the same id. Returns false if the node is not a user's program. */
+  async restartAfresh(): Promise<boolean> {
+    await this.#link.restartAfresh?.();
+    return this.#link.restartAfresh !== undefined;
+  }
+
+  /** Like `restartAfresh`, but with another id. */
   async restartWithOtherId(): Promise<boolean> {
     await this.#link.restartWithOtherId?.();
     return this.#link.restartWithOtherId !== undefined;
@@ -237,6 +260,12 @@ export class TestedNode {
     const sent = await this.waitFor(() => this.sent.firstAfter(term, isVoteRequest));
     if (sent === undefined)
       throw new RetryableCaseError('Your node did not start another election.');
+    this.noteElection(sent);
+    return sent;
+  }
+
+  /** Adds an election that the case has waited for to its report and its story. */
+  noteElection(sent: SentVoteRequest): void {
     this.sent.show(sent);
     const { request } = sent;
     this.#expectTerm(request.term);
@@ -244,7 +273,6 @@ export class TestedNode {
       'S1 times out',
       `S1 starts an election for term ${request.term}, with lastLogIndex ${request.lastLogIndex}.`,
     );
-    return sent;
   }
 
   async timeOutIfAble(): Promise<void> {
@@ -371,12 +399,28 @@ export class TestedNode {
     return false;
   }
 
+  /**
+   * Waits for at least `ms`, and until the leader's requests must show how it reacts to what it has received. Time alone
+   * proves nothing, because a busy machine may not have let it run. Resolves with false if it stops leading too early.
+   */
+  async awaitReaction(term: number, ms = 0): Promise<boolean> {
+    const since = this.now;
+    const before = this.sent.appends(term).length;
+    const later = () => this.sent.appends(term).slice(before);
+    const hasReacted = () =>
+      this.#others.ids.some(
+        (id) => later().filter(({ to }) => to === id).length >= ROUNDS_TO_REACT,
+      );
+    await this.sleep(ms);
+    await this.waitFor(() => hasReacted() || this.term > term);
+    // A leader that too few servers answer may step down after one or two heartbeats (D§6.2).
+    return hasReacted() || later().some(({ at }) => at - since >= this.shortestTimeout / 4);
+  }
+
   /** Gives the leader time to announce a commit, then returns the highest leaderCommit that it has sent in `term`. */
   async announcedCommit(term: number): Promise<number> {
-    const before = this.sent.appends(term).length;
-    await this.sleep(this.longestTimeout);
+    if (!(await this.awaitReaction(term, this.longestTimeout))) throw new UnexpectedStepDownError();
     const appends = this.sent.appends(term);
-    if (appends.length === before) throw new UnexpectedStepDownError();
     const highest = appends.reduce((a, b) =>
       b.request.leaderCommit > a.request.leaderCommit ? b : a,
     );

@@ -1,14 +1,19 @@
 import type { NodeId } from '../../../core/raft/node.js';
 import { HungUpError, RetryableCaseError } from './case-errors.js';
 import type { Case } from './case.js';
-import { msBetweenCalls, quantile } from './timing.js';
+import { measureTimeouts, noiseIn } from './measured-timeouts.js';
+import { quantile } from './timing.js';
 import { expectNoTimerReset, expectTimerReset } from './expectations.js';
-import { isSentAppendEntries, isVoteRequest } from './node-link.js';
-import type { SimulatedPeers } from './other-servers.js';
+import { isSentAppendEntries, isVoteRequest, type SentRequest } from './node-link.js';
 import type { TestedNode } from './tested-node.js';
 
 /** The number of elections with a late vote. A node's first election may run in other code than those after it. */
 const LATE_ELECTIONS = 5;
+/** The number of elections in which a node must ask only once. In one of them, a busy machine can keep it from repeating. */
+const QUIET_ELECTIONS = 3;
+/** The number of elections in which the checker tries to get a vote to the node in time. */
+const MAX_ELECTIONS = 6;
+const VOTES_TOO_LATE = 'Your node did not get its votes in time.';
 
 export const VOTE_CASES: readonly Case[] = [
   {
@@ -101,7 +106,8 @@ export const VOTE_CASES: readonly Case[] = [
     servers: 5,
     play: [
       (node) => electWithOneVoter(node, () => 'S2'),
-      (node, others) => electWithOneVoter(node, (term) => others.ids[term % others.ids.length]),
+      // The last server never votes, because it sends the pings.
+      (node, others) => electWithOneVoter(node, (term) => others.ids[term % 3]),
     ],
   },
   {
@@ -113,13 +119,12 @@ export const VOTE_CASES: readonly Case[] = [
     needs: ['majority'],
     async play(node) {
       node.sent.actionFor = ({ to }) => (to === 'S2' ? 'delay' : 'drop');
-      const { term } = (await node.timeOut()).request;
-      const requests = () =>
-        node.sent.all.filter(({ to, request }) => to === 'S2' && request.term === term);
-      await node.waitFor(() => requests().length > 1 || node.term > term);
+      const requests = await findRepeatedRequests(node);
       // Pass the case if the node asks only once per term, because it then cannot receive the same vote twice.
-      if (requests().length < 2) return;
-      for (const sent of requests()) node.release(sent);
+      if (requests === null) return;
+      for (const sent of requests) node.release(sent);
+      if (!(await hasCountedVotes(node, requests[0]!.request.term)))
+        throw new RetryableCaseError(VOTES_TOO_LATE);
       node.expect(
         !(await leadsAfter(node, 0)),
         'Your node asked S2 twice, got its vote twice, and became leader of five servers.',
@@ -149,6 +154,8 @@ export const VOTE_CASES: readonly Case[] = [
       node.sent.actionFor = ({ request }) => (request.term === term ? 'deliver' : 'drop');
       for (const sent of node.sent.all) if (sent.request.term === term) sent.route('deliver');
       await node.sleep(node.shortestTimeout / 4);
+      // The request must not overtake the refusals, which it can if the node has not run since.
+      await node.ping();
       await node.receive(others.voteRequest('S2', term));
       await leadsAfter(node, 0);
     },
@@ -194,10 +201,8 @@ export const VOTE_CASES: readonly Case[] = [
     rule: '§5.2',
     servers: 3,
     dependsOnTiming: true,
-    async play(node, others) {
-      const elections = [await node.timeOut()];
-      while (elections.length <= 12) elections.push(await node.timeOut());
-      const timeouts = msBetweenCalls(elections);
+    async play(node) {
+      const { timeouts, replyTimes } = await measureTimeouts(node, 12);
       const usual = quantile(timeouts, 0.5);
       const deviations = timeouts.map((timeout) => Math.abs(timeout - usual));
       node.expect(
@@ -205,7 +210,7 @@ export const VOTE_CASES: readonly Case[] = [
         `As a candidate, your node nearly always starts the next election after ${Math.round(usual)} ms.`,
         'A server draws a random timeout for each election, so that split votes do not repeat.',
       );
-      const noise = Math.max(0.03 * usual, await measureJitter(node, others));
+      const noise = Math.max(0.03 * usual, noiseIn(replyTimes));
       if (quantile(deviations, 0.5) < noise)
         throw new RetryableCaseError(
           'Your node’s timeouts vary so little that it could be this machine’s noise.',
@@ -214,34 +219,49 @@ export const VOTE_CASES: readonly Case[] = [
   },
 ];
 
-/** Gives the node the vote of only one server in each of two elections, and gives it time to lead. */
+/** Gives the node the vote of only one server in each of two elections in a row, and gives it time to lead. */
 export async function electWithOneVoter(
   node: TestedNode,
   voterIn: (term: number) => NodeId | undefined,
 ): Promise<void> {
   node.sent.actionFor = ({ to, request }) => (to === voterIn(request.term) ? 'deliver' : 'drop');
-  const termsWithVote = () =>
-    new Set(
-      node.sent.all
-        .filter(isVoteRequest)
-        .flatMap(({ request, reply }) => (reply?.voteGranted ? request.term : [])),
-    );
-  if (!(await node.waitFor(() => termsWithVote().size > 1)))
-    throw new RetryableCaseError('The checker could not give your node a vote in two elections.');
+  let term = 0;
+  const findNextVote = () =>
+    node.sent.all
+      .filter(isVoteRequest)
+      .find(({ request, reply }) => request.term > term && reply?.voteGranted);
+  for (let elections = 0, counted = 0; counted < 2 && !hasLed(node); elections++) {
+    if (elections === MAX_ELECTIONS) throw new RetryableCaseError(VOTES_TOO_LATE);
+    await node.waitFor(() => hasLed(node) || findNextVote());
+    const vote = findNextVote();
+    if (vote === undefined && !hasLed(node))
+      throw new RetryableCaseError('The checker could not give your node a vote in two elections.');
+    term = vote?.request.term ?? term;
+    counted = (await hasCountedVotes(node, term)) ? counted + 1 : 0;
+  }
   await leadsAfter(node, 0);
 }
 
-/** Measures how much the node's reply time varies, in ms. A busy machine makes its timers vary about as much. */
-async function measureJitter(node: TestedNode, others: SimulatedPeers): Promise<number> {
-  const replyTimes: number[] = [];
-  while (replyTimes.length < 12) {
-    // Use an outdated request, because rejecting it needs no disk write.
-    const request = others.voteRequest('S2', 1);
-    const sentAt = node.now;
-    await node.receive(request, { isReplyLost: true, mayTimeOut: true });
-    replyTimes.push(node.now - sentAt);
+const hasLed = (node: TestedNode): boolean => node.sent.all.some(isSentAppendEntries);
+
+/** True if the node has led, or is still in `term` after it has had time to read the votes that it was sent. */
+async function hasCountedVotes(node: TestedNode, term: number): Promise<boolean> {
+  await node.waitFor(() => hasLed(node), node.shortestTimeout / 8);
+  return hasLed(node) || (await node.ping()) === term;
+}
+
+/** Resolves with the delayed requests of the first election in which the node asks twice, or with null. */
+async function findRepeatedRequests(node: TestedNode): Promise<readonly SentRequest[] | null> {
+  let { term } = node;
+  const requests = () => node.sent.delayed.filter(({ request }) => request.term === term);
+  for (let i = 0; i < QUIET_ELECTIONS; i++) {
+    ({ term } = (await node.timeOut(term)).request);
+    if (!(await node.waitFor(() => requests().length > 1 || node.term > term)))
+      throw new RetryableCaseError('Your node did not start another election.');
+    if (requests().length > 1) return requests();
+    for (const sent of requests()) sent.route('drop');
   }
-  return quantile(replyTimes, 0.9) - quantile(replyTimes, 0.1);
+  return null;
 }
 
 /** Delivers S2's vote in each election only when the next election has started. All other requests are dropped. */
@@ -250,13 +270,13 @@ async function playLateVotes(node: TestedNode): Promise<void> {
   const { term } = node;
   node.sent.actionFor = ({ to, request }) =>
     to === 'S2' && request.term > (delayed.at(-1)?.request.term ?? term) ? 'delay' : 'drop';
-  const hasLed = () => node.sent.all.some(isSentAppendEntries);
   const hasGotVote = () => delayed.some(({ reply }) => reply !== null);
   for (let i = 0; i < LATE_ELECTIONS; i++) {
-    await node.waitFor(() => hasLed() || delayed[i]);
+    await node.waitFor(() => hasLed(node) || delayed[i]);
     const late = delayed[i];
-    const isOver = late && (await node.waitFor(() => hasLed() || node.term > late.request.term));
-    if (hasLed() || (!isOver && hasGotVote())) break;
+    const isOver =
+      late && (await node.waitFor(() => hasLed(node) || node.term > late.request.term));
+    if (hasLed(node) || (!isOver && hasGotVote())) break;
     if (late === undefined) throw new RetryableCaseError('Your node did not ask S2 for its vote.');
     if (!isOver) throw new RetryableCaseError('Your node did not start another election.');
     await node.timeOut(late.request.term);
@@ -270,12 +290,17 @@ async function playLateVotes(node: TestedNode): Promise<void> {
   );
 }
 
-/** True if the node soon sends AppendEntries in a term after `term`. */
+/**
+ * True if the node soon sends AppendEntries in a term after `term`. Its silence proves nothing on a busy machine, so the
+ * answer is false only once it has started another election.
+ */
 async function leadsAfter(node: TestedNode, term: number): Promise<boolean> {
-  const sent = await node.waitFor(
-    () => node.sent.firstAfter(term, isSentAppendEntries),
-    node.longestTimeout,
-  );
+  const { term: current } = node;
+  const findAppend = () => node.sent.firstAfter(term, isSentAppendEntries);
+  await node.waitFor(findAppend, node.longestTimeout);
+  if (!(await node.waitFor(() => findAppend() ?? node.sent.firstAfter(current, isVoteRequest))))
+    throw new RetryableCaseError('Your node did not start another election.');
+  const sent = findAppend();
   if (sent !== undefined) node.sent.show(sent);
   return sent !== undefined;
 }

@@ -68,6 +68,8 @@ export async function probeState(
   if (ending === 'command') {
     node.describeSituation('A client then sent it a command.');
     node.sendCommand();
+    // The node must have had the chance to read the command before it is elected.
+    await node.ping();
   }
   await probeTimerLogAndCommitIndex(
     node,

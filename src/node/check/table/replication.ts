@@ -51,6 +51,7 @@ export function playReplication(situation: ReplicationSituation): Play {
         () => node.sent.appends(term).filter(isNew).length >= copies,
         node.longestTimeout,
       );
+      if (lastSentIndex() === ends.at(-1)) await node.awaitReaction(term);
       ends.push(lastSentIndex());
     }
     if (node.traits.refusesCommands && lastSentIndex() === ends[0])
@@ -62,7 +63,8 @@ export function playReplication(situation: ReplicationSituation): Play {
       if (lastIndexOf(sent) <= (ends[commands] as number)) node.releaseIfAwaited(sent);
       else sent.route('drop');
     }
-    await awaitNextRequest(node);
+    // A leader that steps down instead shows its commitIndex in its next term.
+    await node.awaitReaction(term, node.shortestTimeout / 8);
     node.sent.actionFor = ({ to }) => (VOTERS.includes(to) ? 'deliver' : 'drop');
     await expectCommit(
       node,
@@ -71,13 +73,6 @@ export function playReplication(situation: ReplicationSituation): Play {
       'It did not commit the commands, although S2 and S4 then got all its requests.',
     );
   };
-}
-
-/** Gives the node time to read the replies, and waits for a request that shows the result. */
-async function awaitNextRequest(node: TestedNode): Promise<void> {
-  await node.sleep(node.shortestTimeout / 8);
-  const before = node.sent.all.length;
-  await node.waitFor(() => node.sent.all.length > before);
 }
 
 /**

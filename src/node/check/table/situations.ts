@@ -218,10 +218,11 @@ async function timeOutWithRequestDelayed(
 /** Gives the node time to read a reply. Resolves with true as soon as it has left `term`. */
 async function entersNewTerm(node: TestedNode, others: SimulatedPeers, term: number) {
   const until = node.now + node.shortestTimeout / 4;
-  do {
+  // The first probe can overtake the reply if the node has not run since.
+  for (let probes = 0; probes < 2 || node.now < until; probes++) {
     await node.sleep(node.shortestTimeout / 16);
     if ((await probeTerm(node, others)) > term) return true;
-  } while (node.now < until);
+  }
   return false;
 }
 
@@ -230,5 +231,7 @@ async function entersNewTerm(node: TestedNode, others: SimulatedPeers, term: num
 export async function playCommandAtStart(node: TestedNode): Promise<void> {
   node.describeSituation('As a server that had just started, your node got a client’s command.');
   node.sendCommand();
+  // On a busy machine, the node may read the command only after its first election has begun.
+  await node.timeOut();
   await node.timeOut();
 }
