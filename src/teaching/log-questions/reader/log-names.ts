@@ -241,14 +241,7 @@ export function readNames(logs: readonly Row[], titles: readonly Row[]) {
   const rowsBesides = (name: string): Row[] => named.filter((row) => row.name !== name);
   const isRespelled = ({ name }: Row): boolean => hasServer(rowsBesides(name), name);
   const unclear = oddRows.find((row) => !canBeLog(row, logs.indexOf(row)) || isRespelled(row));
-  if (unclear) {
-    // If only two rows have names, a numbered one such as `Follower 1` is more likely to be a log than a free one.
-    const isTie = named.length === 2 && isFreeFormName(typical.name) && !isRoleName(typical.name);
-    throw new LogParseError(
-      'not-a-log',
-      isTie && /^\S+ ?\d+$/.test(unclear.name) ? typical : unclear,
-    );
-  }
+  if (unclear) throw new LogParseError('not-a-log', unclear);
   checkOneLogPerRow(logs);
 
   const names = logs.map(nameOf);

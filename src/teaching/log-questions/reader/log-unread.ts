@@ -76,10 +76,7 @@ function findDroppedText(
     'text' in note ? note.text : '',
     'column' in note ? note.column : '',
   ]);
-  // A name of several words is lost if the servers had to be numbered instead.
-  const used = sources.flatMap(({ name, commands }) =>
-    !name.includes(' ') || question.names?.includes(name) === true ? [name, ...commands] : commands,
-  );
+  const used = sources.flatMap(({ name, commands }) => [name, ...commands]);
   const known = new Set(
     [...reported, ...used, ...titles].flatMap((one) => tokensIn(one.normalize('NFKC'))),
   );

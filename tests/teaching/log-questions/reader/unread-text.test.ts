@@ -164,10 +164,10 @@ it('asks about commands that may be remarks', () => {
   ]);
 });
 
-describe('Names', () => {
-  const withNames = (names: readonly string[]): string =>
-    names.map((name) => `${name}: 1 1`).join('\n');
+const withNames = (names: readonly string[]): string =>
+  names.map((name) => `${name}: 1 1`).join('\n');
 
+describe('Names', () => {
   it.each([
     'S1 S2 S3',
     'a b c',
@@ -230,7 +230,7 @@ it('refuses a leader whose log would have to be added', () => {
   expect(summarizeReading('1 1 | 1 | leader: S3')).toMatch(/^unknown-server/);
 });
 
-it('blames the free name, and not the numbered follower, if only two rows have names', () => {
+it('asks about the free name, and not the numbered follower, if only two rows have names', () => {
   const above = 'Leader: 1 1 2\nFollower 1: 1 1 2';
   expect(unreadTextsOf(questionOf(`${above}\nOther three: 1`))).toEqual(['S3 Other three']);
 });

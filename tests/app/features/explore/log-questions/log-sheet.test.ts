@@ -328,18 +328,18 @@ describe('The log questions screen', () => {
   });
 });
 
-describe('A log that the reader has added', () => {
-  const paste = (text: string) => withPaste(createLogEditorState(FIGURE_8), text, null);
+const pasteAll = (text: string) => withPaste(createLogEditorState(FIGURE_8), text, null);
 
+describe('A log that the reader has added', () => {
   it('stays unconfirmed until its own row is edited', () => {
-    const input = paste('1 1 2');
+    const input = pasteAll('1 1 2');
     expect(withRowText(input, 0, '1 ').question.added).toEqual([1, 2]);
     expect(withRowText(input, 1, '1 ').question.added).toEqual([2]);
     expect(withEmptyRow(withRowText(input, 1, '1 '), 2).question).not.toHaveProperty('added');
   });
 
   it('keeps the logs out of the address', () => {
-    const { question } = paste('1 1 2\n1 1');
+    const { question } = pasteAll('1 1 2\n1 1');
     expect(overlayHashOf(openPage({ question, hidden: [] }).store.getState())).toBeNull();
   });
 
