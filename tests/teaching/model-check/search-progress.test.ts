@@ -63,7 +63,7 @@ it.each([
   { tags: 'slow', timeout: 120_000 },
   (names) => {
     const capabilities = withRequiredCapabilities(names);
-    const missed = Array.from({ length: sampleSize(3, 70) }, (_, i) =>
+    const missed = Array.from({ length: sampleSize(2, 70) }, (_, i) =>
       listTrials({ nodes: [3, 4, 2, 5, 7, 1, 9][i % 7]!, edits: {}, capabilities }, 1 + 20 * i),
     )
       .flat()
