@@ -6,6 +6,7 @@ export const POSIX_TESTS: readonly string[] = [
   'tests/app/features/panels/inspect/curl-command.test.ts',
   'tests/build-pictures.test.ts',
   'tests/node/check/agree-on-language.test.ts',
+  'tests/node/check/busy-machine.test.ts',
   'tests/node/check/commands.test.ts',
   'tests/node/check/fair-verdicts.test.ts',
   'tests/node/check/hints.test.ts',

@@ -123,7 +123,7 @@ describe('npm run judge', () => {
   it.each([
     [[], /^Which run\?/],
     [['nowhere.ndjson'], /^nowhere\.ndjson: there is no such file\.$/],
-    [['src'], /^src: no file in this folder is a recording/],
+    [['src/core'], /^src\/core: no file in this folder or its subfolders is a recording/],
     [['README.md'], /^README\.md: This is neither a saved run nor a known kind/],
     [['--fast'], /--fast/],
     [['--language', 'tlh', 'x'], /^--language must be one of en, zh\.$/],

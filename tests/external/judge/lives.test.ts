@@ -44,6 +44,8 @@ const onDisk = { ...blank, currentTerm: 1, votedFor: 1, log: [[1, 'x=1']] };
 const restart = (node: number, state: object = onDisk) => ({ node, ev: 'start', state });
 const [a, b] = [{ cluster: 'a' }, { cluster: 'b' }];
 
+const timed = (lines: readonly object[]) => lines.map((line, i) => ({ ...line, t: 200 * i }));
+
 describe('lines that name their cluster', () => {
   const parallel = interleave(withFields(a, first), withFields(b, second));
 
@@ -70,7 +72,6 @@ describe('lines that name their cluster', () => {
   });
 
   it('are kept apart if the clock of each cluster starts at 0', () => {
-    const timed = (lines: readonly object[]) => lines.map((line, i) => ({ ...line, t: 200 * i }));
     const lines = [...withFields(a, timed(first)), ...withFields(b, timed(second))];
     expect(judgeLines(...lines, { ...vote(3, 1, 1, 1), ...b, t: 2000 }).wrong).toMatchObject([
       { line: 19 },
@@ -123,17 +124,18 @@ describe('a late reply to a server of the previous test', () => {
   });
 });
 
+const heartbeat = (leaderId: number, term: number) => ({
+  ...vote(2, leaderId, term),
+  req: { term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
+  res: { term, success: true },
+});
+
 describe('a recording without boot', () => {
   it('gets no verdict if a leader handles a reply after its restart', () => {
     expect(judgeLines(...first, restart(1), lateReply)).toMatchObject(inDoubtAt(11));
   });
 
   it('gets no verdict if a late line looks right, and the server then seems to go back', () => {
-    const heartbeat = (leaderId: number, term: number) => ({
-      ...vote(2, leaderId, term),
-      req: { term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
-      res: { term, success: true },
-    });
     const lines = [
       ...withFields(a, [...start(1, 2, 3), vote(2, 1, 3)]),
       ...withFields(b, [...start(1, 2, 3), vote(2, 3, 1), heartbeat(1, 3), heartbeat(3, 1)]),

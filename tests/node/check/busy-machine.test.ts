@@ -116,18 +116,18 @@ it('does not take an election before the first refusal for proof that refusals k
   expect((await decide('refusal-keeps-timer', slowToGrant)).verdict).toBe('undecided');
 });
 
-describe('a case that would be left out', () => {
-  const decideWith = (error: Error, longestStall: number) => {
-    const start: StartNode = async (servers, onCall) =>
-      Object.assign(await simulatedNodes()(servers, onCall), { longestStall: () => longestStall });
-    const isSizeOptional = !(error instanceof UnobservableRuleError);
-    return new TestCaseRunner(start, 1, [150, 300]).decide({
-      servers: 4,
-      ...(isSizeOptional && { isSizeOptional }),
-      play: () => Promise.reject(error),
-    });
-  };
+const decideWith = (ending: Error, longestStall: number) => {
+  const start: StartNode = async (servers, onCall) =>
+    Object.assign(await simulatedNodes()(servers, onCall), { longestStall: () => longestStall });
+  const isSizeOptional = !(ending instanceof UnobservableRuleError);
+  return new TestCaseRunner(start, 1, [150, 300]).decide({
+    servers: 4,
+    ...(isSizeOptional && { isSizeOptional }),
+    play: () => Promise.reject(ending),
+  });
+};
 
+describe('a case that would be left out', () => {
   it.each([
     ['a design that hides its rule', new UnobservableRuleError('Hidden.')],
     ['the size of its cluster', new UndecidedCaseError('Not asked.')],

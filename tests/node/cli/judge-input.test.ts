@@ -68,6 +68,9 @@ const filesByServer = (lines: readonly object[], pathOf: (node: number) => strin
   return Object.fromEntries([1, 2, 3].map((node) => [pathOf(node), textOf(node)]));
 };
 
+const log = (leader: string, follower: string) =>
+  `000100 LEAD ${leader} Won T1, converting to leader\n000100 TERM ${follower} T1, converting to follower`;
+
 describe('raftarium judge with subfolders', () => {
   it('finds a double vote in a subfolder', async () => {
     const doubleVote = toRecording(...start(1, 2, 3), vote(3, 1, 1), vote(3, 2, 1));
@@ -96,8 +99,6 @@ describe('raftarium judge with subfolders', () => {
   });
 
   it('does not take the leaders of two folders for leaders of one cluster', async () => {
-    const log = (leader: string, follower: string) =>
-      `000100 LEAD ${leader} Won T1, converting to leader\n000100 TERM ${follower} T1, converting to follower`;
     const folder = writeFolder({ 'a/log': log('S1', 'S2'), 'b/log': log('S3', 'S4') });
     expect(await runJudge(folder)).toMatchObject({ status: 2 });
   });
