@@ -87,7 +87,7 @@ export const electionOutcomeClaims: readonly Claim[] = [
   claim(
     'regained-contact',
     (scene, { candidate, term, regained }) =>
-      leads(scene, candidate, term) &&
+      (leads(scene, candidate, term) || scene.history.leadersOf(term).includes(candidate)) &&
       regained.every(
         (id) =>
           scene.history.hasRegained(candidate, id, term) &&

@@ -25,10 +25,9 @@ const hasDropped = ({ history }: Scene) =>
 /** True if a read is the last entry that a server has committed. A later request may follow it. */
 function isLoggedRead(scene: Scene, { node, key }: { node: NodeId; key: string }): boolean {
   const { log, commitIndex } = scene.is(node);
-  const entry = [...scene.history.logsOf(node), log]
+  return [...scene.history.logsOf(node), log]
     .flatMap(entriesOf)
-    .findLast(({ index }) => index === commitIndex);
-  return entry?.command === `GET ${key}`;
+    .some(({ index, command }) => index <= commitIndex && command === `GET ${key}`);
 }
 
 const unquoted = (text: string): string => text.replace(/^“(.*)”$/, '$1');

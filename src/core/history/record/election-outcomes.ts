@@ -10,7 +10,6 @@ import { canReplyTo, majorityOutlookOf, missingMajorityOf } from '../majority-ou
 import { isRefusedVote, startsElection } from '../news.js';
 import type { TimedFact } from '../timed-fact.js';
 import { findTermVotes } from '../vote-history.js';
-import { isFaultOrRepair, restoresContactWith } from '../fault-facts.js';
 import type { EventContext, ItemUpdate } from './event-context.js';
 import type { LostElection, RunOutcome, VoteRefusal, WonElection } from './outcome-types.js';
 import { findDividedVotes } from './split-outcomes.js';
@@ -296,17 +295,18 @@ function winOf(
     .toSorted();
   const absent = new Set(failures.flatMap((one) => one.absent));
   // A vote can have been on its way since before the fault, or be delivered by hand across a cut, so its arrival proves
-  // no repair. The deciding vote does if it has followed a repair, even if a new fault has cut its voter off since.
-  const lastVote = world.event.facts.find((fact) => fact.kind === 'vote-counted');
-  const deciding = lastVote?.despite === undefined ? lastVote?.voter : null;
-  const [, ...earlierChanges] = itemsSince(record.actions, failures[0]?.event ?? Infinity).filter(
-    ({ fact }) => isFaultOrRepair(fact),
-  );
-  const wasRepaired = (id: NodeId): boolean =>
-    id === deciding && earlierChanges.some(({ fact }) => restoresContactWith(fact, id));
+  // no repair. It does if its request was sent after the failure, even if a new fault has cut its voter off since.
+  const { event } = world;
+  const isAnswerAfterFailure = (id: NodeId): boolean =>
+    event.kind === 'message' &&
+    event.exchange.to === id &&
+    event.exchange.sentAt > (failures[0]?.at ?? Infinity) &&
+    !itemsSince(record.actions, failures[0]?.event ?? Infinity).some(
+      ({ fact }) => fact.kind === 'message-delivered' && fact.exchange === event.exchange.id,
+    );
   const regained = world.servers
     .filter(({ id }) => voters.includes(id) && absent.has(id))
-    .filter((one) => wasRepaired(one.id) || canReplyTo(world, one, candidate))
+    .filter((one) => isAnswerAfterFailure(one.id) || canReplyTo(world, one, candidate))
     .map(({ id }) => id);
   return { kind: 'won-election', ...now, start, candidate, term, voters, regained };
 }

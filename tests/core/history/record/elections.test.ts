@@ -181,6 +181,13 @@ describe('A lost election', () => {
     });
   });
 
+  it('names no voter as back that has only resumed, behind a cut link', () => {
+    const asked = [crash('S1'), { do: 'freeze', node: 'S2' } as const, timeOut('S3'), 15];
+    const moves = [...asked, cutOneWay('S3', 'S2'), { do: 'thaw', node: 'S2' } as const];
+    const win = outcomesOf(playWithLeader([...moves, restart('S1'), 10])).at(-1);
+    expect(win).toMatchObject({ kind: 'won-election', regained: [] });
+  });
+
   it('names the voter that is back, even if it is cut off again while its vote travels', () => {
     const moves = [crash('S1'), isolate('S3'), timeOut('S3'), heal, 115, cutOneWay('S3', 'S2'), 10];
     expect(outcomesOf(playWithLeader(moves)).at(-1)).toMatchObject({ regained: ['S2'] });
