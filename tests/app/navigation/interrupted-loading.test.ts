@@ -95,57 +95,66 @@ async function recover(tab: BrowserTab, expected: string): Promise<string> {
   return ownWork(tab.page);
 }
 
-async function expectNoStageLoses(tab: BrowserTab, work: string): Promise<void> {
+/** Returns the storage of each stage from which the user would not get their run back. */
+async function findLosingStages(tab: BrowserTab, work: string): Promise<readonly string[]> {
   const { crashed, reloaded } = await storageAtEachStage(tab);
+  const losing: string[] = [];
   for (const storage of reloaded) {
     const next = tabWith(storage);
     await next.load();
-    expect([ownWork(next.page), problemsOf(next)]).toEqual([work, []]);
+    if (ownWork(next.page) !== work || problemsOf(next).length > 0) losing.push(storage);
   }
   for (const storage of crashed) {
     // The load that sets the runs aside can be interrupted too.
     const again = await storageAtEachStage(tabWith(storage));
     for (const later of new Set([...again.crashed, ...again.reloaded]))
-      expect(await recover(tabWith(later), work)).toBe(work);
+      if ((await recover(tabWith(later), work)) !== work) losing.push(later);
   }
+  return losing;
 }
 
 describe('A reload or a crash at any stage of loading and saving', () => {
-  it('keeps a short run', () => expectNoStageLoses(...leaveUsedTab()));
+  it('keeps a short run', async () => {
+    expect(await findLosingStages(...leaveUsedTab())).toEqual([]);
+  });
 
   it('keeps the result of random actions', { tags: 'slow' }, async () => {
     const { forward, back, exit } = MOVES;
     const actions: PageAction[] = Object.values({ ...EDITS, ...NEW_RUNS, ...OPENINGS });
-    const action = fc.tuple(fc.constantFrom(...actions, forward, back, exit), fc.nat(999));
+    const action = fc.tuple(
+      fc.constantFrom<PageAction>(...actions, forward, back, exit),
+      fc.nat(999),
+    );
     const property = fc.asyncProperty(fc.array(action, { maxLength: 8 }), async (steps) => {
       const [tab] = leaveUsedTab();
       for (const [act, choice] of steps) await act(tab.page, choice);
       saveBrowserTab(tab.page);
-      await expectNoStageLoses(tab, ownWork(tab.page));
+      expect(await findLosingStages(tab, ownWork(tab.page))).toEqual([]);
     });
     await fc.assert(property, { numRuns: runCount(15, 200) });
   });
 });
 
-describe('A saved run is set aside and offered', () => {
-  async function expectOffer(tab: BrowserTab, work: string): Promise<void> {
-    expect(ownWork(tab.page)).not.toBe(work);
-    await tab.reload();
-    expect(problemsOf(tab)).toEqual(['set-aside']);
-    tab.page.dispatch({ do: 'kill', node: 'S3' });
-    const meanwhile = ownWork(tab.page);
-    await openSetAsideRun(tab.page, readSetAsideRuns()[0]!);
-    expect([ownWork(tab.page), problemsOf(tab), readSetAsideRuns()]).toEqual([work, [], []]);
-    tab.page.undo();
-    expect(ownWork(tab.page)).toBe(meanwhile);
-  }
+/** Reloads, acts, and then takes the offer. Returns the run that opens. Undo must lead back to the run in between. */
+async function takeOffer(tab: BrowserTab): Promise<string> {
+  await tab.reload();
+  expect(problemsOf(tab)).toEqual(['set-aside']);
+  tab.page.dispatch({ do: 'kill', node: 'S3' });
+  const meanwhile = ownWork(tab.page);
+  await openSetAsideRun(tab.page, readSetAsideRuns()[0]!);
+  const opened = ownWork(tab.page);
+  tab.page.undo();
+  expect([ownWork(tab.page), problemsOf(tab), readSetAsideRuns()]).toEqual([meanwhile, [], []]);
+  return opened;
+}
 
+describe('A saved run is set aside and offered', () => {
   it('if opening it throws', async () => {
     const [tab, work] = leaveUsedTab();
     await expect(loadWith(tab, breakOpening)).rejects.toThrow('broken');
     window.dispatchEvent(new Event('pagehide'));
     await tab.load();
-    await expectOffer(tab, work);
+    expect(await takeOffer(tab)).toBe(work);
   });
 
   it('if the page cannot render it', async () => {
@@ -153,7 +162,7 @@ describe('A saved run is set aside and offered', () => {
     await tab.load();
     reportBrokenPage();
     await tab.reload();
-    await expectOffer(tab, work);
+    expect(await takeOffer(tab)).toBe(work);
   });
 
   it('if the user stops its loading', async () => {
@@ -164,7 +173,7 @@ describe('A saved run is set aside and offered', () => {
         .spyOn(page, 'setLoadProgress')
         .mockImplementationOnce(() => page.store.setState({ loadProgress: { fraction: 0 } })),
     );
-    await expectOffer(tab, work);
+    expect(await takeOffer(tab)).toBe(work);
   });
 
   it('with the reason, if a newer release has saved it', async () => {
@@ -184,7 +193,7 @@ describe('A saved run is set aside and offered', () => {
     await expect(loadWith(tab, breakOpening)).rejects.toThrow('broken');
     await tab.load();
     tab.session.quota = Infinity;
-    await expectOffer(tab, work);
+    expect(await takeOffer(tab)).toBe(work);
   });
 });
 

@@ -142,7 +142,7 @@ describe.each(['Q', 'A'] as const)('The class returns to the slide %s', (title) 
     const frames = clipFrames(page, range, 2, options);
     const titles = withStillEnds(frames, axisOf(page.branch()), range, 2).map((frame) => {
       showClipFrame(copy, frame);
-      return titleOf(copy);
+      return ['Q', 'A'].find((one) => one === titleOf(copy)) ?? '-';
     });
     expect(titles.join(' ')).toMatch(title === 'Q' ? /^(?!.* A )(?:.* )?Q Q$/ : / (Q )+(A )+A$/);
   });
@@ -176,16 +176,16 @@ describe('A reload keeps', () => {
   });
 });
 
-describe('If another tab edits the class during a presentation, Exit', () => {
-  async function exitAfter(edit: (other: ClassEditor) => unknown): Promise<ClassEditor> {
-    const { tab, editor, local } = await presentAt('A');
-    await edit((await openEditor(local)).editor);
-    tab.focus();
-    tab.page.setPresenting(false);
-    await openClassEditor(editor);
-    return editor;
-  }
+async function exitAfter(edit: (other: ClassEditor) => unknown): Promise<ClassEditor> {
+  const { tab, editor, local } = await presentAt('A');
+  await edit((await openEditor(local)).editor);
+  tab.focus();
+  tab.page.setPresenting(false);
+  await openClassEditor(editor);
+  return editor;
+}
 
+describe('If another tab edits the class during a presentation, Exit', () => {
   it('selects the presented slide in its new place', async () => {
     const editor = await exitAfter(async (other) => {
       deleteStop(other, 1);
