@@ -2,7 +2,7 @@ import type { Run } from '../../core/history/run.js';
 import type { ValidationProblem } from '../../core/history/validation-problem.js';
 import { findReopenProblems, formatRunFile } from '../../formats/run-file.js';
 import type { ScenarioDocument } from '../../teaching/scenarios/scenario-document.js';
-import { asksAboutUnreadText } from '../store/actions/log-sheet-actions.js';
+import { awaitsLogConfirmation } from '../store/actions/log-sheet-actions.js';
 import type { SuspendedRun } from '../store/state/app-state.js';
 import { freePlayRunOf } from '../store/playback/suspended-run.js';
 import { isFreePlay } from '../store/modes/mode-stack.js';
@@ -47,7 +47,7 @@ export function saveBrowserTab(
   raftarium.drafts.write(LESSON_EDITOR_OPEN_DRAFT_KEY, sheet === 'make' ? true : undefined);
   raftarium.drafts.write(CLASS_EDITOR_OPEN_DRAFT_KEY, sheet === 'class' ? true : undefined);
   raftarium.drafts.write(RESULTS_OPEN_DRAFT_KEY, sheet === 'results' ? true : undefined);
-  raftarium.drafts.write(UNREAD_LOGS_OPEN_DRAFT_KEY, asksAboutUnreadText(state) || undefined);
+  raftarium.drafts.write(UNREAD_LOGS_OPEN_DRAFT_KEY, awaitsLogConfirmation(state) || undefined);
   const open = raftarium.captureRun();
   const files = new ValidRunFiles();
   // Save a recording's original files, because it cannot be restored from a run file.

@@ -1,5 +1,5 @@
 import type { AppState } from '../store/state/app-state.js';
-import { asksAboutUnreadText, visibleLogSheet } from '../store/actions/log-sheet-actions.js';
+import { awaitsLogConfirmation, visibleLogSheet } from '../store/actions/log-sheet-actions.js';
 import { visibleQuestion } from '../store/actions/view-actions.js';
 import { formatLogSheetHash } from './log-sheet-hash.js';
 import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
@@ -10,7 +10,7 @@ import { COMPARISON_HASH_PREFIX, QUESTION_HASH_PREFIX } from './page-urls.js';
  */
 export function overlayHashOf(state: AppState): string | null {
   const [logSheet, question] = [visibleLogSheet(state), visibleQuestion(state)];
-  if (logSheet !== null) return asksAboutUnreadText(state) ? null : formatLogSheetHash(logSheet);
+  if (logSheet !== null) return awaitsLogConfirmation(state) ? null : formatLogSheetHash(logSheet);
   if (question !== null) return `${QUESTION_HASH_PREFIX}${question}`;
   const { comparison } = state;
   return typeof comparison === 'string' ? `${COMPARISON_HASH_PREFIX}${comparison}` : null;

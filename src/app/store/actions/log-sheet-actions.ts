@@ -38,7 +38,7 @@ export const visibleLogSheet = ({ sheet, logSheet }: AppState): LogSheet | null 
   sheet === 'logs' ? logSheet : null;
 
 /** True while the open sheet asks about unread text or an added log. Until the user answers, its logs have no link. */
-export const asksAboutUnreadText = (state: AppState): boolean => {
+export const awaitsLogConfirmation = (state: AppState): boolean => {
   const sheet = visibleLogSheet(state);
   return sheet !== null && needsConfirmation(sheet.question);
 };

@@ -59,7 +59,7 @@ export const CLASS_EDITOR_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('
 /** True if a class's results were open when the tab was saved for a reload. */
 export const RESULTS_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('results.open');
 
-/** True if "Ask about any logs" was asking about unread text when the tab was saved. It has no address meanwhile. */
+/** True if "Ask about any logs" was asking about unread text or an added log when the tab was saved. It has no address meanwhile. */
 export const UNREAD_LOGS_OPEN_DRAFT_KEY: DraftKey<boolean> = checkboxDraftKey('logs.asking');
 
 /** Set while a class that was started from the editor is being presented. */

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useId, useState } from 'react';
 import { logSheetWords } from '../../../../i18n/catalogs/log-sheet.js';
-import { asksAboutUnreadText } from '../../../store/actions/log-sheet-actions.js';
+import { awaitsLogConfirmation } from '../../../store/actions/log-sheet-actions.js';
 import { shareWords } from '../../../../i18n/catalogs/share.js';
 import { visibleQuestion, visibleSenderNote } from '../../../store/actions/view-actions.js';
 import {
@@ -47,7 +47,7 @@ function comparisonTabsOf(comparison: ComparisonSubject | null): readonly ShareT
 /** The content of the Share menu. */
 export function ShareForm({ onClose }: { readonly onClose: () => void }): Markup {
   const { notShared } = useLocalizedCatalog(logSheetWords).unread;
-  return useAppState(asksAboutUnreadText) ? (
+  return useAppState(awaitsLogConfirmation) ? (
     <p className="share">{notShared}</p>
   ) : (
     <ShareTabs onClose={onClose} />
