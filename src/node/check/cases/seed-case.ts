@@ -12,8 +12,10 @@ const MAX_CHANCE = 0.3;
 const MAX_TOLERANCE_MS = 12;
 /** The rank correlations from which two sequences rise and fall together, and from which one sequence grows. */
 const [CORRELATED, GROWING] = [0.8, 0.5];
-/** Timeouts are shown to differ only with this many that are far apart, fewer that agree, and a lower correlation. */
-const [FAR_APART, SUSPICIOUSLY_CLOSE, SUSPICIOUSLY_CORRELATED] = [4, 5, 0.6];
+/** Timeouts are shown to differ only with this many that are far apart, and with a lower correlation. */
+const [FAR_APART, SUSPICIOUSLY_CORRELATED] = [4, 0.6];
+/** Occasional stalls leave some equal timeouts untouched. This many more than chance explains are suspicious. */
+const SUSPICIOUSLY_EQUAL = 2;
 
 /** The distances between the timeouts at the same position and at different positions, and the most that still agrees. */
 function compare(first: readonly number[], second: readonly number[]) {
@@ -65,11 +67,15 @@ function areCorrelated(
  * this test and `areSameTimeouts`.
  */
 export function areDifferentTimeouts(first: MeasuredTimeouts, second: MeasuredTimeouts): boolean {
-  const { paired, tolerance } = compare(first.timeouts, second.timeouts);
+  const { paired, unrelated, tolerance } = compare(first.timeouts, second.timeouts);
   const noise = noiseIn([...first.replyTimes, ...second.replyTimes]);
+  // Several delays add up in the distance between two timeouts.
+  const explainable = Math.max(2 * tolerance, 1.5 * noise);
+  const chance = countWithin(unrelated, tolerance / 4) / unrelated.length;
   return (
-    paired.length - countWithin(paired, Math.max(2 * tolerance, noise)) >= FAR_APART &&
-    countWithin(paired, tolerance) < SUSPICIOUSLY_CLOSE &&
+    noise < quantile(unrelated, 0.6) &&
+    paired.length - countWithin(paired, explainable) >= FAR_APART &&
+    countWithin(paired, tolerance / 4) < paired.length * chance + SUSPICIOUSLY_EQUAL &&
     (rankCorrelation(first.timeouts, second.timeouts) < SUSPICIOUSLY_CORRELATED ||
       [first.timeouts, second.timeouts].every(grows))
   );
