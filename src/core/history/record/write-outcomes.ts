@@ -139,11 +139,14 @@ export function resultOfEntry(
 }
 
 function resultOf(
-  { index, term }: StoredWrite,
+  { index, term, command }: StoredWrite,
   commit: FactOfKind<'committed'>,
   { world, safety }: EventContext,
 ): WriteResult | null {
   const result = resultOfEntry({ index, term }, safety);
+  // After a bug or a lost disk, two commands can have the same index and term.
+  if (result === 'committed-write' && safety.committed.at(index).entry.command !== command)
+    return 'lost-write';
   if (result !== null) return result;
   // A recording has no list of committed entries, so only the leader's own log can tell.
   const log = findServer(world, commit.node)?.node.log;

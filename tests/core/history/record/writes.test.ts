@@ -4,6 +4,7 @@ import {
   crash,
   heal,
   isolate,
+  playMoves,
   playWithLeader,
   restart,
   timeOut,
@@ -112,6 +113,16 @@ it('A write counts as committed if a frozen follower forwards it after its clien
   const { record } = playWithLeader([...moves, { do: 'thaw', node: 'S2' }, 100]);
   expect([...record.unanswered.results]).toMatchObject([
     { call: { request: { command: 'SET x = 1' } }, result: 'committed-write' },
+  ]);
+});
+
+it('A write is not committed by a rival that has stored another command in the same term', () => {
+  const bug: Move = { do: 'mistake', mistake: 'candidate-keeps-term', node: null };
+  const forget = [{ do: 'wipe', node: 'S3' } as const, restart('S3')];
+  const rivals = [bug, timeOut('S1'), 21, isolate('S1'), ...forget, timeOut('S2'), 30];
+  const outcomes = outcomesOf(playMoves([...rivals, write(1, 'S1'), write(2, 'S2'), 50]));
+  expect(outcomes.filter(({ kind }) => kind === 'committed-write')).toMatchObject([
+    { writes: [{ command: 'SET x = 2' }] },
   ]);
 });
 
