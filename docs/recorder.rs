@@ -9,11 +9,7 @@ struct Life {
     node: String,
     boot: String,
     cluster: Option<String>,
-    /// Where the server was at its latest line, and the pointers that it contained.
     address: usize,
-    pointers: Vec<(usize, usize)>,
-    /// Whether it has stayed at the address of its start. This is unknown until its second line.
-    stays: Option<bool>,
 }
 
 static LIVES: Mutex<Vec<Life>> = Mutex::new(Vec::new());
@@ -34,40 +30,21 @@ fn unique_name() -> String {
     format!("{:016x}", std::collections::hash_map::RandomState::new().build_hasher().finish())
 }
 
-/// Returns a server's boot and cluster. A server without a recorded start has no boot.
-///
-/// A server is known by its address, so it is best to record its start once it is in its `Arc` or `Box`. If it moves
-/// later, it is recognized by the pointers in it.
+/// Returns a server's boot and cluster. A server is known by its address, so record its start once it is in its `Arc` or
+/// `Box`. A server that has moved since then, or has no recorded start, gets no boot.
 fn stamp(raft: &Raft, node: &str, ev: &str) -> (Option<String>, Option<String>) {
     let of_test = CLUSTER_OF_TEST.with(|cluster| cluster.borrow().clone());
-    let cluster = of_test.clone().or_else(|| NEWEST_CLUSTER.lock().unwrap().clone());
-    let (address, pointers) = (raft as *const Raft as usize, pointers_in(raft));
+    let address = raft as *const Raft as usize;
     let mut lives = LIVES.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
     if ev == "start" {
-        let boot = unique_name();
-        lives.push(Life { node: node.into(), boot: boot.clone(), cluster: cluster.clone(), address, pointers, stays: None });
-        return (Some(boot), cluster);
+        let cluster = of_test.clone().or_else(|| NEWEST_CLUSTER.lock().unwrap().clone());
+        lives.push(Life { node: node.into(), boot: unique_name(), cluster, address });
     }
-    let is_here = |life: &Life| life.node == node && life.address == address;
-    let unmoved = lives.iter().rposition(is_here).filter(|&i| lives[i].stays != Some(false));
-    // Of equally good matches, the latest wins, because a new server can get the memory of one that was dropped.
-    let likeness = |life: &Life| {
-        let shared = pointers.iter().filter(|pointer| life.pointers.contains(pointer)).count();
-        (shared, life.cluster == of_test, life.stays.is_none() || is_here(life))
-    };
-    let moved = || (0..lives.len()).filter(|&i| lives[i].node == node).max_by_key(|&i| likeness(&lives[i]));
-    let Some(i) = unmoved.or_else(moved) else { return (None, cluster) };
-    let life = &mut lives[i];
-    (life.address, life.pointers, life.stays) = (address, pointers, Some(unmoved.is_some()));
-    (Some(life.boot.clone()), life.cluster.clone())
-}
-
-/// The positions and values of the words in a server that are large enough to be pointers. Moving does not change them.
-fn pointers_in(raft: &Raft) -> Vec<(usize, usize)> {
-    let words = raft as *const Raft as *const usize;
-    let count = if words as usize % std::mem::align_of::<usize>() == 0 { std::mem::size_of::<Raft>() / std::mem::size_of::<usize>() } else { 0 };
-    // The words lie within the server. They are only compared, so arbitrary bytes between its fields do no harm.
-    (0..count).map(|i| (i, unsafe { words.add(i).read_volatile() })).filter(|&(_, word)| word > 0xffff).collect()
+    // The latest match wins, because a new server can get the memory of one that was dropped.
+    match lives.iter().rfind(|life| life.node == node && life.address == address) {
+        Some(life) => (Some(life.boot.clone()), life.cluster.clone()),
+        None => (None, of_test),
+    }
 }
 
 /// Roles, entries and messages only need `#[derive(Debug)]`. Pass `&()` if there is no message.

@@ -21,12 +21,17 @@ export interface LifeDoubt {
 }
 
 export class MixedLivesFinder {
-  /** The steps with which lives without `boot` ended, by file and server, in the order of their lines. */
+  /** The last steps of the lives of servers that have lines without `boot`, by file and server, in the order of their lines. */
   readonly #lastSteps: ReadonlyMap<string, readonly TraceStep[]>;
 
   constructor(recordings: readonly SingleClusterTrace[]) {
+    const unstamped = new Set(
+      recordings.flatMap(({ steps }) => steps.filter((step) => !step.hasBoot).map(fileAndServerOf)),
+    );
     const lastSteps = recordings.flatMap((recording) => {
-      const steps = recording.steps.filter(({ event, hasBoot }) => event !== 'send' && !hasBoot);
+      const steps = recording.steps.filter(
+        (step) => step.event !== 'send' && unstamped.has(fileAndServerOf(step)),
+      );
       // What looks like one life may be several, each of which ends where the next step does not continue it.
       return [...groupBy(steps, ({ incarnation }) => incarnation).values()].flatMap((life) =>
         life
@@ -49,13 +54,15 @@ export class MixedLivesFinder {
     return doubts.filter((doubt) => doubt !== null).toSorted((a, b) => a.from - b.from)[0] ?? null;
   }
 
-  /** Finds, in each life without `boot`, the first step that another life explains better. */
+  /** Finds, in each life with lines that lack `boot`, the first step that another life explains better. */
   *#findLateLines(recording: SingleClusterTrace): Generator<LifeDoubt> {
     const { steps } = recording;
     const lives = groupBy(steps.keys(), (i) => steps[i]!.incarnation);
     for (const positions of lives.values()) {
       const life = positions.map((i) => steps[i]!);
-      const step = life[0]!.hasBoot ? undefined : this.#findLateLine(life, recording);
+      const step = life.every(({ hasBoot }) => hasBoot)
+        ? undefined
+        : this.#findLateLine(life, recording);
       // A `start` is never late, so what the server has lost there stays certain.
       if (step) yield { from: positions[0]! + (life[0]!.event === 'start' ? 1 : 0), step };
     }
@@ -67,6 +74,8 @@ export class MixedLivesFinder {
       step.event !== 'start' && this.#endsBefore(step).some((end) => follows(end, step));
     const hidesStarts = !recording.recordedFields.has('start');
     if (!hidesStarts && this.#endsBefore(life.at(-1)!).length === 0) return undefined;
+    // A recorder that has named a life, and then leaves the name out, has lost track of its server.
+    if (life[0]!.hasBoot) return life.find(({ hasBoot }) => !hasBoot);
     let recent: readonly TraceStep[] = [];
     for (const step of life) {
       const previous = recent.at(-1);

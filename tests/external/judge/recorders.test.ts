@@ -21,14 +21,14 @@ const LANGUAGES = {
   'Recorder.java': ['javac -encoding UTF-8 Recorder.java Story.java', 'java Story'],
 } as const;
 
-/** The commands that build the tests of `suite.ts` in each language, and the ways to run them. */
+/** The commands that build the tests of `suite.ts` in each language, and the one that runs them. */
 const SUITES = {
-  'recorder.py': { build: [], runs: ['python3 suite.py'] },
-  'recorder.ts': { build: [], runs: ['node suite.js'] },
-  'recorder.rs': { build: ['rustc --edition 2021 suite.rs'], runs: ['./suite', './suite moved'] },
+  'recorder.py': { build: [], run: 'python3 suite.py' },
+  'recorder.ts': { build: [], run: 'node suite.js' },
+  'recorder.rs': { build: ['rustc --edition 2021 suite.rs'], run: './suite' },
   'Recorder.java': {
     build: ['javac -encoding UTF-8 Recorder.java Story.java Suite.java'],
-    runs: ['java Suite'],
+    run: 'java Suite',
   },
 } as const;
 
@@ -120,9 +120,9 @@ describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
   it.runIf(isInstalled)(
     'accuses only a forgetful server in tests with late replies, in sequence and in parallel',
     async () => {
-      const { build, runs } = SUITES[file as keyof typeof SUITES];
-      const correct = runs.flatMap((run) => [run, `${run} parallel`]);
-      const text = await record(file, [...build, ...correct, `${runs.at(-1)} parallel forgetful`]);
+      const { build, run } = SUITES[file as keyof typeof SUITES];
+      const correct = [run, `${run} parallel`];
+      const text = await record(file, [...build, ...correct, `${run} parallel forgetful`]);
       const trace = parseTraceTexts(text);
       const { recordings } = trace;
       expect(recordings.map(({ steps }) => steps.length)).toEqual(
@@ -162,3 +162,14 @@ describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
     },
   );
 });
+
+it.runIf(spawnSync('rustc', ['--version']).status === 0)(
+  'A Rust server that moves after its start gets no verdict, and is not accused',
+  async () => {
+    const { build, run } = SUITES['recorder.rs'];
+    for (const options of ['moved', 'moved parallel']) {
+      const text = await record('recorder.rs', [...build, `${run} ${options}`]);
+      expect(judgeTrace(parseTraceTexts(text)).outcome).toBe('undecided');
+    }
+  },
+);
