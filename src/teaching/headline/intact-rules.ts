@@ -45,6 +45,7 @@ const LINES_BY_REASON: Partial<Record<Reason['kind'], Lines | 'all'>> = {
   'count-rule': VOTE_COUNT,
   'support-rule': VOTE_COUNT,
   'majority-voted': VOTE_COUNT,
+  'no-majority-within': VOTE_COUNT,
   'all-in-minority': [...VOTE_COUNT, ...COMMIT],
   'majority-remains': MAJORITY,
   'joint-rule': [...VOTE_COUNT, ...REPLIES, 'needs-joint'],

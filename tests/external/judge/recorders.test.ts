@@ -93,8 +93,11 @@ async function record(name: string, programs: readonly string[]) {
   }
 }
 
+const canRun = ([first = '']: readonly string[]): boolean =>
+  spawnSync(first.split(' ')[0] ?? '', ['--version']).status === 0;
+
 describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
-  const isInstalled = spawnSync(programs[0].split(' ')[0] ?? '', ['--version']).status === 0;
+  const isInstalled = canRun(programs);
 
   it.runIf(isInstalled)(
     'writes two clusters, in each of which the judge finds the double vote',
@@ -163,7 +166,7 @@ describe.each(Object.entries(LANGUAGES))('%s', (file, programs) => {
   );
 });
 
-it.runIf(spawnSync('rustc', ['--version']).status === 0)(
+it.runIf(canRun(LANGUAGES['recorder.rs']))(
   'A Rust server that moves after its start gets no verdict, and is not accused',
   async () => {
     const { build, run } = SUITES['recorder.rs'];
