@@ -65,7 +65,9 @@ export function createSeekActions(
 
     seekEnd(): void {
       const moment = controller.latestBranch.tip;
-      const stopNumber = activeStops(get()).at(-1)?.number;
+      const end = activeStops(get()).at(-1);
+      // The branch may have been played only up to a question, whose answer must stay hidden.
+      const stopNumber = end !== undefined && end.at <= moment.world.time ? end.number : undefined;
       controller.moveTo({ moment, time: moment.world.time, stopNumber });
     },
 

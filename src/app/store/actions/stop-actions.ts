@@ -50,6 +50,13 @@ export function createScenarioStopActions(controller: PlayheadController, action
     if (isReached) controller.stayPaused();
   }
 
+  /** Goes back to a stop's moment. If several stops share it, the one that the user has left is shown again. */
+  function returnToMomentOf(stop: StoryStop): void {
+    const { moment, time } = findWayTo(stop, controller.moments.next).playhead;
+    controller.moveTo({ moment, time });
+    controller.stayPaused();
+  }
+
   /** Plays to the next scenario stop. If playback is already running towards that stop, it jumps there instead. */
   function advanceToNextStop(): void {
     const stop = nextStop(get());
@@ -81,7 +88,8 @@ export function createScenarioStopActions(controller: PlayheadController, action
       else if (stop !== null) {
         actions.restoreTabIfPresenting();
         if (direction === 1) advanceToNextStop();
-        else goToStop(stop);
+        else if (state.isAtStop) goToStop(stop);
+        else returnToMomentOf(stop);
       } else if (isInClass(state) || direction === 1) actions.stepOver(direction);
     },
   };

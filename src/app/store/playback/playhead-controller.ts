@@ -72,8 +72,8 @@ export class PlayheadController {
   branch: Branch;
   #playhead: Playhead;
   #wait: Wait | null = null;
-  /** The stop from which the playhead comes. A move to a moment with several stops shows the nearest, unless it names one. */
-  #lastStopNumber = 0;
+  /** The stop that was shown last. A move to a moment with several stops shows the nearest, unless it names one. */
+  #shownStopNumber = 0;
   readonly moments: MomentSource = {
     nextAt: (moment) => this.source.nextAt(this.branch.id, moment),
     next: (moment) => this.source.next(this.branch.id, moment),
@@ -376,7 +376,7 @@ export class PlayheadController {
   #stopPosition(owner: StopsOwner = this.store.getState()) {
     const position = this.#stopPositionAt(this.playhead, owner);
     const { lastStop, isAtStop } = position;
-    this.#lastStopNumber = lastStop?.number ?? 0;
+    if (isAtStop && lastStop !== null) this.#shownStopNumber = lastStop.number;
     // Without any stop, the number is kept, because a class adds its stops after the run has opened.
     if (lastStop !== null) {
       const isShared = isAtStop && sharesMoment(owner, lastStop);
@@ -396,7 +396,7 @@ export class PlayheadController {
       { runDescription, modeStack, branch: this.branch, liveSource },
       playhead,
       () => this.moments.nextAt(playhead.moment),
-      playhead.stopNumber ?? this.#lastStopNumber,
+      playhead.stopNumber ?? this.#shownStopNumber,
     );
     return { ...position, isAnimatingHighlight: playhead.highlightProgress !== undefined };
   }
@@ -446,7 +446,7 @@ export class PlayheadController {
     state: Partial<SuspendedRun['state']>,
   ): void {
     this.source = source;
-    this.#lastStopNumber = 0;
+    this.#shownStopNumber = 0;
     this.branch = source.branch(branchId);
     this.playhead = pausedPlayhead(playhead);
     this.#unpublishedMoments = [];

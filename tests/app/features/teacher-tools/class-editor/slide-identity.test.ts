@@ -92,6 +92,9 @@ describe.each(['Q', 'A'] as const)('The class returns to the slide %s', (title) 
   it.each<[string, (page: Raftarium) => void]>([
     ['a detour', (page) => [experiment(page), page.exit()]],
     ['Undo', (page) => [experiment(page), page.undo()]],
+    ['1 ms forward and back', (page) => [page.seekBy(1), page.seekBy(-1)]],
+    ['1 ms back and forward', (page) => [page.seekBy(-1), page.seekBy(1)]],
+    ['1 ms forward and a clicker’s step back', (page) => [page.seekBy(1), page.stepByStop(-1)]],
     ['another scenario', (page) => [openScenario(page, 'figure-8'), page.exit()]],
     [
       'a visit to another branch',
@@ -153,6 +156,18 @@ it('End goes to the last slide, if it shares its moment with the one before', as
   page.seekStart();
   page.seekEnd();
   expect(titleOf(page)).toBe('A');
+});
+
+it('End does not reveal an answer, if the run has only been played to its question', async () => {
+  const { editor } = await openEditor();
+  await addItem(editor, { scenario: 'figure-8' });
+  duplicateStop(editor, 3);
+  typeAt(editor, 3, 'Q');
+  typeAt(editor, 4, 'A');
+  await editor.show({ stop: 3 });
+  await presentClass(editor, 'selection');
+  editor.page.seekEnd();
+  expect(titleOf(editor.page)).toBe('Q');
 });
 
 describe('A reload keeps', () => {
