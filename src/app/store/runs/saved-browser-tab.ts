@@ -78,61 +78,38 @@ export interface SavedBrowserTab {
   readonly leaderAttempt?: MakeLeaderAttempt | null;
   readonly choices?: StoredChoices | null;
   /** True if a run had grown past the limits of a file, so that an earlier version of it was saved. */
-  readonly isOutgrown?: boolean;
+  readonly isOutgrown?: boolean | null;
   readonly classSlide?: StoredClassSlide | null;
 }
 
-/** The stored format of a tab. */
-type StoredTab = readonly [
-  playing: boolean,
-  run: SavedRun,
-  url: string,
-  previousRun: string | null,
-  modes: readonly StoredMode[],
-  ownRuns: StoredFreePlayRuns | null,
-  leaderAttempt: MakeLeaderAttempt | null,
-  choices: StoredChoices | null,
-  isOutgrown: boolean,
-  classSlide: StoredClassSlide | null,
-];
+/** A tab is stored as the list of these fields. Add a new one at the end. */
+const STORED_FIELDS = [
+  'playing',
+  'run',
+  'url',
+  'previousRun',
+  'modes',
+  'ownRuns',
+  'leaderAttempt',
+  'choices',
+  'isOutgrown',
+  'classSlide',
+] as const satisfies readonly (keyof SavedBrowserTab)[];
 
 /** Returns false if the browser has no room for the run, or forbids storage. */
-export function writeSavedBrowserTab(tab: SavedBrowserTab): boolean {
-  const { playing, run, url, previousRun, modes, ownRuns = null, leaderAttempt = null } = tab;
-  const stored: StoredTab = [
-    playing,
-    run,
-    url,
-    previousRun,
-    modes,
-    ownRuns,
-    leaderAttempt,
-    tab.choices ?? null,
-    tab.isOutgrown ?? false,
-    tab.classSlide ?? null,
-  ];
-  return writeStored('session', LAST_RUN_STORAGE_KEY, stored);
-}
+export const writeSavedBrowserTab = (tab: SavedBrowserTab): boolean =>
+  writeStored(
+    'session',
+    LAST_RUN_STORAGE_KEY,
+    STORED_FIELDS.map((field) => tab[field] ?? null),
+  );
 
 export function readSavedBrowserTab(): SavedBrowserTab | null {
   const stored = readStored('session', LAST_RUN_STORAGE_KEY);
   if (!Array.isArray(stored) || stored[1] == null) return null;
-  const [playing, run, url, previousRun, modes, ownRuns, ...details] = upgradeBrowserTab(
-    stored,
-  ) as StoredTab;
-  const [leaderAttempt, choices, isOutgrown, classSlide] = details;
-  return {
-    playing,
-    run,
-    url,
-    previousRun,
-    modes,
-    ownRuns,
-    leaderAttempt,
-    choices,
-    isOutgrown,
-    classSlide,
-  };
+  const values = upgradeBrowserTab(stored);
+  const fields: object = Object.fromEntries(STORED_FIELDS.map((field, i) => [field, values[i]]));
+  return fields as SavedBrowserTab;
 }
 
 /** Lists all runs of a tab, starting with the user's own. */

@@ -26,8 +26,7 @@ export function upgradeBrowserTab([
   ownRuns = null,
   leaderAttempt = null,
   choices = null,
-  isOutgrown = false,
-  classSlide = null,
+  ...later
 ]: readonly unknown[]): readonly unknown[] {
   // Without `ownRuns`, the user's own run was stored as the previous run.
   const isPreviousOwn = ownRuns === null && isPlainRun(previousRun);
@@ -40,8 +39,7 @@ export function upgradeBrowserTab([
     isPreviousOwn ? { covered: null, replaced: previousRun, undone: null } : ownRuns,
     leaderAttempt,
     isJsonObject(choices) ? choices : null,
-    isOutgrown,
-    classSlide,
+    ...later,
   ];
 }
 
