@@ -13,7 +13,7 @@ import { findMissedHeartbeat } from './missed-heartbeat.js';
 import { createTimeline, updateTimeline, type RunTimeline } from './timeline.js';
 import { initialCommitHistory, updateCommitHistory, type CommitHistory } from './commit-history.js';
 import { NO_DEVIATIONS, withDeviation, type Deviations } from './deviations.js';
-import { exchangeIdOfEvent } from './event-exchange-id.js';
+import { exchangeBeforeEvent, exchangeIdOfEvent } from './event-exchange-id.js';
 import { mostImportantFact } from './fact-priority.js';
 import { factTrait } from './fact-traits.js';
 import {
@@ -263,9 +263,7 @@ function toTimedFact(world: World, fact: Fact, isDuplicated: boolean): TimedFact
 function findTermAdoption(before: World, { event }: World): TermAdoption | null {
   const fact = event.facts.find((one) => one.kind === 'term-adopted');
   if (fact === undefined) return null;
-  const id = exchangeIdOfEvent(event);
-  const exchange =
-    event.kind === 'message' ? event.exchange : before.exchanges.find((one) => one.id === id);
+  const exchange = exchangeBeforeEvent(before, event);
   if (exchange === undefined) return null;
   const sender = exchange.from === fact.node ? exchange.to : exchange.from;
   return { node: fact.node, term: fact.to, sender };

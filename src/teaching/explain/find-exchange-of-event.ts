@@ -1,4 +1,4 @@
-import { exchangeIdOfEvent } from '../../core/history/event-exchange-id.js';
+import { exchangeBeforeEvent } from '../../core/history/event-exchange-id.js';
 import { arrivalTimeOf, withArrivalTime, type Exchange } from '../../core/simulation/exchange.js';
 import type { World } from '../../core/simulation/world.js';
 
@@ -9,14 +9,11 @@ import type { World } from '../../core/simulation/world.js';
  * Use this instead of testing `event.kind`, because a delivery by hand is a command.
  */
 export function findExchangeOfEvent(before: World, { event, time }: World): Exchange | null {
+  const exchange = exchangeBeforeEvent(before, event);
+  if (exchange === undefined) return null;
+  if (event.kind !== 'message') return withArrivalTime({ ...exchange, lost: null }, time);
   // A message held for a paused process is delivered late, so replace its scheduled arrival time with the event's time.
-  if (event.kind === 'message') {
-    const { exchange } = event;
-    return arrivalTimeOf(exchange) < time ? withArrivalTime(exchange, time) : exchange;
-  }
-  const id = exchangeIdOfEvent(event);
-  const exchange = before.exchanges.find((one) => one.id === id);
-  return exchange === undefined ? null : withArrivalTime({ ...exchange, lost: null }, time);
+  return arrivalTimeOf(exchange) < time ? withArrivalTime(exchange, time) : exchange;
 }
 
 /** The exchange whose message was received in an event, or null if there was none. */
