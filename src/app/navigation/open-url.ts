@@ -50,15 +50,17 @@ export async function openInitialRun(raftarium: Raftarium): Promise<boolean> {
   if (isEmbedded()) return openFirstRunFromUrl(raftarium);
   // Read the hash first, because opening a run closes any sheet and can change the URL.
   const { hash } = window.location;
-  const lastTab = readSavedBrowserTab();
-  if (lastTab !== null && hasOpeningBrokenPage()) setRunsAside(listSavedRuns(lastTab));
-  const tab = hasOpeningBrokenPage() ? null : lastTab;
-  const isOpen = await guardOpening(() =>
-    tab === null ? openFirstRunFromUrl(raftarium) : openRunFromUrlOrTab(raftarium, tab),
-  );
-  // If runs were set aside, they have taken the saved tab's place.
-  if (lastTab !== null && readSavedBrowserTab() === null)
-    saveBrowserTab(raftarium, { replacesLastVisit: false });
+  const tab = readSavedBrowserTab();
+  const isBroken = tab !== null && hasOpeningBrokenPage();
+  let isTabSetAside = isBroken && setRunsAside(listSavedRuns(tab));
+  const isOpen = await guardOpening(async () => {
+    if (tab === null || isBroken) return openFirstRunFromUrl(raftarium);
+    const restorer = new BrowserTabRestorer(raftarium, tab);
+    const isRestored = await openRunFromUrlOrTab(raftarium, tab, restorer);
+    isTabSetAside = restorer.unopened.length > 0 && setRunsAside(restorer.unopened);
+    return isRestored;
+  });
+  if (isTabSetAside) saveBrowserTab(raftarium, { replacesLastVisit: false });
   offerSetAsideRuns(raftarium, raftarium.store.getState().problems);
   offerLiveClusterFromHash(raftarium, hash);
   return isOpen;
@@ -76,14 +78,16 @@ function isReload(): boolean {
   return navigation !== undefined && 'type' in navigation && navigation.type !== 'navigate';
 }
 
-/** Restores a tab's runs, and sets aside those that do not open. */
-async function openRunFromUrlOrTab(raftarium: Raftarium, tab: SavedBrowserTab): Promise<boolean> {
-  const restorer = new BrowserTabRestorer(raftarium, tab);
+/** Restores a tab's runs, and shows what went wrong with them. */
+async function openRunFromUrlOrTab(
+  raftarium: Raftarium,
+  tab: SavedBrowserTab,
+  restorer: BrowserTabRestorer,
+): Promise<boolean> {
   const isOpen = await restoreTab(raftarium, tab, restorer);
   // A hosted lesson is fetched again instead of being restored, and the results can be open over it too.
   if (isReload() && raftarium.drafts.read(RESULTS_OPEN_DRAFT_KEY) === true)
     raftarium.store.setState({ sheet: 'results' });
-  if (restorer.unopened.length > 0) setRunsAside(restorer.unopened);
   raftarium.showProblems([
     ...raftarium.store.getState().problems,
     ...restorer.problems,

@@ -25,19 +25,21 @@ export class BrowserTabRestorer {
   hasOwnRun = false;
   readonly #raftarium: Raftarium;
   readonly #tab: SavedBrowserTab;
-  /** Whether each file opened, so that none is replayed twice. */
-  readonly #isOpened = new Map<string, boolean>();
+  /** The file of the run that was open, if it is the user's own, and whether it opened once that has been tried. */
+  readonly #ownFile: string | null;
+  #isOwnFileOpen: boolean | undefined;
 
   constructor(raftarium: Raftarium, tab: SavedBrowserTab) {
     this.#raftarium = raftarium;
     this.#tab = tab;
+    this.#ownFile = openOwnRunOf(tab);
   }
 
   /** Restores the user's own run, and the runs that Undo, Redo and Setup can return to. Call it before opening any other run. */
   async restoreFreePlayRuns(): Promise<void> {
     const { ownRuns, previousRun } = this.#tab;
     if (await this.#reopen(previousRun, false)) this.#raftarium.returnToFreePlay();
-    for (const file of [ownRuns?.replaced, openOwnRunOf(this.#tab) ?? ownRuns?.covered]) {
+    for (const file of [ownRuns?.replaced, this.#ownFile ?? ownRuns?.covered]) {
       if (!(await this.#reopen(file, true))) continue;
       // The first restored run replaces the default run, which the user never saw, so Undo must not return to it.
       if (!this.hasOwnRun) this.#raftarium.clearUndoHistory();
@@ -66,9 +68,7 @@ export class BrowserTabRestorer {
       else if (!isOpen) this.unopened.push(run);
       return isOpen;
     }
-    const isOwn = openOwnRunOf(tab) !== null;
-    const wasOpened = isOwn ? this.#isOpened.get(run) : undefined;
-    if (!(wasOpened ?? (await this.#reopen(run, isOwn)))) return false;
+    if (!(this.#isOwnFileOpen ?? (await this.#reopen(run, this.#ownFile !== null)))) return false;
     const { runDescription } = raftarium.store.getState();
     const wasEditing = raftarium.drafts.read(LESSON_EDITOR_OPEN_DRAFT_KEY) === true;
     if (runDescription?.lesson !== undefined && !wasEditing) {
@@ -100,7 +100,7 @@ export class BrowserTabRestorer {
       ? await openRunDocumentWithProgress(this.#raftarium, parsed.value, undefined, isOwn)
       : parsed.problems;
     const isOpen = problems?.length === 0;
-    this.#isOpened.set(file, isOpen);
+    if (file === this.#ownFile) this.#isOwnFileOpen = isOpen;
     this.problems.push(...(problems ?? []));
     if (!isOpen) this.unopened.push(file);
     return isOpen;

@@ -14,14 +14,15 @@ export function readSetAsideRuns(): readonly SavedRun[] {
 const listOtherRuns = (runs: readonly SavedRun[]): readonly SavedRun[] =>
   readSetAsideRuns().filter((stored) => !runs.some((run) => isSameJson(run, stored)));
 
-/** Stores runs of the saved tab in place of that tab. */
-export function setRunsAside(runs: readonly SavedRun[]): void {
+/** Stores runs of the saved tab in place of that tab. Returns false if they do not fit, and the tab has stayed. */
+export function setRunsAside(runs: readonly SavedRun[]): boolean {
   const tab = readStored('session', LAST_RUN_STORAGE_KEY);
   const all = [...new Set(runs), ...listOtherRuns(runs)];
   const hasRoomForBoth = writeStored('session', STORAGE_KEY, all);
   writeStored('session', LAST_RUN_STORAGE_KEY, undefined);
-  if (!hasRoomForBoth && !writeStored('session', STORAGE_KEY, all))
-    writeStored('session', LAST_RUN_STORAGE_KEY, tab);
+  if (hasRoomForBoth || writeStored('session', STORAGE_KEY, all)) return true;
+  writeStored('session', LAST_RUN_STORAGE_KEY, tab);
+  return false;
 }
 
 export function deleteSetAsideRun(run: SavedRun): void {

@@ -59,8 +59,8 @@ function readRecords(): { readonly valid: ExerciseAttempt[]; readonly unreadable
   return records;
 }
 
-const loadAttempts = (): readonly ExerciseAttempt[] =>
-  unsavedAttempts.reduce(withAttempt, readRecords().valid);
+const withUnsaved = (stored: readonly ExerciseAttempt[]): readonly ExerciseAttempt[] =>
+  unsavedAttempts.reduce(withAttempt, stored);
 
 type AttemptKey = Pick<ExerciseAttempt, 'code' | 'who'>;
 
@@ -68,7 +68,7 @@ const isSameAttempt = (a: AttemptKey, b: AttemptKey): boolean =>
   a.code === b.code && normalizeName(a.who) === normalizeName(b.who);
 
 export const findAttempt = (key: AttemptKey): ExerciseAttempt | undefined =>
-  loadAttempts().find((one) => isSameAttempt(one, key));
+  withUnsaved(readRecords().valid).find((one) => isSameAttempt(one, key));
 
 const withAttempt = (
   attempts: readonly ExerciseAttempt[],
@@ -79,7 +79,8 @@ const withAttempt = (
 ];
 
 function saveAttempt(attempt: ExerciseAttempt): ExerciseAttempt {
-  const records = [...readRecords().unreadable, ...withAttempt(loadAttempts(), attempt)];
+  const { valid, unreadable } = readRecords();
+  const records = [...unreadable, ...withAttempt(withUnsaved(valid), attempt)];
   const isSaved = writeStored('local', STORAGE_KEY, records);
   unsavedAttempts = isSaved ? [] : withAttempt(unsavedAttempts, attempt);
   return attempt;
