@@ -209,5 +209,5 @@ export const enLogAnswers = defineEnglishTemplates<LogAnswerPhrase>()({
   'names-in-run': 'A run calls these servers {servers}, in the order of their rows.',
   'indexes-in-run': 'A run counts entries from 1, so your entry 0 is its entry 1.',
   'logs-added':
-    'A cluster needs three servers. Elections and safety also depend on the {count|log|logs} of {servers}, which you have not given.',
+    'A cluster needs three servers. Elections and safety also depend on the {count|log|logs} of {servers}, which {count|is|are} missing.',
 });

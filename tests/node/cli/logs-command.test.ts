@@ -180,7 +180,7 @@ describe('raftarium logs', () => {
       expect(code).toBe(0);
       expect(out).toMatch(/These logs can occur|"possible":true/);
       expect(out).not.toMatch(/can win|is safe|are safe|"electable"|"safe"/);
-      expect(err).toContain('the log of S3, which you have not given');
+      expect(err).toContain('the log of S3, which is missing');
     },
   );
 
