@@ -24,7 +24,7 @@ jobs:
         run: |
           seed=${GIVEN_SEED:-$(shuf -i 2-200000 -n 1)}
           echo "seed=$seed" >> "$GITHUB_OUTPUT"
-          echo "The seed is $seed. To repeat the unit tests, run: SEED=$seed SOAK=0 npx vitest run" | tee -a "$GITHUB_STEP_SUMMARY"
+          echo "The seed is $seed. To repeat the unit tests, run: SEED=$seed SOAK=0 npx vitest run --sequence.shuffle.files --sequence.seed $seed" | tee -a "$GITHUB_STEP_SUMMARY"
 
   unit-test:
     needs: choose-seed
@@ -49,7 +49,7 @@ jobs:
           cache: false
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends etcd-server
       - run: npm ci
-      - run: npm run test:unit -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run test:unit -- --sequence.shuffle.files --sequence.seed "$SEED" --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   browser-test:
     needs: choose-seed

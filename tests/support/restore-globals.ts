@@ -1,14 +1,17 @@
 import { afterAll, beforeAll, vi } from 'vitest';
 import { discardUnsavedProgress } from '../../src/app/features/course/progress/record-storage.js';
+import { discardUnsavedAttempts } from '../../src/app/features/explore/log-questions/exercise-attempts.js';
 
-// After `vi.resetModules`, the previous file has cleared another instance of the module.
-beforeAll(discardUnsavedProgress);
+// The files of a worker share its modules and globals, and their order varies.
+beforeAll(() => {
+  // The workers have no storage, so the previous file's records have stayed in memory.
+  discardUnsavedProgress();
+  discardUnsavedAttempts();
+});
 
-// The files of a worker share its globals, and their order varies.
 afterAll(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
+  vi.unstubAllEnvs();
   vi.restoreAllMocks();
-  // The workers have no storage, so a lesson's progress stays in memory.
-  discardUnsavedProgress();
 });

@@ -17,10 +17,7 @@ import { createTempFolder } from '../http/in-process-cluster.js';
 beforeAll(() => {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-test-'));
   vi.stubEnv('TMPDIR', folder);
-  return () => {
-    vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true });
-  };
+  return () => rmSync(folder, { recursive: true });
 });
 
 /** The cases about logs and leaders are then left out. */

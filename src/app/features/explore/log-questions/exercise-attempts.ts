@@ -47,6 +47,11 @@ let unsavedAttempts: readonly ExerciseAttempt[] = [];
 
 export const areAttemptsSaved = (): boolean => unsavedAttempts.length === 0;
 
+/** Forgets the attempts that could not be stored, as closing the page does. */
+export function discardUnsavedAttempts(): void {
+  unsavedAttempts = [];
+}
+
 /** Returns the stored attempts, and the records that this release cannot read. */
 function readRecords(): { readonly valid: ExerciseAttempt[]; readonly unreadable: unknown[] } {
   const stored = readStored('local', STORAGE_KEY);

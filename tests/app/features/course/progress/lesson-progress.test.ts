@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { questionChecksumOf } from '../../../../../src/app/features/course/progress/built-in-lesson.js';
 import type { RunDescription } from '../../../../../src/teaching/scenarios/run-description.js';
 import { parseScenario } from '../../../../../src/formats/run-file.js';
@@ -78,6 +78,9 @@ function listStandIns(): readonly RunDescription[] {
 }
 
 let standIns: readonly (readonly [name: string, checksum: string])[] | undefined;
+
+// Later files must not get the list of checksums that `loadPageWith` has changed.
+afterAll(() => void vi.resetModules());
 
 /** The progress known to a new page with this storage. */
 async function loadPageWith(storage: string) {
