@@ -50,6 +50,13 @@ describe('Story’s rows for clients', () => {
     ]);
   });
 
+  it('report an outage whose first answer arrives after the next leader has crashed too', () => {
+    const takeover = [automatic(50, 'S3'), 95, crash('S1'), 115, timeOut('S2')];
+    expect(rowsAfter([...takeover, 75, crash('S2'), 10]).join()).toContain(
+      'No write was answered for 200 ms',
+    );
+  });
+
   it('leave a user’s refused request to the row of that action', () => {
     expect(rowsAfter([crash('S1'), write(1)])).toEqual([]);
   });

@@ -27,7 +27,8 @@ export function findEndedOutage(
   now: EventTime,
 ): WriteOutage | null {
   const { ended, clusterStart, unsent, open } = calls;
-  const recovery = leaderless.last()?.end;
+  // The next leader can be lost before the first answer has reached its client.
+  const recovery = leaderless.last()?.end ?? leaderless.slice(leaderless.length - 1)[0]?.end;
   if (before.stream === null || recovery == null || ended.last()?.end.event !== now.event)
     return null;
   let position = ended.length;
