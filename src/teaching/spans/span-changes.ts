@@ -66,6 +66,9 @@ function rankOf(fact: Fact): number {
       return 3;
     case 'append-acknowledged':
       return fact.matchIndex > fact.before ? 3 : 0;
+    case 'entry-stored':
+      // It matters less than a rejection.
+      return factPriority(fact) - 0.5;
     case 'commit-learned':
       // It matters less than a vote or a new entry on another server.
       return fact.to > fact.from ? factPriority(fact) - 0.5 : 0;

@@ -8,6 +8,7 @@ import {
 } from '../../../src/teaching/spans/span-changes.js';
 import { replaySpan } from '../../../src/teaching/spans/span-events.js';
 import { summarizeSpan } from '../../../src/teaching/spans/summarize-span.js';
+import { automatic } from '../../support/outage-runs.js';
 import {
   cutOneWay,
   heal,
@@ -84,6 +85,12 @@ describe('The subject of a span', () => {
       subjectAfter([timeOut('S1'), 25], ms, originOfLogs('1,2/1')),
     );
     expect(subjects).toEqual([['append-refused'], ['append-accepted']]);
+  });
+
+  it('is a rejection, also if the leader appends an entry after it', () => {
+    const span = [[timeOut('S1'), 25, automatic(10)], 12, originOfLogs('1,2/1')] as const;
+    expect(changesAfter(...span).at(-1)).toBe('S1 entry-stored');
+    expect(subjectAfter(...span)).toEqual(['append-refused']);
   });
 
   it('is a single heartbeat, but none of several', () => {

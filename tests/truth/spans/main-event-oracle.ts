@@ -62,8 +62,8 @@ const nextIndexesIn = ({ servers }: World) =>
 const repeatsVote = ({ event }: World): boolean =>
   event.facts.some((fact) => fact.kind === 'vote-granted' && fact.votedFor === fact.candidate);
 
-const withholdsCommit = ({ event }: World): boolean =>
-  event.facts.some(({ kind }) => kind === 'commit-withheld');
+const withholdsOrAnswers = ({ event }: World): boolean =>
+  event.facts.some(({ kind }) => kind === 'commit-withheld' || kind === 'client-answered');
 
 /**
  * Playback has shown every change in turn, so after a pause only the latest one must be named. A recent change that is
@@ -82,10 +82,10 @@ function latestChanges(
   // A vote that was repeated since then is the later news, although it changes no state.
   if (worlds.some((world) => world.events > latest[0]!.after.events && repeatsVote(world)))
     return [];
-  // So is a leader's decision not to commit, if the page shows that.
+  // So is a leader's decision not to commit, or the end of a client's call, if the page shows that.
   if (
     shown.length === 0 &&
-    worlds.some((world) => world.events > latest[0]!.after.events && withholdsCommit(world))
+    worlds.some((world) => world.events > latest[0]!.after.events && withholdsOrAnswers(world))
   )
     return [];
   // So is a leader that has tried an earlier entry.

@@ -57,15 +57,15 @@ function changesOf({ node: was, status }: RaftServer, after: RaftServer): readon
 
 /** A rejection changes no state, so it is read from the reply that the server has sent. */
 function rejectionsBy({ node }: RaftServer, before: World, after: World): readonly Rejection[] {
-  // If the sender no longer waits for the reply, the world does not keep it. An old term is always rejected.
+  // If the sender no longer waits for the reply, the world does not keep it. The server's term and vote then show it.
   const message = receivedMessage(before, after);
-  if (
-    message?.leg === 'request' &&
-    message.path === '/append_entries' &&
-    message.to === node.id &&
-    message.request.term < node.currentTerm
-  )
-    return ['rejects'];
+  if (message?.leg === 'request' && message.to === node.id) {
+    if (message.path === '/append_entries' && message.request.term < node.currentTerm)
+      return ['rejects'];
+    const { currentTerm, votedFor } = after.servers.find(({ id }) => id === node.id)!.node;
+    if (message.path === '/request_vote' && message.request.term === currentTerm && !votedFor)
+      return ['rejects'];
+  }
   return after.exchanges.flatMap(({ id, path, from, to, request, reply }) => {
     const { success, voteGranted } = Object(reply?.body) as Record<string, unknown>;
     const isNew = before.exchanges.some((earlier) => earlier.id === id && earlier.reply === null);
