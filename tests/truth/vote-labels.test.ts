@@ -12,6 +12,7 @@ import { startsNewCluster, type World } from '../../src/core/simulation/world.js
 import { enVotes as words } from '../../src/i18n/en/votes.js';
 import { findCurrentSplit } from '../../src/teaching/explain/current-split.js';
 import { playFor } from '../support/moments.js';
+import { playMoves } from '../support/short-runs.js';
 import { configurationIn, isQuorum } from './paper-rules.js';
 import { receivedMessage } from './received-message.js';
 import { runsOfEveryKind } from './runs.js';
@@ -172,6 +173,15 @@ describe('Equal situations get equal labels', () => {
       ).toEqual([words.split, words.split]);
     },
   );
+
+  it('when a candidate without a majority joins a vote that two others have split', () => {
+    const apart = { do: 'partition', groups: [['S2', 'S4']] } as const;
+    const moment = playMoves(
+      [apart, ...timeOut('S5', 'S1'), 15, ...timeOut('S2'), 4, ...timeOut('S5'), 60],
+      { nodes: 5 },
+    );
+    expect(labelsAt(moment).get(1)).toBe(words.stalled);
+  });
 
   it('when a server that is cut off has moved on to a later term', () => {
     const moment = momentAfter(5, [

@@ -100,10 +100,14 @@ export function explainUnwonTerm(
   const mayRecover = losses.some(
     ({ candidate, absent }) => absent.length > 0 && isCampaigning(candidate),
   );
-  if (losses.length === 0)
-    return { label: 'over', split: null, losses: lossesAfterSplit(outcomes) };
-  if (!losses.every(lacksMajority))
-    return { label: mayRecover ? 'stalled' : 'over', split: null, losses };
+  const all = [
+    ...losses,
+    ...lossesAfterSplit(outcomes).filter((one) =>
+      losses.every(({ candidate }) => candidate !== one.candidate),
+    ),
+  ];
+  if (all.length === 0 || !all.every(lacksMajority))
+    return { label: mayRecover ? 'stalled' : 'over', split: null, losses: all };
   return losses.every(({ reason }) => reason === 'no-majority')
     ? { label: 'unreachable', split: null, losses: [] }
     : { label: 'unanswered', split: null, losses };
