@@ -97,6 +97,38 @@ test('The example in docs/reference/embed.md controls a frame from another origi
   expect(await fullPage.evaluate('raftarium.world().servers[0].status')).toBe('down');
 });
 
+test('A frame’s link to the full page returns to the editor while its question is open', async ({
+  page,
+  context,
+  serve,
+}) => {
+  const { make } = words.lesson;
+  await context.grantPermissions(['clipboard-write']);
+  await page.goto(
+    await serve(
+      '<iframe src="https://raftarium.example/" width="1200" height="700" allow="clipboard-write"></iframe>',
+    ),
+  );
+  const frame = page.frameLocator('iframe');
+  await frame.locator('.to-menu').click();
+  await frame.locator('.bar .to-lessons').click();
+  await frame.getByRole('button', { name: words.page.sheets.make }).click();
+  await frame.getByLabel(make.ask).fill('Who wil lead?');
+  await frame.getByLabel(make.answer(1), { exact: true }).fill('S1');
+  await frame.getByLabel(make.answer(2), { exact: true }).fill('S2');
+  await frame.getByRole('radio', { name: make.right }).first().click();
+  await frame.getByRole('button', { name: words.share.copy }).click();
+  await expect(frame.getByText(make.copied)).toBeVisible();
+  await frame.getByLabel(make.ask).fill('Who will lead?');
+  await frame.getByRole('button', { name: make.take }).click();
+  const correction = frame.getByRole('button', { name: make.kindOfEdit.correction.label });
+  await expect(correction).toHaveCount(0);
+
+  await frame.getByRole('link', { name: words.page.top.wholePage }).click();
+  await expect(correction).toBeVisible();
+  expect(context.pages()).toEqual([page]);
+});
+
 test('Three frames on one page run independently, each with the options in its URL', async ({
   page,
   serve,

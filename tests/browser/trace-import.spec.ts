@@ -1,4 +1,5 @@
-import { readFile } from 'node:fs/promises';
+import { cp, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { FIRST_TEST, SECOND_TEST, toRecording } from '../support/recording-lines.js';
 import { ANY_VALUE, textPattern } from '../support/text-pattern.js';
@@ -99,6 +100,25 @@ test('A dropped trace shows its first wrong step, and what should have happened'
   await app.exitButton.click();
   await expect(app.headline).toContainText(deletes);
   await expect(first).toHaveAttribute('aria-current', 'step');
+});
+
+test('A dropped folder is searched for recordings, with its subfolders', async ({
+  app,
+  page,
+}, testInfo) => {
+  const folder = testInfo.outputPath('recordings');
+  await cp(SAMPLE, join(folder, 'tests', 'backup', 'run.ndjson'));
+  await cp(SAMPLE, join(folder, 'node_modules', 'other.ndjson'));
+  await openReadyForFiles(app);
+  // A script in the page cannot create a folder to drop.
+  const devTools = await page.context().newCDPSession(page);
+  const data = { items: [], files: [folder], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devTools.send('Input.dispatchDragEvent', { type, x: 200, y: 200, data });
+
+  await expect(app.panel).toContainText(words.page.safety.properties['leader-completeness']);
+  await expect(page.getByText('tests/backup/run.ndjson').first()).toBeVisible();
+  await expect(page.getByText('other.ndjson')).toHaveCount(0);
 });
 
 test('A recording whose servers start again gets no verdict until the user says why', async ({
