@@ -108,8 +108,9 @@ it('Votes says how each candidacy has ended, and only if that is so', { tags: 's
   }));
   for (const { name, worlds } of [...staged, ...randomRuns(SEED * 10_000, runCount(40, 400))]) {
     const ends = new Map<string, string>();
+    const failedWhileRunning = new Set<string>();
     for (const { before, after, moment } of scenesOf(worlds)) {
-      if (startsNewCluster(after)) ends.clear();
+      if (startsNewCluster(after)) for (const known of [ends, failedWhileRunning]) known.clear();
       for (const { id, status, node } of before.servers) {
         const now = findServer(after, id);
         if (!now || status === 'down' || node.candidacy?.term !== node.currentTerm) continue;
@@ -122,13 +123,16 @@ it('Votes says how each candidacy has ended, and only if that is so', { tags: 's
         if (label === 'over' && phrases.length === 0)
           failures.push(`${name}, event ${after.events}: no reason for term ${term}`);
         for (const { text, values } of phrases) {
-          const end = ends.get(`${values.candidate} ${term}`) ?? '';
+          const key = `${values.candidate} ${term}`;
+          const end = ends.get(key) ?? '';
+          // A later crash does not change why an election has failed.
+          if (text === 'lost-too-few-votes' && end === '') failedWhileRunning.add(key);
           const server = findServer(after, values.candidate);
           const isTrue = {
             'lost-crashed': end.includes('crash'),
             'lost-later-term': end.includes('yield'),
             // After a split vote, the sentence does not say how the candidacy ended.
-            'lost-too-few-votes': end === '' || wasSplit(moment!, term),
+            'lost-too-few-votes': failedWhileRunning.has(key) || wasSplit(moment!, term),
             'candidate-is-frozen':
               server?.status === 'paused' && server.node.candidacy?.term === term,
           }[text];
