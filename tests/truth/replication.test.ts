@@ -260,9 +260,11 @@ function latestFallOf(worlds: readonly World[], { from, to }: Exchange): readonl
   let fall: number[] = [];
   let before: number | undefined;
   for (const world of worlds) {
-    const next = nodeIn(world, from).leadership?.nextIndex[to];
-    if (next === undefined) fall = [];
-    else if (before !== undefined && next < before)
+    const { leadership } = nodeIn(world, from);
+    // A follower that has been removed has no nextIndex, but its repair has still happened.
+    const next = leadership?.nextIndex[to];
+    if (leadership === null) fall = [];
+    else if (before !== undefined && next !== undefined && next < before)
       fall = [...(fall.at(-1) === before ? fall : [before]), next];
     before = next;
   }

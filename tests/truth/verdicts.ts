@@ -541,7 +541,14 @@ export const verdictClaims: readonly Claim[] = [
     'marks-it-committed',
     ({ was, is }, { node, to }) => was(node).commitIndex < to && to <= is(node).commitIndex,
   ),
-  claim('has-bug', ({ before, actor }, { bug }) => before.oddities.mistakes[actor] === bug.text),
+  // The end of random faults restarts several servers in one event.
+  claim('has-bug', ({ before, after, actor }, { bug }) =>
+    before.servers.some(
+      ({ id, status }, i) =>
+        (id === actor || status !== after.servers[i]?.status) &&
+        before.oddities.mistakes[id] === bug.text,
+    ),
+  ),
   ...electionClaims,
   ...logClaims,
   ...clientClaims,
