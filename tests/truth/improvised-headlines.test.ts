@@ -170,7 +170,7 @@ describe.each(Object.values(languages))(
           missed,
         );
       expect(actions.filter(({ isNamed, returns }) => !isNamed || returns)).toEqual([]);
-      expect(results.length).toBeGreaterThan(runs.length / 2);
+      expect(results.length).toBeGreaterThan(runs.length);
       expect(missed.length / results.length).toBeLessThanOrEqual(0.05);
       // Typed entries have no command that the user has seen.
       expect(
